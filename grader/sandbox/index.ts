@@ -7,8 +7,8 @@ export { ProgramSandbox } from './program-sandbox.ts';
 export type {
   Deadlines, RealmHost, RealmThread, WallClock,
 } from './program-sandbox.ts';
-export { groundOf, programOf } from './program.ts';
-export type { Ground, LearnerFile } from './program.ts';
+export { compileGround, groundOf, programOf } from './program.ts';
+export type { CompiledGround, Ground, LearnerFile } from './program.ts';
 export { stripTypes } from './strip.ts';
 export { edited } from './edits.ts';
 export type { Edit } from './edits.ts';

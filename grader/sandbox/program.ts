@@ -2,12 +2,16 @@
 // component's context needs, the exercise's harness, and the learner's file.
 // What is ours is the ground, made once; the learner's file is added to it.
 
+import { linkGround, moduleVariable } from '../link-ground.ts';
+import type {
+  ModuleTemplate, ModuleTemplates, Section, UnlinkedGround,
+} from '../link-ground.ts';
 import type { ModuleText, Program } from '../sandbox.ts';
 import { ONLY, PROBE, SubmissionError, VALUE_PROBE } from '../sandbox.ts';
+import { compileModule, ENGINE_ENTRY } from './compile-module.ts';
 import { calledIn, lineOf } from './entries.ts';
 import { HOOKS, withHooks } from './hooks.ts';
 import { checkedImports } from './imports.ts';
-import { partText } from './merge.ts';
 import { refuseSyntax } from './refusals.ts';
 import { exportsOf, splitModule } from './split.ts';
 import { stripTypes } from './strip.ts';
@@ -43,6 +47,12 @@ export interface LearnerFile {
   readonly isWhole?: boolean;
 }
 
+/** A ground before linking, with every module that it needs. */
+export interface CompiledGround {
+  readonly unlinked: UnlinkedGround;
+  readonly templates: ModuleTemplates;
+}
+
 const MEMBERS = 'grader/sandbox/members.ts';
 const WEAK_KEYS = 'grader/sandbox/weak-keys.ts';
 const EVEN = 'grader/sandbox/errors.ts';
@@ -54,7 +64,7 @@ const VALUE_PROBES = 'grader/sandbox/value-probe.ts';
 const REALM = 'engine/cluster/component-realm.ts';
 const ERRORS = 'engine/machinery/realm-errors.ts';
 const CALL = 'engine/kernel/call.ts';
-const DOOR = 'engine/realm.ts';
+const DOOR = ENGINE_ENTRY;
 /** All of ours, in one module. */
 const GROUND = 'ground';
 const ENTRY = 'entry';
@@ -62,15 +72,23 @@ const ENTRY = 'entry';
 /** `folder` is the exercise's: 'exercises/01-state/first-loop'. Throws if
  *  modules import each other in a circle. */
 export function groundOf(folder: string, readSource: ReadSource): Ground {
+  const { unlinked, templates } = compileGround(folder, readSource);
+  return linkGround(unlinked, templates);
+}
+
+/** The first half of `groundOf`, for a host that links later. */
+export function compileGround(
+  folder: string, readSource: ReadSource,
+): CompiledGround {
   const harness = `${folder}/harness.ts`;
   const contract = `${folder}/contract.ts`;
   const parts = new Parts(readSource);
   const name = (path: string): string => parts.nameOf(path);
   for (const path of [MEMBERS, WEAK_KEYS, EVEN, GLOBALS]) parts.add(path);
-  parts.text += `${name(MEMBERS)}.closeMembers(globalThis);
+  parts.sections.push(`${name(MEMBERS)}.closeMembers(globalThis);
 ${name(WEAK_KEYS)}.openWeakKeys();
 ${name(EVEN)}.closeErrors(globalThis);
-${name(GLOBALS)}.closeGlobals(globalThis);\n`;
+${name(GLOBALS)}.closeGlobals(globalThis);\n`);
   for (const path of [
     DOOR, REALM, ERRORS, CALL, FAILURES, CONSOLE, PROBES, VALUE_PROBES,
     contract, harness,
@@ -79,9 +97,7 @@ ${name(GLOBALS)}.closeGlobals(globalThis);\n`;
     'describeFailure', 'realmOf', name(DOOR), name(contract), 'nameModule',
     PROBE, ONLY, VALUE_PROBE, ...HOOKS,
   ];
-  const ground = `(() => {
-'use strict';
-${parts.text}
+  const ending = `
 const { describeFailure, withLines } = ${name(FAILURES)};
 const { nameModule, ${HOOKS.join(', ')} } = ${name(EVEN)};
 ${name(EVEN)}.evenFailures(${name(CALL)}.Pending.prototype);
@@ -100,11 +116,10 @@ return { ${gives.join(', ')} };
 import { ${name(path)} } from '${GROUND}';
 export const { ${parts.valuesOf(path).join(', ')} } = ${name(path)};
 `);
-  return {
-    modules: [
-      { name: GROUND, parts: [ground], imports: [], gives },
-      facade(DOOR), facade(contract),
-    ],
+  const unlinked: UnlinkedGround = {
+    main: { name: GROUND, imports: [], gives },
+    sections: ["(() => {\n'use strict';\n", ...parts.sections, ending],
+    facades: [facade(DOOR), facade(contract)],
     places: { '#engine': DOOR, './contract.ts': contract },
     values: {
       '#engine': parts.valuesOf(DOOR),
@@ -112,6 +127,7 @@ export const { ${parts.valuesOf(path).join(', ')} } = ${name(path)};
     },
     calls: calledIn(readSource(contract)),
   };
+  return { unlinked, templates: parts.templates };
 }
 
 /** SubmissionError 'compile' with the learner's file and line. */
@@ -167,7 +183,8 @@ function split(
 
 /** Modules with all that they import, as parts of one text. */
 class Parts {
-  text = '';
+  readonly sections: Section[] = [];
+  readonly templates: Record<string, ModuleTemplate> = {};
   readonly #readSource: ReadSource;
   readonly #names = new Map<string, string>();
   readonly #values = new Map<string, readonly string[]>();
@@ -193,31 +210,13 @@ class Parts {
     }
     if (this.#names.has(path)) return;
     this.#under.push(path);
-    const script = stripTypes(path, this.#readSource(path));
-    const { javaScript } = script;
-    const { imports } = splitModule(path, javaScript, (specifier) =>
-      targetOf(path, specifier));
+    const { imports, values, template }
+      = compileModule(path, this.#readSource(path));
     for (const each of imports) this.add(each);
     this.#under.pop();
-    const name = `$${this.#names.size}`;
-    this.#names.set(path, name);
-    this.#values.set(path, [...exportsOf(javaScript)]);
-    this.text += partText({
-      name, script,
-      resolve: (specifier) => this.nameOf(targetOf(path, specifier)),
-    });
+    this.#names.set(path, moduleVariable(this.#names.size));
+    this.#values.set(path, values);
+    this.templates[path] = template;
+    this.sections.push({ path });
   }
-}
-
-function targetOf(from: string, specifier: string): string {
-  if (specifier === '#engine') return DOOR;
-  if (!specifier.startsWith('.')) {
-    throw new Error(`${from}: a realm has no package, found "${specifier}"`);
-  }
-  const parts = from.split('/').slice(0, -1);
-  for (const part of specifier.split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '.') parts.push(part);
-  }
-  return parts.join('/');
 }

@@ -3,9 +3,9 @@
 // opens the link and has none gets our solution.
 import { readStep } from '../../grader/scenario/index.ts';
 import { fetchJson } from '../build-files.ts';
+import { loadGround } from '../grounds/load.ts';
 import { Language } from '../workbench/language.ts';
 import { workOn } from '../workbench/store.ts';
-import type { Prepared } from '../worker/page-judge.ts';
 import type { Components } from './messages.ts';
 
 export interface OwnParts {
@@ -33,8 +33,7 @@ async function programOf(
   slug: string, text: string,
 ): Promise<Components[string] | string> {
   language ??= new Language('', '');
-  const { ground, entry }
-    = await fetchJson<Prepared>(`/grounds/${slug}.json`);
+  const { ground, entry } = await loadGround(slug, fetchJson);
   const { program, error } = await language.program(ground, {
     file: `${slug}.ts`, text, entry, tellsValues: false,
   });

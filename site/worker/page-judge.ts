@@ -2,10 +2,11 @@
 // learner's code in a frame.
 import type { ComparisonWords, TableProgress }
   from '../../grader/decisions/index.ts';
-import type { Ground } from '../../grader/sandbox/index.ts';
 import type { SideBySide } from '../../grader/side-by-side.ts';
 import type { Verdict } from '../../grader/verdict.ts';
 import { fetchJson } from '../build-files.ts';
+import { loadGround } from '../grounds/load.ts';
+import type { Prepared } from '../grounds/load.ts';
 import { forgetLoadFailure, loadFailure } from '../load-failure.ts';
 import type { PlayerData } from '../player/data.ts';
 import type { ShopRun } from '../triumph/shop-run.ts';
@@ -18,19 +19,13 @@ import type { ReplayPoint } from '../workbench/replay-point.ts';
 import { GraderWorker } from './grader-worker.ts';
 import type { FromWorker, Told, ToWorker } from './messages.ts';
 
-/** What the build has made ready for an exercise. */
-export interface Prepared {
-  readonly ground: Ground;
-  readonly entry: string;
-}
-
 /** `key` is a class's own; without it the seeds are the public ones. */
 export async function createJudge(
   exercise: string,
   tools: JudgeTools,
   key?: string,
 ): Promise<Judge> {
-  const prepared = await fetchJson<Prepared>(`/grounds/${exercise}.json`);
+  const prepared = await loadGround(exercise, fetchJson);
   return new PageJudge({ exercise, prepared, tools, key });
 }
 

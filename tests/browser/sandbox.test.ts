@@ -7,7 +7,7 @@ import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { ALLOWED } from '../../grader/sandbox/globals.ts';
 import type { ModuleText, Program } from '../../grader/sandbox.ts';
-import type { Ground } from '../../grader/sandbox/program.ts';
+import { loadGround } from '../../site/grounds/load.ts';
 import { untilKept } from './without-network.ts';
 
 /** What the realm of a program says first, in a frame made as the page makes
@@ -40,8 +40,9 @@ function telling(text: string): ModuleText {
 }
 
 async function closedGlobals(page: Page): Promise<ModuleText> {
-  const response = await page.request.get('grounds/first-loop.json');
-  const { ground } = await response.json() as { ground: Ground };
+  const { ground } = await loadGround('first-loop', async (path) => (
+    (await page.request.get(path.slice(1))).json()
+  ));
   return ground.modules[0]!;
 }
 

@@ -1,0 +1,30 @@
+// Fetches an exercise's sandbox program in pieces and links it.
+import { linkGround, modulePaths } from '../../grader/link-ground.ts';
+import type { Ground } from '../../grader/sandbox/index.ts';
+import { BASE_FILE, EXTRA_FILE } from './files.ts';
+import type { ExerciseFile, ModulesFile } from './files.ts';
+
+/** What a page needs, besides the learner's file, to run an exercise. */
+export interface Prepared {
+  readonly ground: Ground;
+  readonly entry: string;
+}
+
+/** Fetches a file by its path below the site: '/grounds/rollout.json'. */
+export type FetchJson = <T extends object>(path: string) => Promise<T>;
+
+export async function loadGround(
+  slug: string, fetchJson: FetchJson,
+): Promise<Prepared> {
+  const fetchFile = <T extends ModulesFile>(name: string): Promise<T> => (
+    fetchJson<T>(`/grounds/${name}.json`)
+  );
+  const [own, base] = await Promise.all([
+    fetchFile<ExerciseFile>(slug), fetchFile(BASE_FILE),
+  ]);
+  const templates = { ...base.templates, ...own.templates };
+  if (modulePaths(own.unlinked).some((path) => !(path in templates))) {
+    Object.assign(templates, (await fetchFile(EXTRA_FILE)).templates);
+  }
+  return { ground: linkGround(own.unlinked, templates), entry: own.entry };
+}

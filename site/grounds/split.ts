@@ -1,0 +1,36 @@
+// Divides the compiled modules of all exercises among the files in grounds/.
+import type { ModuleTemplate } from '../../grader/link-ground.ts';
+import type { CompiledGround } from '../../grader/sandbox/index.ts';
+import { BASE_FILE, EXTRA_FILE } from './files.ts';
+import type { ExerciseFile, ModulesFile } from './files.ts';
+
+export interface CompiledExercise extends CompiledGround {
+  readonly slug: string;
+  /** 'exercises/01-state/first-loop' */
+  readonly folder: string;
+  readonly entry: string;
+}
+
+/** Returns each file's content by its name, which has no `.json`. */
+export function splitGrounds(
+  exercises: readonly CompiledExercise[],
+): Map<string, ModulesFile | ExerciseFile> {
+  const base: Record<string, ModuleTemplate> = {};
+  const extra: Record<string, ModuleTemplate> = {};
+  const files = new Map<string, ModulesFile | ExerciseFile>([
+    [BASE_FILE, { templates: base }], [EXTRA_FILE, { templates: extra }],
+  ]);
+  const isUsedByAll = (path: string): boolean => (
+    exercises.every(({ templates }) => path in templates)
+  );
+  for (const { slug, folder, entry, unlinked, templates } of exercises) {
+    const own: Record<string, ModuleTemplate> = {};
+    for (const [path, template] of Object.entries(templates)) {
+      if (path.startsWith(`${folder}/`)) own[path] = template;
+      else if (isUsedByAll(path)) base[path] = template;
+      else extra[path] = template;
+    }
+    files.set(slug, { unlinked, entry, templates: own });
+  }
+  return files;
+}

@@ -1,0 +1,42 @@
+// Serves the exercises' sandbox programs. The build compiles every module, so
+// a page only has to link them and add the learner's file.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { APIRoute } from 'astro';
+import { compileGround } from '../../../grader/sandbox/index.ts';
+import { jsonOfBuild } from '../../build-mark.ts';
+import { loadCourse, slugOf } from '../../course.ts';
+import type { Exercise } from '../../course.ts';
+import type { ModulesFile } from '../../grounds/files.ts';
+import { splitGrounds } from '../../grounds/split.ts';
+import type { CompiledExercise } from '../../grounds/split.ts';
+import { ROOT } from '../../root.ts';
+
+interface Props extends Record<string, unknown> {
+  readonly content: ModulesFile;
+}
+
+/** Exercises come from the course's folder, and all else from this project. */
+function readSource(path: string): string {
+  const top = path.startsWith('exercises/') ? ROOT : '.';
+  return readFileSync(join(top, path), 'utf8');
+}
+
+function compile(exercise: Exercise): CompiledExercise {
+  const folder = `exercises/${exercise.id}`;
+  return {
+    ...compileGround(folder, readSource),
+    slug: slugOf(exercise), folder, entry: exercise.data.entry,
+  };
+}
+
+export async function getStaticPaths() {
+  const parts = await loadCourse();
+  const compiled = parts.flatMap(({ exercises }) => exercises).map(compile);
+  return [...splitGrounds(compiled)].map(([name, content]) => ({
+    params: { name },
+    props: { content },
+  }));
+}
+
+export const GET: APIRoute<Props> = ({ props }) => jsonOfBuild(props.content);
