@@ -8,6 +8,7 @@ import type { AstroIntegration } from 'astro';
 import blankTypes from 'ts-blank-space';
 import { BUILD_MARK } from './build-mark.ts';
 import { NO_ADDRESS } from './course-address.ts';
+import { checkOfflineBudget, offlineBudget } from './offline-budget.ts';
 
 const WORKER = 'service-worker.js';
 /** A host gives it where there is nothing, and seldom to who asks for it. */
@@ -76,14 +77,22 @@ export function finishBuild(folder: string): string {
   return id;
 }
 
+/** The files of a finished build that the service worker stores. */
+export function offlineFiles(folder: string): string[] {
+  return filesIn(folder).filter((file) => file !== NOT_FOUND);
+}
+
 export const finishing: AstroIntegration = {
   name: 'finish-build',
   hooks: {
     'astro:build:start': ({ logger }) => {
       if (!process.env['COURSE_URL']) logger.warn(NO_ADDRESS);
     },
-    'astro:build:done': ({ dir }) => {
-      finishBuild(fileURLToPath(dir));
+    'astro:build:done': ({ dir, logger }) => {
+      const folder = fileURLToPath(dir);
+      finishBuild(folder);
+      const files = offlineFiles(folder);
+      logger.info(checkOfflineBudget(folder, files, offlineBudget()));
     },
   },
 };

@@ -3,6 +3,10 @@
 // Each build has a cache of its own. Pages that are open keep the files of the
 // build that they are of: the browser starts the next service worker, which
 // deletes the older caches, only when the last of those pages is closed.
+//
+// Browsers store a cached response uncompressed, however it was sent. The
+// course is mostly repetitive text, so this worker stores each file with gzip,
+// which takes about a fifth of the space.
 
 declare const self: ServiceWorkerGlobalScope;
 
@@ -31,14 +35,29 @@ function ask(url: string): Promise<Response> {
   return fetch(url, { cache: isLasting(url) ? 'default' : 'no-cache' });
 }
 
+/** The cache key of a file's compressed copy. It must differ from the file's
+ *  URL: a worker of an earlier release reads our cache while we wait to take
+ *  over, and would hand the compressed bytes to a page. */
+function keyOf(url: string): string {
+  return `${scope}gzip/${url.slice(scope.length)}`;
+}
+
+/** Passes the body through a stream. The result is never marked as redirected,
+ *  which matters because a redirected response cannot answer for a page. */
+function piped(
+  { body, headers }: Response, stream: CompressionStream | DecompressionStream,
+): Response {
+  return new Response(body?.pipeThrough(stream), { headers });
+}
+
 /** The copy of the newest build that has one. */
 async function copyOf(url: string): Promise<Response | undefined> {
   const names = await caches.keys();
   const ours = names.filter((name) => name.startsWith(PREFIX));
   for (const name of ours.reverse()) {
     const cache = await caches.open(name);
-    const found = await cache.match(url, { ignoreVary: true });
-    if (found !== undefined) return found;
+    const found = await cache.match(keyOf(url), { ignoreVary: true });
+    if (found) return piped(found, new DecompressionStream('gzip'));
   }
   return undefined;
 }
@@ -95,13 +114,14 @@ async function fileFrom(url: string): Promise<Response> {
 async function keep(cache: Cache, address: string): Promise<void> {
   const url = new URL(address, scope).href;
   // An install that broke off goes on where it was.
-  if (await cache.match(url) !== undefined) return;
+  if (await cache.match(keyOf(url)) !== undefined) return;
   const response = MARKED.includes(address)
     ? await pageFrom(url) : await fileFrom(url);
   if (response === undefined) return;
-  // Made anew, because a response that was redirected cannot answer for a page.
+  // Reads the whole body first, so that a broken download stores nothing.
+  const gzipped = await piped(response, new CompressionStream('gzip')).blob();
   const { headers } = response;
-  await cache.put(url, new Response(await response.blob(), { headers }));
+  await cache.put(keyOf(url), new Response(gzipped, { headers }));
 }
 
 /** Some at a time: a reader may load a page meanwhile. */
