@@ -1,4 +1,4 @@
-# What a cluster's store holds. CONTRIBUTING.md says what an entry is.
+# API objects. docs/writing-lessons.md describes the format of an entry.
 - term: object
   text: >-
     A record in the cluster's store, such as a Pod or a Node. Its spec says

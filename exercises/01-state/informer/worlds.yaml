@@ -1,5 +1,5 @@
-# Worlds in which wrong answers leave users another cluster than the solution
-# does. CONTRIBUTING.md says how they are found.
+# Scenarios in which wrong answers leave the cluster in a different state than
+# the solution does. docs/writing-exercises.md says how they are found.
 
 # Many Pods come and go at once, and the controller begins anew among them. Then
 # its watches expire while it sleeps and Pods go.

@@ -1,6 +1,6 @@
 # Worlds in which wrong answers leave users another cluster than the solution
 # does: etcd gives up at the first, and nothing is written any more.
-# CONTRIBUTING.md says how worlds are found.
+# docs/writing-exercises.md says how worlds are found.
 
 # Pods come and go with their namespace, while etcd begins anew.
 - fixture: solo epoch=2026-12-01T08:00:00Z

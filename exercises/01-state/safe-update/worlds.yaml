@@ -1,6 +1,6 @@
-# Worlds in which wrong answers leave users another cluster than the solution
-# does. CONTRIBUTING.md says how they are found. Of five calls at once each gets
-# through whatever it waits, so no group here is larger.
+# Scenarios in which wrong answers leave the cluster in a different state than
+# the solution does. docs/writing-exercises.md says how they are found. Of five
+# calls at once each gets through whatever it waits, so no group here is larger.
 
 # Groups board while the captain changes, and one write is never answered.
 - fixture: solo epoch=2026-12-01T08:00:00Z

@@ -1,5 +1,5 @@
-# Worlds in which wrong answers leave users another cluster than the solution
-# does. CONTRIBUTING.md says how they are found.
+# Scenarios in which wrong answers leave the cluster in a different state than
+# the solution does. docs/writing-exercises.md says how they are found.
 
 # Creates fail for a while, and only the queue brings the key back. Then the set
 # grows while its worker is busy, and Pods become available by a timer alone.

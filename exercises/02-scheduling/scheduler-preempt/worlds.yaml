@@ -1,7 +1,7 @@
-# Worlds in which wrong answers leave users another cluster than the solution
-# does. CONTRIBUTING.md says how they are found: each has to tell somebody from
-# the solution whom no other does, and no right answer. No two choices in them are
-# equally good.
+# Scenarios in which wrong answers leave the cluster in a different state than
+# the solution does. docs/writing-exercises.md explains how to find them. Each
+# must expose a wrong answer that no other does, and accept all correct ones. No
+# two choices in them are equally good.
 
 # Pilots come to full ships, one after the other, and a guest, who waits.
 - fixture: trio epoch=2026-12-01T08:00:00Z

@@ -1,6 +1,6 @@
-# Worlds in which wrong answers leave users another cluster than the solution
-# does. CONTRIBUTING.md says how they are found: each has to tell somebody from
-# the solution whom no other does, and no right answer.
+# Scenarios in which wrong answers leave the cluster in a different state than
+# the solution does. docs/writing-exercises.md explains how to find them. Each
+# must expose a wrong answer that no other does, and accept all correct ones.
 
 # A Pod with all three probes: it starts slowly, is away, and gets stuck.
 - fixture: solo epoch=2026-12-01T08:00:00Z

@@ -1,7 +1,8 @@
-# Worlds in which wrong answers leave users another cluster than the solution
-# does. CONTRIBUTING.md says how they are found: each has to tell somebody from
-# the solution whom no other does, and no right answer. An answer may take
-# one step a call, and so need some seconds more: only the end counts.
+# Scenarios in which wrong answers leave the cluster in a different state than
+# the solution does. docs/writing-exercises.md explains how to find them. Each
+# must expose a wrong answer that no other does, and accept all correct ones. An
+# answer may take one step a call, and so need some seconds more: only the end
+# counts.
 
 # Init containers that end well, badly or never, and containers that are not
 # ready, or fail again and again.

@@ -1,6 +1,6 @@
-# Worlds in which wrong answers leave users another cluster than the solution
-# does. CONTRIBUTING.md says how they are found: each has to tell somebody from
-# the solution whom no other does, and no right answer.
+# Scenarios in which wrong answers leave the cluster in a different state than
+# the solution does. docs/writing-exercises.md explains how to find them. Each
+# must expose a wrong answer that no other does, and accept all correct ones.
 
 # Two machines are gone at once, one of them cordoned before, one comes back, and
 # goes again.

@@ -1,6 +1,6 @@
-# Worlds in which wrong answers leave users another cluster than the solution
-# does. CONTRIBUTING.md says how they are found: each has to tell somebody from
-# the solution whom no other does, and no right answer.
+# Scenarios in which wrong answers leave the cluster in a different state than
+# the solution does. docs/writing-exercises.md explains how to find them. Each
+# must expose a wrong answer that no other does, and accept all correct ones.
 
 # All that a template may have, a selector that is no mere list of labels, and a
 # set that comes again under its name.

@@ -1,6 +1,6 @@
-# Worlds in which wrong answers leave users another cluster than the solution
-# does. Answers are no objects, so Pods tell by their readiness what they were
-# told. CONTRIBUTING.md says how worlds are found.
+# Scenarios in which wrong answers leave the cluster in a different state than
+# the solution does. Answers are no objects, so Pods tell by their readiness
+# what they were told. docs/writing-exercises.md says how worlds are found.
 
 # A ledger is not ready for a while, and a Service goes.
 - fixture: solo dns=pods epoch=2026-12-01T08:00:00Z

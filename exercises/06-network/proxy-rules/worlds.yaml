@@ -1,6 +1,7 @@
-# Worlds in which wrong answers leave users another cluster than the solution
-# does. Rules are no objects, so a Pod tells by its readiness whether the Service
-# answers it. CONTRIBUTING.md says how worlds are found.
+# Scenarios in which wrong answers leave the cluster in a different state than
+# the solution does. Rules are no objects, so a Pod tells by its readiness
+# whether the Service answers it. docs/writing-exercises.md says how worlds are
+# found.
 
 # Counters that answer are not ready, and get no connections. Then they are ready
 # again, and the policy is Local while the agent's own machine loses its counter.

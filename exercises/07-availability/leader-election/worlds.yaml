@@ -1,6 +1,6 @@
-# Worlds in which wrong answers leave users another cluster than the solution
-# does. CONTRIBUTING.md says how they are found. Right answers take over up to
-# 9 s apart, so only the end counts.
+# Scenarios in which wrong answers leave the cluster in a different state than
+# the solution does. docs/writing-exercises.md says how they are found. Right
+# answers take over up to 9 s apart, so only the end counts.
 
 # The other manager dies for good. Yours takes over although a write is refused,
 # and keeps the helm through a lost answer.

@@ -1,5 +1,5 @@
-# Worlds in which wrong answers leave users another cluster than the solution
-# does. CONTRIBUTING.md says how they are found.
+# Scenarios in which wrong answers leave the cluster in a different state than
+# the solution does. docs/writing-exercises.md says how they are found.
 
 # Three members hold an election on the clock. Only a leader opens a counter.
 - fixture: solo epoch=2026-12-01T08:00:00Z
