@@ -139,11 +139,8 @@ test('it serves a cluster, and keeps it in a folder', async (t) => {
 });
 
 test('the examples of the docs run', async () => {
-  const names = [
-    ...writeExamples('README.md', lab),
-    ...writeExamples('docs/library.md', lab),
-  ];
-  assert.deepEqual(names, ['pod.mjs', 'web.test.mjs', 'web.yaml',
+  const names = writeExamples('docs/library.md', lab);
+  assert.deepEqual(names, ['pod.mjs', 'web.yaml', 'web.test.mjs',
     'web.spec.mjs', 'web.test.ts']);
   assert.equal(await output(lab, 'node', 'pod.mjs'), 'Running\n');
   await output(lab, 'node', '--test', 'web.test.mjs');
