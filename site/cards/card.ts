@@ -85,7 +85,7 @@ export function wordsOf({ title, below, isYours }: Card): Html {
       ? YOURS : 'var(--ink2)')}`;
 }
 
-const theme = new Theme('light');
+const theme = new Theme();
 
 /** Gives the text of an SVG file. */
 export function cardSvg(card: Card): string {

@@ -2,7 +2,6 @@
 // no stylesheet, so its variables and classes are replaced by what they say.
 import { readFileSync } from 'node:fs';
 
-export type Scheme = 'light' | 'dark';
 export type Family = 'sans' | 'serif' | 'mono';
 
 /** Lettering as a class of art.css sets it; `spacing` is in em. */
@@ -23,18 +22,12 @@ function declarations(text: string): [name: string, value: string][] {
     .map(([, name = '', value = '']) => [name, value.trim()]);
 }
 
-/** Values by variable: '--ink'. The first rule has the light theme, in words
- *  that every browser knows; light-dark() has both. */
-function coloursOf(scheme: Scheme): ReadonlyMap<string, string> {
+/** Returns the light theme's colors by variable name, such as '--ink'. They are
+ *  in the first rule of the stylesheet. */
+function lightColors(): ReadonlyMap<string, string> {
   const css = readFileSync(TOKENS, 'utf8');
   const first = css.slice(css.indexOf(':root {'), css.indexOf('}'));
-  const colours = new Map(declarations(first));
-  if (scheme === 'light') return colours;
-  for (const [name, value] of declarations(css)) {
-    const [, dark] = /^light-dark\([^,]+, ([^)]+)\)$/.exec(value) ?? [];
-    if (dark !== undefined) colours.set(name, dark);
-  }
-  return colours;
+  return new Map(declarations(first));
 }
 
 /** Reads what a declaration changes of a look. */
@@ -57,8 +50,8 @@ export class Theme {
   readonly #colours: ReadonlyMap<string, string>;
   readonly #classes: readonly (readonly [string, Partial<Look>])[];
 
-  constructor(scheme: Scheme) {
-    this.#colours = coloursOf(scheme);
+  constructor() {
+    this.#colours = lightColors();
     const rules = readFileSync(LETTERING, 'utf8')
       .matchAll(/\.art (text|\.\w+) \{([^}]+)\}/g);
     this.#classes = [...rules].map(([, name = '', text = '']) => [

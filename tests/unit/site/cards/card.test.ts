@@ -114,7 +114,7 @@ function lettersOf(picture: string, theme: Theme): readonly number[] {
 }
 
 test('no picture has words below 26 px', async () => {
-  const theme = new Theme('light');
+  const theme = new Theme();
   const cards = [
     COURSE_CARD, CLUSTER_CARD, ...lessons, ...exercises.map(exerciseCard),
     ...failures, ...await questions(),
