@@ -3,8 +3,8 @@
 
 import { z } from 'zod';
 import type { Check } from './check.ts';
+import { HIDDEN } from './hidden-seeds.ts';
 import { parseDuration } from './scenario/duration.ts';
-import { HIDDEN } from './seeds.ts';
 import { shopSchema } from './shop/spec.ts';
 
 const duration = z.string().refine(

@@ -3,6 +3,7 @@
 // key exists only in its CI.
 
 import { digestOf } from '@clusterwright/engine';
+import { HIDDEN } from './hidden-seeds.ts';
 
 export const PUBLIC_KEY = 'ferry';
 
@@ -10,9 +11,6 @@ export const PUBLIC_KEY = 'ferry';
 export function keyId(key: string): string {
   return key === PUBLIC_KEY ? 'public' : digestOf(`key ${key}`).slice(0, 8);
 }
-
-/** How a scenario asks for derived seeds: 'h2' for two of them. */
-export const HIDDEN = /^h([1-8])$/;
 
 /** Those that anybody may read. */
 export function writtenSeeds(seeds: readonly (number | string)[]): number[] {

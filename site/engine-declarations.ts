@@ -3,25 +3,19 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { createRequire } from 'node:module';
-import ts from 'typescript';
+import { componentProgram } from './reference/program.ts';
 
 const ENTRY = 'engine/realm.ts';
 const LIBRARY = 'lib.es2023.d.ts';
 
 function declarations(): Record<string, string> {
   const files: Record<string, string> = {};
-  const program = ts.createProgram([resolve(ENTRY)], {
+  const program = componentProgram([resolve(ENTRY)], {
+    noEmit: false,
     declaration: true,
     emitDeclarationOnly: true,
-    target: ts.ScriptTarget.ES2023,
-    lib: [LIBRARY],
-    module: ts.ModuleKind.ESNext,
-    moduleResolution: ts.ModuleResolutionKind.Bundler,
-    allowImportingTsExtensions: true,
     rewriteRelativeImportExtensions: true,
-    strict: true,
     noCheck: true,
-    types: [],
   });
   program.emit(undefined, (path, text) => {
     // A declaration names its neighbours as they are named on the page.

@@ -11,6 +11,8 @@ const THEME = createCssVariablesTheme({ name: 'tokens' });
 const COLOUR = /--shiki-token-([a-z]+)/;
 
 let highlighter: ReturnType<typeof createHighlighter> | undefined;
+/** The same manifests appear in many scenarios of many exercises. */
+const cache = new Map<string, Promise<Html[]>>();
 
 export function languageOf(name: string): Language {
   const names: Readonly<Record<string, Language>> = {
@@ -26,6 +28,12 @@ export async function highlightedLines(
 ): Promise<Html[]> {
   const text = code.replace(/\n$/, '');
   if (lang === 'text') return text.split('\n').map((line) => html`${line}`);
+  const key = `${lang}\n${text}`;
+  if (!cache.has(key)) cache.set(key, highlight(text, lang));
+  return [...await cache.get(key)!];
+}
+
+async function highlight(text: string, lang: Language): Promise<Html[]> {
   highlighter ??= createHighlighter({
     themes: [THEME], langs: [...LANGUAGES],
   });

@@ -3,6 +3,7 @@
 
 import { isTerminating, readyStatus } from '@clusterwright/engine';
 import type { appsv1, EntryOf, v1 } from '@clusterwright/engine';
+import type { Deed } from './deed-names.ts';
 
 type Stored = EntryOf<'stored'>;
 type Rules = EntryOf<'rules'>;
@@ -108,9 +109,7 @@ export const DEEDS = {
     isInRules: ({ change }) => change.put.some(({ cluster }) =>
       typeof cluster !== 'string' && cluster.length > 1),
   },
-} satisfies Readonly<Record<string, Kind>>;
-
-export type Deed = keyof typeof DEEDS;
+} satisfies Readonly<Record<Deed, Kind>>;
 
 /** Finds the first entry from index `from` on in which `by` did it, or anybody
  *  if `by` is absent. */

@@ -2,7 +2,7 @@
 // exercise is passed.
 
 export { DEEDS } from './deeds.ts';
-export type { Deed } from './deeds.ts';
+export type { Deed } from './deed-names.ts';
 export { playShop, ShopError, spanOf } from './play.ts';
 export type { Done, ShopPlayed } from './play.ts';
 export { shopSchema, shopText } from './spec.ts';

@@ -6,8 +6,9 @@ import type { Exercise } from '../exercise.ts';
 import { parseDuration } from '../scenario/duration.ts';
 import { readStep } from '../scenario/read.ts';
 import { playTrial } from '../trial.ts';
+import type { Deed } from './deed-names.ts';
 import { DEEDS, deedAfter } from './deeds.ts';
-import type { Deed, Write } from './deeds.ts';
+import type { Write } from './deeds.ts';
 import { SEED, shopScenario } from './spec.ts';
 import type { ShopSpec } from './spec.ts';
 

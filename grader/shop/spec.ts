@@ -5,15 +5,14 @@ import { z } from 'zod';
 import type { ScenarioSpec } from '../exercise.ts';
 import { parseDuration } from '../scenario/duration.ts';
 import { readStep } from '../scenario/read.ts';
-import { DEEDS } from './deeds.ts';
-import type { Deed } from './deeds.ts';
+import { DEED_NAMES } from './deed-names.ts';
 import { SHOP_FILES } from './files.ts';
 
 const duration = z.string().refine(
   (text) => parseDuration(text) !== undefined,
   'expected a duration such as 60s or 5m',
 );
-const deed = z.enum(Object.keys(DEEDS) as Deed[]);
+const deed = z.enum(DEED_NAMES);
 
 /**
  * Blanks of a sentence. `old`: the counter that the component was last busy

@@ -3,6 +3,7 @@
 import { workerFailure } from '../load-failure.ts';
 import type { Wanted } from '../requests/request-log.ts';
 import { Frames } from '../worker/frames.ts';
+import { startWorker } from '../worker/start-worker.ts';
 import type { FromCluster, Shown, ToCluster } from './messages.ts';
 
 type Answer = Extract<FromCluster, {
@@ -45,10 +46,7 @@ export class Channel {
   #asked = 0;
 
   constructor({ shown, failed }: Hearing) {
-    this.#worker = new Worker(
-      new URL('../worker/worker.ts', import.meta.url),
-      { type: 'module', name: 'cluster' },
-    );
+    this.#worker = startWorker('cluster');
     this.#worker.addEventListener('message', ({ data }) => {
       const said = data as FromCluster;
       switch (said.kind) {

@@ -2,6 +2,7 @@
 import { Reel } from '../board/reel.ts';
 import { turnsOf } from '../harbour/shop.ts';
 import { workerFailure } from '../load-failure.ts';
+import { startWorker } from '../worker/start-worker.ts';
 import { stretchesOf } from './chapters.ts';
 import type { Stretch } from './chapters.ts';
 import type { Press, RunSaid, RunWanted } from './messages.ts';
@@ -38,10 +39,7 @@ function runOf(
 }
 
 export class Runner {
-  readonly #worker = new Worker(
-    new URL('../worker/worker.ts', import.meta.url),
-    { type: 'module', name: 'shop' },
-  );
+  readonly #worker = startWorker('shop');
   #presses: readonly Press[] = [];
   #id = 0;
 

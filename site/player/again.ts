@@ -2,6 +2,7 @@
 // ended. Loaded when it is asked for.
 import type { LessonRun } from '../lesson-run.ts';
 import { workerFailure } from '../load-failure.ts';
+import { startWorker } from '../worker/start-worker.ts';
 import type { PlayerData } from './data.ts';
 import type { Player } from './element.ts';
 
@@ -23,10 +24,7 @@ const underWay = new WeakMap<Player, () => void>();
 function played(
   wanted: RunWanted, tell: (events: number) => void, signal: AbortSignal,
 ): Promise<PlayerData | undefined> {
-  const worker = new Worker(
-    new URL('../worker/worker.ts', import.meta.url),
-    { type: 'module', name: 'lesson' },
-  );
+  const worker = startWorker('lesson');
   return new Promise<PlayerData | undefined>((resolve, reject) => {
     signal.addEventListener('abort', () => resolve(undefined));
     worker.addEventListener('error', (event) => {

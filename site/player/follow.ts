@@ -4,6 +4,7 @@ import type { LessonRun } from '../lesson-run.ts';
 import { workerFailure } from '../load-failure.ts';
 import { RequestPanel, wantedBy } from '../requests/panel.ts';
 import type { Followed, Wanted } from '../requests/request-log.ts';
+import { startWorker } from '../worker/start-worker.ts';
 import type { PlayerData } from './data.ts';
 
 export interface FollowWanted {
@@ -26,10 +27,7 @@ let asked = 0;
 function follow(
   run: LessonRun, seed: string, wanted: Wanted,
 ): Promise<Followed | undefined> {
-  const own = worker ??= new Worker(
-    new URL('../worker/worker.ts', import.meta.url),
-    { type: 'module', name: 'requests' },
-  );
+  const own = worker ??= startWorker('requests');
   const id = asked += 1;
   const over = new AbortController();
   return new Promise<Followed | undefined>((resolve, reject) => {

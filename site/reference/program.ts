@@ -16,12 +16,15 @@ const OPTIONS: ts.CompilerOptions = {
 const sources = new Map<string, ts.SourceFile | undefined>();
 
 /** Programs share what they have read: the engine is most of each. */
-export function componentProgram(files: readonly string[]): ts.Program {
-  const host = ts.createCompilerHost(OPTIONS, true);
+export function componentProgram(
+  files: readonly string[], overrides: ts.CompilerOptions = {},
+): ts.Program {
+  const options = { ...OPTIONS, ...overrides };
+  const host = ts.createCompilerHost(options, true);
   const read = host.getSourceFile.bind(host);
   host.getSourceFile = (path, ...more) => {
     if (!sources.has(path)) sources.set(path, read(path, ...more));
     return sources.get(path);
   };
-  return ts.createProgram(files, OPTIONS, host);
+  return ts.createProgram(files, options, host);
 }

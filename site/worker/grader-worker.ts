@@ -3,6 +3,7 @@
 import { workerFailure } from '../load-failure.ts';
 import { Frames } from './frames.ts';
 import type { FromWorker, ToWorker } from './messages.ts';
+import { startWorker } from './start-worker.ts';
 
 export interface Hearing {
   hear(said: FromWorker): void;
@@ -15,10 +16,7 @@ export class GraderWorker {
   readonly #frames = new Frames();
 
   constructor({ hear, fail }: Hearing) {
-    this.#worker = new Worker(
-      new URL('./worker.ts', import.meta.url),
-      { type: 'module', name: 'judge' },
-    );
+    this.#worker = startWorker('judge');
     this.#worker.addEventListener('message', ({ data }) => {
       const said = data as FromWorker;
       if (said.kind === 'close-frame') this.#frames.close(said.id);

@@ -2,12 +2,13 @@
 // for. All share this file, so a browser keeps the engine once, however many
 // pages use it.
 import { NOT_LOADED } from './not-loaded.ts';
+import type { WorkerName } from './start-worker.ts';
 
 interface Job {
   readonly hear: (event: MessageEvent) => unknown;
 }
 
-const JOBS: Readonly<Record<string, () => Promise<Job>>> = {
+const JOBS: Readonly<Record<WorkerName, () => Promise<Job>>> = {
   judge: () => import('./page-worker.ts'),
   cluster: () => import('./cluster-worker.ts'),
   lesson: () => import('./lesson-worker.ts'),
@@ -15,7 +16,7 @@ const JOBS: Readonly<Record<string, () => Promise<Job>>> = {
   shop: () => import('./shop-worker.ts'),
 };
 
-const job = JOBS[self.name]!();
+const job = JOBS[self.name as WorkerName]();
 
 job.catch(() => {
   // Errors become an event at the page's end only if nobody catches them.

@@ -1,0 +1,9 @@
+// The keys of DEEDS. They are listed here so that the exercise schema can check
+// them without importing the engine, which would slow down the site's build.
+
+export const DEED_NAMES = [
+  'creates', 'places', 'prepares', 'opens', 'closes', 'restarts', 'removes',
+  'evicts', 'replaces', 'notices', 'gives-up', 'counts', 'shares',
+] as const;
+
+export type Deed = (typeof DEED_NAMES)[number];
