@@ -12,8 +12,14 @@ export interface ShownVerb {
 const ROW = new RegExp("^ {2}'?([\\w-]+)'?: \\{\\n {4}summary:\\s+'((?:[^'\\\\]"
   + "|\\\\.)*)',\\n {4}usage:\\s+[`'](.*?)[`'\\n]", 'gms');
 
-/** `table` is the text of cli/verbs.ts. */
-export function runnerVerbs(table: string): readonly ShownVerb[] {
+/** The files in cli/verbs/table/, in the order of `clusterwright --help`. */
+const TABLES = ['learners', 'teachers', 'cluster-tools', 'maintainers'];
+
+/** `read` returns the text of a file in cli/verbs/table/ by its name. */
+export function runnerVerbs(
+  read: (file: string) => string,
+): readonly ShownVerb[] {
+  const table = TABLES.map((name) => read(`${name}.ts`)).join('\n');
   return [...table.matchAll(ROW)].map(([, name = '', summary = '', usage]) => ({
     name, summary: summary.replace(/\\(.)/g, '$1'),
     words: /^[A-Z][A-Z…]*(?: [A-Z][A-Z…]*)*/.exec(usage ?? '')?.[0] ?? '',

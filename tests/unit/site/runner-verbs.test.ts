@@ -5,10 +5,10 @@ import { test } from 'node:test';
 import { VERBS } from '../../../cli/verbs.ts';
 import { runnerVerbs } from '../../../site/runner-verbs.ts';
 
-const TABLE = join(import.meta.dirname, '../../../cli/verbs.ts');
+const TABLES = join(import.meta.dirname, '../../../cli/verbs/table');
 
 test('the runner\'s page lists each verb of the runner', () => {
-  const verbs = runnerVerbs(readFileSync(TABLE, 'utf8'));
+  const verbs = runnerVerbs((file) => readFileSync(join(TABLES, file), 'utf8'));
   const shown = verbs.map(({ name, summary }) => [name, summary]);
   assert.deepEqual(shown, Object.entries(VERBS)
     .map(([name, { summary }]) => [name, summary]));

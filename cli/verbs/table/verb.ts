@@ -1,0 +1,21 @@
+// One row of the table of verbs. Rows import their verb only when it runs, so
+// that the help starts without loading the engine.
+
+import type { Terminal } from '../../terminal/terminal.ts';
+
+/** The site's runner page reads `summary` and `usage` from the source text of
+ *  the rows, so keep them first, in this order, as single string literals. */
+export interface Verb {
+  /** One line for the list of verbs, in lower case and without a period. */
+  readonly summary: string;
+  /** What follows the verb's name in the usage line. */
+  readonly usage: string;
+  /** The rest of the verb's help, in lines of at most 80 columns. */
+  readonly details: string;
+  readonly run: (
+    args: readonly string[],
+    terminal: Terminal,
+  ) => Promise<number>;
+}
+
+export type VerbTable = Readonly<Record<string, Verb>>;
