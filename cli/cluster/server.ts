@@ -32,6 +32,10 @@ export interface ServerOptions {
   readonly slots?: Readonly<Record<string, SlotFill>>;
   /** Folder that keeps the cluster over restarts. */
   readonly data?: string | undefined;
+  /** Starts with what is left if `data` has lost confirmed writes. */
+  readonly recover?: boolean | undefined;
+  /** Receives a message for anything in `data` that is dropped or replaced. */
+  readonly warn?: (message: string) => void;
   readonly limits?: Partial<Limits & Bounds>;
   /** Hears what is stored, started and logged, as it happens. */
   readonly heard?: (entry: JournalEntry) => void;
@@ -87,11 +91,11 @@ async function start(
   options: ServerOptions,
   undos: Undo[],
 ): Promise<Omit<RunningServer, 'stop'>> {
-  const { address = LOOPBACK, speed = 1, data, heard } = options;
+  const { address = LOOPBACK, speed = 1, data, heard, recover, warn } = options;
   const slots = slotsOf(options);
   const limits = { ...LIMITS, ...BOUNDS, ...options.limits };
   const folder = data === undefined ? undefined
-    : (await import('./data/folder.ts')).openFolder(data);
+    : (await import('./data/folder.ts')).openFolder(data, { recover, warn });
   undos.push(() => folder?.close());
   const last = folder?.settings;
   const secrets = last?.secrets ?? newSecrets();

@@ -19,6 +19,7 @@ const OPTIONS = {
   nodes: { type: 'string' },
   speed: { type: 'string' },
   data: { type: 'string' },
+  recover: { type: 'boolean' },
   page: { type: 'boolean' },
   without: { type: 'string', multiple: true },
   with: { type: 'string' },
@@ -61,8 +62,13 @@ function optionsOf(read: Read): ServerOptions {
   }
   const data = read.text('data');
   if (data === '') throw new UsageError('--data: expected a folder');
+  const recover = read.isOn('recover');
+  if (recover && data === undefined) {
+    throw new UsageError('--recover: expected --data DIR as well, to name the '
+      + 'folder to recover');
+  }
   return {
-    address, data,
+    address, data, recover,
     port: numberOf(read, 'port', 0, 65_535),
     nodes: numberOf(read, 'nodes', 0, 5_000),
     speed: numberOf(read, 'speed', 1, SPEED_MAX),
@@ -118,8 +124,16 @@ async function serve(run: Run, terminal: Terminal): Promise<void> {
     if (trouble !== undefined) troubles.set(actor, `${actor}: ${text}`);
     if (!isInteractive) terminal.say(` ${actor}: ${cleanLine(text)}`);
   };
+  // Warnings are printed at once, because the start can still fail. A terminal
+  // repeats them in the banner, because each redraw clears the screen.
+  const warnings: string[] = [];
+  const warn = (message: string): void => {
+    terminal.complain(`warning: ${message}`);
+    if (isInteractive) warnings.push(message);
+  };
   const server = await startServer({
-    ...options, heard, slots: learner ? { [learner.slot]: learner.fill } : {},
+    ...options, heard, warn,
+    slots: learner ? { [learner.slot]: learner.fill } : {},
   });
   let page: Page | undefined;
   let timer: ReturnType<typeof setInterval> | undefined;
@@ -130,6 +144,7 @@ async function serve(run: Run, terminal: Terminal): Promise<void> {
     });
     const banner = (): string[] => [
       ...bannerLines({ ...run, server, pageUrl: page?.url }, terminal),
+      ...warnings.map((text) => row('warning', text, terminal)),
       ...[...troubles.values()].map((text) => row('trouble', text, terminal)),
     ];
     if (!isInteractive) terminal.say(banner().join('\n'));

@@ -6,19 +6,24 @@ import { dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { parsedJson } from '../../json.ts';
 import { UsageError } from '../../terminal/arguments.ts';
-import { CREDENTIAL_FILES } from '../access/secrets.ts';
+import { CREDENTIAL_FILES, KUBECONFIG } from '../access/secrets.ts';
 import {
   inFolder, readIfThere, replaceFile, syncFolder, UNFINISHED,
 } from './files.ts';
+import type { LoadOptions } from './load-log.ts';
 import { lock, LOCK } from './lock.ts';
 import { checkVersion, VERSION } from './records.ts';
 import type { Saved } from './records.ts';
+import { BACKUP_NAME } from './recovery.ts';
 import { StoreFile } from './store-file.ts';
+import { watermarkPath } from './watermark.ts';
 
 const SETTINGS = 'cluster.json';
 const STORE = 'store.log';
 const OWNER_ONLY_FOLDER = 0o700;
-const OWN_NAMES = [SETTINGS, STORE, LOCK, ...CREDENTIAL_FILES];
+const OWN_NAMES = [
+  SETTINGS, STORE, watermarkPath(STORE), LOCK, ...CREDENTIAL_FILES,
+];
 /** Names that systems put into a folder that looks empty. */
 const HARMLESS = ['lost+found', '.DS_Store'];
 
@@ -26,6 +31,9 @@ const keyPair = z.object({ cert: z.string(), key: z.string() });
 const settings = z.object({
   port: z.int(),
   nodes: z.int(),
+  /** True if the last server kept a watermark. Releases without watermarks
+   *  drop this field when they start. */
+  watermark: z.boolean().optional(),
   secrets: z.object({
     authority: keyPair, admin: keyPair, token: z.string(),
     signingKey: z.string(),
@@ -47,12 +55,24 @@ export interface DataFolder {
 }
 
 /** Makes the folder if need be, and locks it. Throws a UsageError. */
-export function openFolder(given: string): DataFolder {
+export function openFolder(
+  given: string,
+  options: Pick<LoadOptions, 'recover' | 'warn'> = {},
+): DataFolder {
   const path = resolve(given);
   const unlock = inFolder(path, () => claim(path));
   try {
     const found = inFolder(path, () => readSettings(path));
-    const opened = StoreFile.open(join(path, STORE));
+    const opened = StoreFile.open(join(path, STORE), {
+      ...options,
+      expectsLog: found !== undefined || fs.existsSync(join(path, KUBECONFIG)),
+      keptWatermark: found && found.watermark === true,
+    });
+    if (found === undefined && opened.saved !== undefined) {
+      options.warn?.(`${join(path, SETTINGS)} is missing. The objects are `
+        + 'kept, but the cluster gets new credentials, and its port and number '
+        + 'of nodes are reset. Old kubeconfigs and tokens no longer work.');
+    }
     return {
       path, settings: found, store: opened.file,
       takeSaved() {
@@ -61,7 +81,8 @@ export function openFolder(given: string): DataFolder {
         return saved;
       },
       keep(next) {
-        const text = JSON.stringify({ version: VERSION, ...next }, null, 2);
+        const text = JSON.stringify(
+          { version: VERSION, ...next, watermark: true }, null, 2);
         inFolder(path, () =>
           replaceFile(join(path, SETTINGS), [Buffer.from(`${text}\n`)]));
       },
@@ -84,6 +105,7 @@ function claim(path: string): () => void {
   // Servers make the lock first, so files without one are somebody else's.
   const own = names.includes(LOCK) ? OWN_NAMES : [];
   const stranger = names.find((name) => !HARMLESS.includes(name)
+    && !(own.length > 0 && BACKUP_NAME.test(name))
     && !own.some((each) => name === each || name === each + UNFINISHED));
   if (readSettings(path) === undefined && stranger !== undefined) {
     throw new UsageError(`${path} has ${stranger} and no cluster: choose an `

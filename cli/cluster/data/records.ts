@@ -19,7 +19,7 @@ export interface Commit {
   readonly deleted: readonly string[];
 }
 
-interface Head {
+export interface Head {
   readonly version: number;
   readonly revision: Revision;
   readonly at: number;
@@ -43,11 +43,19 @@ export interface Read {
   readonly length: number;
 }
 
+/** Says which data cannot be read. The caller adds what the user can do. */
+export class Damage extends Error {
+  override readonly name = 'Damage';
+}
+
 const SUM_LENGTH = 8;
 const NEWLINE = 0x0a;
 
 export function lineOf(record: Head | KeyValue | Commit): Buffer {
-  const json = JSON.stringify(record);
+  return checksummed(JSON.stringify(record));
+}
+
+export function checksummed(json: string): Buffer {
   return Buffer.from(`${sumOf(json)} ${json}\n`);
 }
 
@@ -65,15 +73,14 @@ export function checkVersion(version: number, folder: string): void {
 }
 
 /**
- * Reads a whole file. A crash can tear only what was not durable yet, and that
- * was confirmed to nobody: it is left out. Damage anywhere else would lose
- * confirmed writes, and throws a UsageError.
+ * Reads a log up to its last intact commit. Throws Damage if the log itself
+ * shows that synced data is unreadable or missing. Only the watermark can show
+ * whether the end of the log is complete.
  */
 export function readRecords(bytes: Buffer, path: string): Read {
   const lines = new Lines(bytes);
-  const damaged = (at: number): UsageError => new UsageError(`${path} is `
-    + `damaged at byte ${at}: put a copy in its place, or delete it to begin `
-    + 'with an empty cluster');
+  const damaged = (at: number): Damage =>
+    new Damage(`${path} is damaged at byte ${at}`);
   const whole = <T>(): T => {
     const { at } = lines;
     const record = lines.next<T>();
@@ -81,18 +88,24 @@ export function readRecords(bytes: Buffer, path: string): Read {
     return record;
   };
   const head = whole<Head>();
+  if (head.version === undefined) throw damaged(0);
   checkVersion(head.version, path);
   const keys = new Map<string, KeyValue>();
   for (let i = 0; i < head.keys; i += 1) {
+    const { at } = lines;
     const each = whole<KeyValue>();
+    if (each.key === undefined || keys.has(each.key)) throw damaged(at);
     keys.set(each.key, each);
   }
   const base = lines.at;
   let length = base;
   let last: Head | Commit = head;
   for (let next = lines.next<Commit>(); next; next = lines.next<Commit>()) {
-    for (const each of next.put) keys.set(each.key, each);
-    for (const key of next.deleted) keys.delete(key);
+    if (!follows(next, last.revision, length)) {
+      throw new Damage(`${path} has missing or misplaced records before byte ${
+        lines.at}`);
+    }
+    applyCommit(keys, next);
     last = next;
     length = lines.at;
   }
@@ -103,7 +116,23 @@ export function readRecords(bytes: Buffer, path: string): Read {
   return { saved: { revision, at, keys: [...keys.values()] }, base, length };
 }
 
-class Lines {
+export function applyCommit(keys: Map<string, KeyValue>, commit: Commit): void {
+  for (const each of commit.put) keys.set(each.key, each);
+  for (const key of commit.deleted) keys.delete(key);
+}
+
+/** Tells whether the server could have written this commit at `offset`, right
+ *  after revision `previous`. */
+function follows(commit: Commit, previous: Revision, offset: number): boolean {
+  const { revision, durable, put, deleted } = commit;
+  if (durable === undefined || durable > offset) return false;
+  const step = revision - previous;
+  if (put.length + deleted.length === 0) return step === 0;
+  // A restart syncs the whole log, and then skips one revision.
+  return step === 1 || (step === 2 && durable === offset);
+}
+
+export class Lines {
   /** Offset of the next line. */
   at = 0;
   readonly #bytes: Buffer;

@@ -3,14 +3,22 @@
 
 import fs from 'node:fs';
 import { dirname } from 'node:path';
+import { crc32 } from 'node:zlib';
 import type { Change } from '../../../engine/serving.ts';
-import { inFolder, readIfThere, replaceFile, writeAll } from './files.ts';
-import { lineOf, linesOf, readRecords } from './records.ts';
+import { inFolder, replaceFile, writeAll } from './files.ts';
+import { loadLog } from './load-log.ts';
+import type { LoadedLog, LoadOptions } from './load-log.ts';
+import { lineOf, linesOf } from './records.ts';
 import type { Commit, Saved } from './records.ts';
+import { advanceWatermark, revisionOnly, saveWatermark } from './watermark.ts';
+import type { Watermark } from './watermark.ts';
 
 /** Bytes of commits that a file may have besides as many as its keys had. */
 const SLACK_BYTES = 16 * 1024 * 1024;
-const EMPTY: Saved = { revision: 0, at: 0, keys: [] };
+
+export interface OpenOptions extends LoadOptions {
+  readonly slackBytes?: number | undefined;
+}
 
 /** Methods throw a UsageError if the disk refuses. The end of the file is
  *  unknown then, so that nothing but `close` may follow. */
@@ -25,18 +33,19 @@ export class StoreFile {
   #base: number;
   #length: number;
   #durable: number;
+  /** CRC-32 of the whole file. */
+  #checksum: number;
 
-  /** Makes the file if there is none. `saved` is undefined if nothing was ever
-   *  committed to it. */
+  /** Makes the file if there never was one. `saved` is undefined if nothing was
+   *  ever committed to it. Throws a UsageError if confirmed writes are gone. */
   static open(
     path: string,
-    slackBytes = SLACK_BYTES,
+    { slackBytes = SLACK_BYTES, ...options }: OpenOptions = {},
   ): { file: StoreFile; saved: Saved | undefined } {
     return inFolder(dirname(path), () => {
-      if (!fs.existsSync(path)) replaceFile(path, linesOf(EMPTY));
-      const { saved, base, length } = readRecords(readIfThere(path)!, path);
-      fs.truncateSync(path, length);
-      const file = new StoreFile(path, slackBytes, saved, base, length);
+      const log = loadLog(path, options);
+      const { saved } = log;
+      const file = new StoreFile(path, slackBytes, log);
       return { file, saved: saved.revision === 0 ? undefined : saved };
     });
   }
@@ -44,19 +53,19 @@ export class StoreFile {
   private constructor(
     path: string,
     slackBytes: number,
-    { revision }: Saved,
-    base: number,
-    length: number,
+    { saved, base, length, checksum }: LoadedLog,
   ) {
     this.#path = path;
     this.#slackBytes = slackBytes;
-    this.#revision = revision;
+    this.#revision = saved.revision;
     this.#base = base;
     this.#length = length;
     this.#durable = length;
+    this.#checksum = checksum;
     this.#fd = fs.openSync(path, 'a');
     // Clients are about to read what a killed process left in the page cache.
     fs.fdatasyncSync(this.#fd);
+    saveWatermark(path, this.#watermark());
   }
 
   /** Takes the changes of one revision. */
@@ -69,10 +78,10 @@ export class StoreFile {
   write(at: number, present: () => Omit<Saved, 'at'>): void {
     if (this.#waiting.length === 0) return;
     const commits = this.#waiting.splice(0);
-    this.#revision = commits.at(-1)![0]!.revision;
     if (this.#length > 2 * this.#base + this.#slackBytes) {
       return this.#onDisk(() => this.#replace({ ...present(), at }));
     }
+    this.#revision = commits.at(-1)![0]!.revision;
     this.#append(commits.map((changes) => ({
       revision: changes[0]!.revision, at, durable: this.#durable,
       put: changes.flatMap(({ now }) => now ?? []),
@@ -83,7 +92,10 @@ export class StoreFile {
   /** Makes what was written outlive the machine's power. */
   sync(): void {
     if (this.#durable === this.#length) return;
-    this.#onDisk(() => fs.fdatasyncSync(this.#fd));
+    this.#onDisk(() => {
+      fs.fdatasyncSync(this.#fd);
+      advanceWatermark(this.#path, this.#watermark());
+    });
     this.#durable = this.#length;
   }
 
@@ -96,6 +108,7 @@ export class StoreFile {
       deleted: [],
     }]);
     this.sync();
+    this.#onDisk(() => saveWatermark(this.#path, this.#watermark()));
   }
 
   close(): void {
@@ -107,16 +120,36 @@ export class StoreFile {
     const bytes = Buffer.concat(commits.map(lineOf));
     this.#onDisk(() => writeAll(this.#fd, bytes));
     this.#length += bytes.length;
+    this.#checksum = crc32(bytes, this.#checksum);
   }
 
   #replace(saved: Saved): void {
+    // A crash can leave either log, so the watermark must accept both.
+    this.sync();
+    saveWatermark(this.#path, revisionOnly(this.#revision));
     // Windows replaces no file that is open.
     this.close();
-    replaceFile(this.#path, linesOf(saved));
+    this.#checksum = 0;
+    replaceFile(this.#path, this.#summed(linesOf(saved)));
+    this.#revision = saved.revision;
     this.#fd = fs.openSync(this.#path, 'a');
     this.#base = fs.fstatSync(this.#fd).size;
     this.#length = this.#base;
     this.#durable = this.#base;
+    saveWatermark(this.#path, this.#watermark());
+  }
+
+  *#summed(lines: Iterable<Buffer>): Generator<Buffer> {
+    for (const line of lines) {
+      this.#checksum = crc32(line, this.#checksum);
+      yield line;
+    }
+  }
+
+  #watermark(): Watermark {
+    return {
+      revision: this.#revision, bytes: this.#length, checksum: this.#checksum,
+    };
   }
 
   #onDisk(work: () => void): void {

@@ -4,8 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import type { TestContext } from 'node:test';
+import { gunzipSync } from 'node:zlib';
 import { isPodReady } from '#cluster';
 import type { v1 } from '#cluster';
+import { newSecrets } from '../../../../cli/cluster/access/secrets.ts';
 import { startServer } from '../../../../cli/cluster/server.ts';
 import type { ServerOptions } from '../../../../cli/cluster/server.ts';
 import { ask, until } from '../../../harness/served.ts';
@@ -193,4 +195,38 @@ test('kill -9 amid writes loses none that was confirmed', async (t) => {
   assert.ok(confirmed.size >= 100);
   const lost = [...confirmed].filter(([name, is]) => found.get(name) !== is);
   assert.deepEqual(lost, []);
+});
+
+test('a folder from before watermarks opens with all its data', async (t) => {
+  for (const [name, maps] of [['stopped', 'abc'], ['killed', 'abcd']]) {
+    const data = join(scratch, `old-${name}`);
+    const secrets = newSecrets();
+    fs.mkdirSync(data);
+    fs.writeFileSync(join(data, 'cluster.json'),
+      JSON.stringify({ version: 1, port: 1, nodes: 0, secrets }));
+    fs.writeFileSync(join(data, 'store.log'), gunzipSync(
+      fs.readFileSync(new URL(`format-1/${name}.log.gz`, import.meta.url))));
+    const server = await started(t, `old-${name}`, { warn: assert.fail });
+    const { items } = (await ask({ url: server.url, secrets }, MAPS)).json;
+    assert.deepEqual(items.flatMap((each) => each.data['text'] ?? []),
+      [...maps!].map((map) => `Grüße ${map}`));
+  }
+});
+
+test('a cluster whose log is gone works again after recovery', async (t) => {
+  const first = await started(t, 'lost');
+  const before = (await create(first, 'a')).json.metadata;
+  await first.stop();
+  fs.rmSync(join(scratch, 'lost', 'store.log'));
+  await assert.rejects(started(t, 'lost'), /store.log is missing.*--recover/);
+  const warn = t.mock.fn();
+  const { url } = await started(t, 'lost', { recover: true, warn });
+  assert.match(warn.mock.calls[0]!.arguments[0], /Recovered 0 objects/);
+  const { code, json } = await until(async () => {
+    const made = await create({ url, secrets: first.secrets }, 'a');
+    return made.code === 404 ? undefined : made;
+  }, t.signal);
+  assert.equal(code, 201);
+  assert.ok(
+    Number(json.metadata.resourceVersion) > Number(before.resourceVersion));
 });

@@ -1,7 +1,5 @@
 import assert from 'node:assert/strict';
-import {
-  mkdtempSync, readFileSync, rmSync, statSync, writeFileSync,
-} from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
@@ -15,7 +13,7 @@ after(() => rmSync(scratch, { recursive: true }));
 /** Makes a store whose commits go to a new file. */
 function kept(name: string, slackBytes?: number) {
   const path = join(scratch, name);
-  const { file } = StoreFile.open(path, slackBytes);
+  const { file } = StoreFile.open(path, { slackBytes });
   const store = createStore();
   const present = () =>
     ({ revision: store.revision, keys: store.range('', '~').found });
@@ -48,9 +46,6 @@ test('a file that is cut anywhere gives the commits before the cut', () => {
     assert.equal(valuesIn(bytes.subarray(0, end)),
       states.findLast(({ size }) => size <= end)!.values);
   }
-  writeFileSync(path, bytes.subarray(0, -5));
-  StoreFile.open(path).file.close();
-  assert.equal(statSync(path).size, states[2]!.size);
 });
 
 test('a changed byte in what was confirmed is never passed over', () => {

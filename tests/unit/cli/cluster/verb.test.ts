@@ -48,6 +48,7 @@ test('a command line that cannot be meant gets one sentence', async () => {
     ['--address here', '--address: expected an IP address'],
     ['--without kubelet/node-9', 'expected a slot on one of the 3 nodes'],
     ['--without kube-scheduler,etcd', 'the slot etcd has to keep'],
+    ['--recover', '--recover: expected --data DIR'],
     ['--file a.ts', '--file: expected --with EXERCISE'],
   ] as const) {
     const said = await ran('cluster', ...line.split(' '));

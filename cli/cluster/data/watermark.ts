@@ -1,0 +1,64 @@
+// The watermark records how much of store.log has been synced, in a file of its
+// own. A log cannot show that its own end is missing, because a shorter log is
+// a valid log too.
+
+import fs from 'node:fs';
+import { crc32 } from 'node:zlib';
+import { z } from 'zod';
+import { readIfThere, replaceFile } from './files.ts';
+import { checksummed, Lines } from './records.ts';
+
+const schema = z.object({
+  /** Last revision that clients may have seen. */
+  revision: z.int().min(0),
+  /** Length and CRC-32 of the part of the log that has been synced. */
+  bytes: z.int().min(0),
+  checksum: z.int().min(0),
+});
+
+export type Watermark = z.infer<typeof schema>;
+
+/** Every watermark is padded to this length, so that an update overwrites one
+ *  disk sector and never resizes the file. */
+const JSON_LENGTH = 118;
+
+export function watermarkPath(logPath: string): string {
+  return `${logPath}.watermark`;
+}
+
+/** Makes a watermark that accepts any log that reaches this revision. */
+export function revisionOnly(revision: number): Watermark {
+  return { revision, bytes: 0, checksum: 0 };
+}
+
+/** Tells whether a log starts with the bytes that the watermark describes. */
+export function isCovered(log: Buffer, watermark: Watermark): boolean {
+  const { bytes, checksum } = watermark;
+  return log.length >= bytes && crc32(log.subarray(0, bytes)) === checksum;
+}
+
+export function readWatermark(
+  logPath: string,
+): Watermark | 'missing' | 'damaged' {
+  const bytes = readIfThere(watermarkPath(logPath));
+  if (bytes === undefined) return 'missing';
+  return schema.safeParse(new Lines(bytes).next()).data ?? 'damaged';
+}
+
+/** Replaces the file atomically, and syncs it. */
+export function saveWatermark(logPath: string, watermark: Watermark): void {
+  replaceFile(watermarkPath(logPath), [encoded(watermark)]);
+}
+
+/**
+ * Overwrites the file without a sync, which would double the cost of a write.
+ * The update survives `kill -9`. A power failure can leave an earlier value,
+ * which is safe because the log is always synced first.
+ */
+export function advanceWatermark(logPath: string, watermark: Watermark): void {
+  fs.writeFileSync(watermarkPath(logPath), encoded(watermark), { flag: 'r+' });
+}
+
+function encoded(watermark: Watermark): Buffer {
+  return checksummed(JSON.stringify(watermark).padEnd(JSON_LENGTH));
+}
