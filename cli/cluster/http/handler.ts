@@ -116,16 +116,20 @@ export class Handler {
     const route = path === '/metrics' ? this.#tellMetrics
       : plugs.route?.(request);
     // Tokens of accounts are checked by the engine. It is asked before a
-    // body is read or a plug runs, so that a made-up token costs nothing.
+    // watch opens or a plug runs, so that a made-up token costs nothing.
     const isUnproven = sender.credentials.token !== undefined
-      && (method !== 'GET' || about?.verb === 'watch');
+      && about?.verb === 'watch';
     if (route !== undefined || isUnproven) {
       const isOwnPath = route !== undefined && about === undefined;
       const refusal = await refusalOf(sender, isOwnPath ? path : '/version');
       if (refusal !== undefined) return writeAnswer(response, refusal);
     }
     if (route === undefined) {
-      return this.#forward(exchange, sender, await plugs.encoder?.(request));
+      const refusal = await writeRefusalOf(sender, exchange);
+      if (refusal?.code === 401) return writeAnswer(response, refusal);
+      const encoder = await plugs.encoder?.(request);
+      return refusal === undefined ? this.#forward(exchange, sender, encoder)
+        : writeAnswer(response, refusal, encoder);
     }
     clearTimeout(exchange.deadline);
     await route(response, sender);
@@ -215,4 +219,19 @@ async function refusalOf(
   if (isMaster(sender.credentials)) return undefined;
   const answer = await sender.http({ method: 'GET', path });
   return answer.code === 200 || answer.code === 404 ? undefined : answer;
+}
+
+/** Returns the engine's refusal if the sender may not make this write. The
+ *  engine is asked without the body, so that no body of any type is buffered or
+ *  decoded for a sender who is not authorized. */
+async function writeRefusalOf(
+  sender: Sender,
+  { request, method }: Exchange,
+): Promise<HttpResponse | undefined> {
+  if (method === 'GET' || isMaster(sender.credentials)) return undefined;
+  const { accept = '' } = request.headers;
+  const answer = await sender.http({
+    method, path: request.url!, headers: { accept, expect: '100-continue' },
+  });
+  return answer.code === 100 ? undefined : answer;
 }

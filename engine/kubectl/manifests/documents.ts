@@ -70,12 +70,19 @@ function* yamlValues(text: string, repeated: string[]): Generator<unknown> {
 function* parsed(text: string, lines: LineCounter): Generator<CST.Token> {
   const parser = new Parser(lines.addNewLine);
   lines.addNewLine(0);
-  for (const token of tokensOf(text)) yield* parser.next(token);
+  for (const token of tokensOf(text)) {
+    yield* parser.next(token);
+    // The stack has the document and each node that is still open. Stopping
+    // here avoids building a huge tree only to refuse it.
+    const tooDeep = parser.stack[DEPTH_MAX + 1];
+    if (tooDeep !== undefined) throw depthProblem(tooDeep, lines);
+  }
   yield* parser.end();
 }
 
 /** Passes tokens on, unless one is nested so deeply that whoever walks it
- *  would come to the end of some host's stack. */
+ *  would come to the end of some host's stack. A finished tree can be deeper
+ *  than the parser's stack was, because a node may turn out to be a key. */
 function* notTooDeep(
   tokens: Iterable<CST.Token>,
   lines: LineCounter,
@@ -84,15 +91,17 @@ function* notTooDeep(
     const open: [CST.Token, number][] = [[token, 0]];
     for (let next = open.pop(); next !== undefined; next = open.pop()) {
       const [inner, depth] = next;
-      if (depth > DEPTH_MAX) {
-        const { line } = lines.linePos(inner.offset);
-        throw new YamlProblem(`yaml: line ${line}: exceeded max depth of ${
-          DEPTH_MAX}`);
-      }
+      if (depth > DEPTH_MAX) throw depthProblem(inner, lines);
       for (const child of childrenOf(inner)) open.push([child, depth + 1]);
     }
     yield token;
   }
+}
+
+function depthProblem({ offset }: CST.Token, lines: LineCounter): YamlProblem {
+  const { line } = lines.linePos(offset);
+  return new YamlProblem(
+    `yaml: line ${line}: exceeded max depth of ${DEPTH_MAX}`);
 }
 
 function childrenOf(token: CST.Token): readonly CST.Token[] {

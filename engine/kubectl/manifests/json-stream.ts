@@ -16,10 +16,12 @@ export function splitJson(
   const values: unknown[] = [];
   let start = 0;
   let depth = 0;
-  const marks = /"(?:[^"\\]|\\.)*"|[{}[\]]/g;
+  // The closing quote is optional. Otherwise a string that never ends would be
+  // scanned again from each quote inside it, which takes quadratic time.
+  const marks = /"(?:[^"\\]|\\.)*"?|[{}[\]]/g;
   for (let found = marks.exec(text); found !== null; found = marks.exec(text)) {
     const [mark] = found;
-    if (mark.length > 1) continue;
+    if (mark.startsWith('"')) continue;
     depth += mark === '{' || mark === '[' ? 1 : -1;
     if (depth > depthMax) {
       throw new YamlProblem(`exceeded max depth of ${depthMax}`);

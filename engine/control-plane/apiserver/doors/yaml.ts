@@ -29,10 +29,13 @@ export function httpDoorWith({ read, write }: Yaml): typeof answerHttp {
     ...[registry, request, peer, letIn]: Parameters<typeof answerHttp>
   ): Process<HttpResponse> {
     try {
-      return yield* answerHttp(registry, withJson(request, read), peer, letIn);
+      // Parsing is expensive, so authentication and authorization come first.
+      const asker = letIn === undefined ? peer : yield* letIn;
+      if (asksToContinue(request)) return { code: 100, headers: {}, body: '' };
+      return yield* answerHttp(registry, withJson(request, read), asker);
     } catch (error) {
       if (!isApiError(error)) throw error;
-      return yield* refusedAfter(letIn, failure(error));
+      return failure(error);
     }
   }
   return function* (registry, request, peer, letIn) {
@@ -50,17 +53,11 @@ export function httpDoorWith({ read, write }: Yaml): typeof answerHttp {
   };
 }
 
-/** Gives the refusal of a body only to clients that may send one at all. */
-function* refusedAfter(
-  letIn: Process<unknown> | undefined, refusal: HttpResponse,
-): Process<HttpResponse> {
-  try {
-    if (letIn !== undefined) yield* letIn;
-    return refusal;
-  } catch (error) {
-    if (!isApiError(error)) throw error;
-    return failure(error);
-  }
+/** Tells whether the sender only asks if it may send a body, as HTTP clients do
+ *  with `Expect: 100-continue`. */
+function asksToContinue(request: HttpRequest): boolean {
+  return request.body === undefined
+    && headerOf(request, 'expect') === '100-continue';
 }
 
 /** Turns a body of YAML into its value. Throws BadRequest if it has none. */

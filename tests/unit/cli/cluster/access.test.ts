@@ -136,3 +136,23 @@ test('a web page gets nothing, even with a certificate', async () => {
   const own = { origin: server.url };
   assert.equal(await codeOf('/version', { headers: own }), 200);
 });
+
+test('a write is authorized before its body is read or decoded', async () => {
+  const senders = [
+    { token: await tokenOfNew('no-rights') },
+    { certificate: clientCertificate(server.secrets.authority, 'kim', []) },
+  ];
+  const bodies = [
+    ['application/vnd.kubernetes.protobuf', 'not protobuf'],
+    ['application/yaml', 'a: ['], ['application/json', '{'],
+    ['application/json', ' '.repeat(3 * 1024 * 1024 + 1)],
+  ] as const;
+  for (const sender of senders) {
+    for (const [type, body] of bodies) {
+      const { code, json } = await ask(server, `${DEFAULT}/configmaps`,
+        { ...sender, body, headers: { 'content-type': type } });
+      assert.equal(code, 403, type);
+      assert.match(json.message, /cannot create resource "configmaps"/);
+    }
+  }
+});

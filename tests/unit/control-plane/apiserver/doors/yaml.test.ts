@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { Parser } from 'yaml';
 import type { Status } from '../../../../../engine/machinery/api/meta.ts';
 import { ControlPlane } from '../../../../harness/control-plane.ts';
 
@@ -35,4 +36,18 @@ test('refuses bad YAML, but first a user who may not write', () => {
   assert.match(send({}).message!, /^error decoding YAML: yaml: did not find/);
   assert.equal(send({ 'Impersonate-User': 'alice' }).code, 403);
   assert.deepEqual(plane.troubles, []);
+});
+
+test('does not parse the YAML of a user who may not write', (t) => {
+  const next = t.mock.method(Parser.prototype, 'next');
+  for (const [method, path, type] of [
+    ['POST', MAPS, YAML], ['PUT', `${MAPS}/a`, YAML],
+    ['PATCH', `${MAPS}/a`, 'application/apply-patch+yaml'],
+    ['DELETE', `${MAPS}/a`, YAML],
+  ] as const) {
+    const headers = { 'Content-Type': type, 'Impersonate-User': 'alice' };
+    const body = `a: ${method}`;
+    const { code } = plane.http({ method, path, headers, body });
+    assert.deepEqual([method, code, next.mock.callCount()], [method, 403, 0]);
+  }
 });
