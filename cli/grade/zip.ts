@@ -6,25 +6,17 @@
 import { crc32, inflateRawSync } from 'node:zlib';
 import { byName, utf8Of } from './folder.ts';
 import type { Folder, SavedFile } from './folder.ts';
+import { entriesOf, ZipError } from './zip-directory.ts';
+import type { Entry } from './zip-directory.ts';
 
-const END = 0x06054b50;
-const END_BYTES = 22;
-const COMMENT_MAX = 0xffff;
-const LISTED = 0x02014b50;
-const LISTED_BYTES = 46;
+export { ZipError };
+
 const LOCAL = 0x04034b50;
 const LOCAL_BYTES = 30;
-/** What stands where a number needs the longer form, Zip64. */
-const TOO_LARGE = 0xffffffff;
 
 const ENCRYPTED = 1;
 const STORED = 0;
 const DEFLATED = 8;
-
-/** Why it cannot be read; a part of a sentence. */
-export class ZipError extends Error {
-  override readonly name = 'ZipError';
-}
 
 interface Tree {
   readonly folders: Map<string, Tree>;
@@ -34,7 +26,8 @@ interface Tree {
 /** The folder that was packed. ZipError. */
 export function zipFolder(zip: Buffer): Folder {
   const root: Tree = { folders: new Map(), files: new Map() };
-  for (const { path, file } of listedIn(zip)) {
+  for (const entry of entriesOf(zip)) {
+    const path = pathOf(entry.name);
     const names = path.split(/[/\\]/).filter((name) => name !== '');
     // macOS adds what only macOS reads.
     if (names.length === 0 || names[0] === '__MACOSX') continue;
@@ -47,7 +40,7 @@ export function zipFolder(zip: Buffer): Folder {
       tree.folders.set(name, next);
       tree = next;
     }
-    if (last !== undefined) tree.files.set(last, file);
+    if (last !== undefined) tree.files.set(last, fileOf(zip, entry));
   }
   return folderOf(root);
 }
@@ -64,50 +57,10 @@ function folderOf({ folders, files }: Tree): Folder {
   };
 }
 
-interface Listed {
-  readonly path: string;
-  readonly file: SavedFile;
-}
-
-function listedIn(zip: Buffer): Listed[] {
-  const end = endOf(zip);
-  const count = zip.readUInt16LE(end + 10);
-  let at = zip.readUInt32LE(end + 16);
-  if (at === TOO_LARGE) {
-    throw new ZipError('is a zip of more than 4 GB: unpack it');
-  }
-  return Array.from({ length: count }, () => {
-    if (at + LISTED_BYTES > zip.length || zip.readUInt32LE(at) !== LISTED) {
-      throw new ZipError('is damaged: pack it again');
-    }
-    const from = at + LISTED_BYTES;
-    const nameEnd = from + zip.readUInt16LE(at + 28);
-    const listed = {
-      path: pathOf(zip.subarray(from, nameEnd)), file: fileAt(zip, at),
-    };
-    // Behind the name are other fields and a comment.
-    at = nameEnd + zip.readUInt16LE(at + 30) + zip.readUInt16LE(at + 32);
-    return listed;
-  });
-}
-
-/** Where the list's own end is described; a comment may follow. */
-function endOf(zip: Buffer): number {
-  const first = Math.max(0, zip.length - END_BYTES - COMMENT_MAX);
-  for (let at = zip.length - END_BYTES; at >= first; at -= 1) {
-    if (zip.readUInt32LE(at) === END) return at;
-  }
-  throw new ZipError('is no whole zip: pack it again');
-}
-
-function fileAt(zip: Buffer, listed: number): SavedFile {
-  const [flags, method] = [8, 10]
-    .map((offset) => zip.readUInt16LE(listed + offset)) as [number, number];
-  const [sum, packed, bytes, local] = [16, 20, 24, 42]
-    .map((offset) => zip.readUInt32LE(listed + offset)) as
-    [number, number, number, number];
+function fileOf(zip: Buffer, entry: Entry): SavedFile {
+  const { flags, method, sum, packed, bytes, local, savedAt } = entry;
   return {
-    bytes, savedAt: timeOf(zip, listed),
+    bytes, savedAt,
     read() {
       if ((flags & ENCRYPTED) !== 0) {
         throw new ZipError('is locked by a password');
@@ -117,14 +70,6 @@ function fileAt(zip: Buffer, listed: number): SavedFile {
       throw new ZipError('is damaged in its zip, or packed in an unusual way');
     },
   };
-}
-
-/** As DOS packs it: years since 1980, two seconds a step. */
-function timeOf(zip: Buffer, listed: number): number {
-  const [time, date] = [12, 14]
-    .map((offset) => zip.readUInt16LE(listed + offset)) as [number, number];
-  return Date.UTC(1980 + (date >> 9), ((date >> 5) & 15) - 1, date & 31,
-    time >> 11, (time >> 5) & 63, (time & 31) * 2);
 }
 
 function dataAt(zip: Buffer, local: number, packed: number): Buffer {
