@@ -2,6 +2,7 @@
 // and why something is missing.
 
 import { cleanLine, unsteering } from './clean.ts';
+import { mayBeConverted } from './spreadsheet-text.ts';
 import { tableOf } from './table.ts';
 
 /** Excel takes a file without it for one of an old code page. */
@@ -38,7 +39,8 @@ function notesOf(cells: Cells): readonly string[] {
 
 /** In the middle of a text a name can stand as it is in all other files. */
 function nameNote(submission: string): readonly string[] {
-  return FORMULA.test(cleanLine(submission))
+  const name = cleanLine(submission);
+  return FORMULA.test(name) || mayBeConverted(name)
     ? [`the name is ${submission}`] : [];
 }
 

@@ -252,6 +252,20 @@ test('a spreadsheet gets a row a learner, its sum, and no formula', () => {
   ]);
 });
 
+test('the note repeats a name that a spreadsheet would convert', () => {
+  const rowOf = (name: string) =>
+    csv([graded(name, PASSING)]).split('\r\n')[1];
+  for (const name of [
+    '00123', '123456789012', '12345678901234567890', '1e5', '12E3', '1.10',
+    '3-4', '1/2', '2026-03-01', '2026-03-01T10:20', '10:20', '9 PM', 'MARCH1',
+    'sept2', '1-Mar', 'Jan 2026', 'Okt 3', '3月1日', '50%', '$5', '(12)', '１２',
+    'true', '#N/A', "'t Hart",
+  ]) assert.equal(rowOf(name), `${name},10,10,10,the name is ${name}`);
+  for (const name of [
+    '123', '12345678901', 'ada1', 'e5', 'a123', 'May', 'Marta 2', 'jan_12345',
+  ]) assert.equal(rowOf(name), `${name},10,10,10,`);
+});
+
 test('a report says where a class is stuck, and has no foreign markup', () => {
   const text = markdown([
     graded('ada|<img src=x>', FAILING), graded('[b](http://x)', FAILING),
