@@ -1,121 +1,153 @@
-// The list that `collect` goes by: a learner a line, with a name and the
-// address of a repository. People keep it in editors, with blanks between the
-// two, and in spreadsheets, whose columns may have a heading and others beside
-// them. What begins with # is a remark.
+// Reads the class list for `collect`: one learner per row, with a name and the
+// address of a repository. Every row either becomes a learner or is reported.
 
 import { UsageError } from '../terminal/arguments.ts';
+import { addressColumn, guessCells, guessLearner } from './list-guess.ts';
+import type { Listed } from './list-guess.ts';
+import { isClearAddress, rowsOf, separatorsOf } from './list-rows.ts';
+import type { Row } from './list-rows.ts';
+import { findHeader, Table } from './list-table.ts';
 
-export interface Listed {
-  readonly name: string;
-  /** '' where a spreadsheet has none for somebody. */
-  readonly address: string;
+/** Longest name that leaves room for the `.` of an unfinished clone. */
+const NAME_BYTES_MAX = 254;
+const TOTAL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt):?$/i;
+/** Matches what people type in place of an address. */
+const NO_ADDRESS = /^(?:[-–—?]*|tb[ad]|todo|none|missing|pending|not yet)$/i;
+
+/**
+ * `path` names the list in messages. `note` receives each decision that the
+ * teacher should check. Throws a UsageError for a row that cannot be read.
+ */
+export function listedIn(
+  text: string,
+  path: string,
+  note: (message: string) => void = () => {},
+): Listed[] {
+  const all = rowsOf(text);
+  const rows = all.filter((row) => !row.startsWithHash);
+  const first = firstAddressRow(rows);
+  const header = findHeader(all.filter((row) =>
+    row.line < (first?.line ?? Infinity)));
+  const body = header === undefined ? withoutTitles(rows)
+    : rows.filter((row) => row.line > header.row.line);
+  const table = header && new Table(header, body);
+  const roster = new Roster(path, note);
+  if (table?.summary !== undefined) note(`${path}: ${table.summary}`);
+  const isInBody = new Set(body);
+  for (const row of rows) {
+    if (row === header?.row || table?.repeatsHeader(row) === true) continue;
+    if (!isInBody.has(row)) roster.skip(row, 'a title or a header');
+    else roster.add(row, table ? table.learnerIn(row) : guessLearner(row));
+  }
+  const { learners } = roster;
+  if (header !== undefined && body.length === 0) {
+    throw new UsageError(`${path} lists nobody below its header`);
+  }
+  if (header === undefined && learners[0]?.address === '') {
+    note(`${path}:${body[0]!.line}: "${learners[0].name}" is taken for a `
+      + 'learner without an address. If it is a title, put # before it.');
+  }
+  if (learners.some(({ address }) => address !== '')) return learners;
+  const example = body[0] ?? rows[0];
+  throw new UsageError(example !== undefined ? unreadable(path, example)
+    : `${path} lists nobody: expected a name and an address on each line`);
 }
 
-/** https://… or git@host:… */
-const ADDRESS = '[a-z][a-z+.-]*://[^\\s,;]+|[^\\s@,;:/]+@[^\\s:,;/]+:[^\\s,;]+';
-const IS_ADDRESS = new RegExp(`^(?:${ADDRESS})$`, 'i');
-/** An address at the end, or else a path, which may have blanks. */
-const AT_END = [
-  new RegExp(`(?:^|\\s)(${ADDRESS})$`, 'i'), /(?:^|\s)([^\s/\\]*[/\\].*)$/,
-];
-const SEPARATORS = ['\t', ';', ','];
+/** Prefers a clear address, because a title such as `Fall 26/27` could also be
+ *  a name and a relative path. */
+function firstAddressRow(rows: readonly Row[]): Row | undefined {
+  const addressOf = (row: Row): string => guessLearner(row)?.address ?? '';
+  return rows.find((row) => isClearAddress(addressOf(row)))
+    ?? rows.find((row) => addressOf(row) !== '');
+}
 
-/** `path` is the list's, for mistakes. UsageError: a line that says something
- *  else, or a name that stands there twice. */
-export function listedIn(text: string, path: string): Listed[] {
-  const lines = new Map<string, number>();
-  /** Titles and headings, which stand above the first address. */
-  const above: string[] = [];
-  const all = text.split(/\r\n?|\n/).flatMap((line, i) => {
-    const bare = line.replace(/(^|\s)#.*$/, '');
-    const plain = bare.trim();
-    if (/^[\s,;"]*$/.test(plain)) return [];
-    const separator = SEPARATORS.find((each) => bare.includes(each));
-    const isTable = separator !== undefined;
-    const found = listedOn(plain, separator);
-    // Two people of one name are no mistake, where each has a row.
-    const listed = isTable && found !== undefined
-      ? { ...found, name: freeName(found.name, lines) } : found;
-    const unlisted = `${path}:${i + 1}: expected a name and an address, found `
-      + `"${plain}"`;
-    if (lines.size === 0 && (listed?.address ?? '') === '') {
-      above.push(unlisted);
-      return [];
-    }
-    if (listed === undefined) throw new UsageError(unlisted);
-    const wrong = nameProblem(listed.name, lines);
-    if (wrong !== undefined) throw new UsageError(`${path}:${i + 1}: ${wrong}`);
-    lines.set(keyOf(listed.name), i + 1);
-    return [listed];
+/** Finds the learners' rows in a list without a known header. Above the first
+ *  address, a row is a learner's if it has a name and no address. Other text in
+ *  the address column makes it a header, with only titles above it. */
+function withoutTitles(rows: readonly Row[]): Row[] {
+  const first = rows.findIndex((row) => guessLearner(row)?.address);
+  if (first < 0) return [];
+  const column = addressColumn(guessCells(rows[first]!) ?? []);
+  const above = rows.slice(0, first);
+  const header = above.findLastIndex((row) =>
+    !NO_ADDRESS.test(guessCells(row)?.[column] ?? ''));
+  const learners = above.slice(header + 1).filter((row) => {
+    const name = guessLearner(row)?.name ?? '';
+    return column >= 0 && isFolderName(name) && !/^sep=|\s\d{4}\b/.test(name);
   });
-  if (all.length > 0) return all;
-  throw new UsageError(above[0] ?? `${path} lists nobody: expected a name and `
-    + 'an address a line');
+  return [...learners, ...rows.slice(first)];
 }
 
-function freeName(name: string, lines: ReadonlyMap<string, number>): string {
-  let free = name;
-  for (let i = 2; lines.has(keyOf(free)); i += 1) free = `${name} (${i})`;
-  return free;
-}
+/** Collects learners under names that are valid and distinct folder names. */
+class Roster {
+  readonly learners: Listed[] = [];
+  /** Line of each name so far, by the name in lowercase. */
+  readonly #lines = new Map<string, number>();
+  readonly #path: string;
+  readonly #note: (message: string) => void;
 
-function listedOn(
-  line: string, separator: string | undefined,
-): Listed | undefined {
-  const isTable = separator !== undefined;
-  const cells = isTable ? cellsOf(line, separator) : [line];
-  const cell = cells.find((each) => IS_ADDRESS.test(each))
-    ?? cells.slice(1).find((each) => /[/\\]/.test(each));
-  if (cell !== undefined) {
-    const before = cells.slice(0, cells.indexOf(cell));
-    return listed(nameIn(before.length > 0 ? before : cells.slice(1)), cell);
+  constructor(path: string, note: (message: string) => void) {
+    this.#path = path;
+    this.#note = note;
   }
-  const plain = line.replaceAll('"', '');
-  for (const end of isTable ? AT_END.slice(0, 1) : AT_END) {
-    const found = end.exec(plain);
-    if (found !== null) return listed(plain.slice(0, found.index), found[1]!);
-    if (/:\/\//.test(plain)) return undefined;
+
+  skip(row: Row, what: string): void {
+    this.#note(`${this.#path}:${row.line}: skipped "${shown(row)}", which `
+      + `looks like ${what}`);
   }
-  return isTable ? { name: nameIn(cells), address: '' } : undefined;
-}
 
-/** First name and surname may have a column each. A running number and a mail
- *  address are no names. */
-function nameIn(cells: readonly string[]): string {
-  const [name = cells[0] ?? '', next = ''] = cells.filter((cell) =>
-    !/^\d+\.?$|@/.test(cell));
-  const areParts = [name, next].every((part) =>
-    /^\p{Lu}[\p{L}'’-]+$/u.test(part));
-  return areParts ? `${name} ${next}` : name;
-}
-
-/** Gives the filled columns of a spreadsheet's line. Quotes keep a separator
- *  within a column. */
-function cellsOf(line: string, separator: string): readonly string[] {
-  return line.split(new RegExp(`${separator}(?=(?:[^"]*"[^"]*")*[^"]*$)`))
-    .map((cell) => cell.replaceAll('"', '').trim())
-    .filter((cell) => cell !== '');
-}
-
-/** Without a name the repository's own counts. */
-function listed(name: string, address: string): Listed {
-  const short = address.replace(/\/+$/, '');
-  const own = short.replace(/^.*[/:]/, '').replace(/\.git$/, '');
-  return { name: (name.trim() || own).normalize('NFC'), address: short };
-}
-
-/** It becomes a folder's, on any file system. */
-function nameProblem(
-  name: string, lines: ReadonlyMap<string, number>,
-): string | undefined {
-  if (/^\.|[<>:"/\\|?*\p{Cc}]|\.$|^$/u.test(name)) {
-    return `expected a name that a folder can have, found "${name}"`;
+  add(row: Row, found: Listed | undefined): void {
+    if (found === undefined) throw new UsageError(unreadable(this.#path, row));
+    const address = found.address.replace(/\/+$/, '');
+    if (address === '' && (found.name === '' || TOTAL.test(found.name))) {
+      return this.skip(row, found.name === '' ? 'an unused row' : 'a total');
+    }
+    const repository = address.replace(/^.*[/:]/, '').replace(/\.git$/, '');
+    const name = this.#unique(row, (found.name || repository).normalize('NFC'));
+    if (!isFolderName(name)) {
+      throw new UsageError(`${this.#path}:${row.line}: expected a name that a `
+        + `folder can have, found "${name}". A name cannot contain any of `
+        + '< > : " / \\ | ? * or a control character, start or end with a dot, '
+        + `or be longer than ${NAME_BYTES_MAX} bytes.`);
+    }
+    if (found.name === '' && separatorsOf(row).length > 0) {
+      this.#note(`${this.#path}:${row.line}: the row has no name, so the `
+        + `learner is called "${name}" after the repository`);
+    }
+    this.#lines.set(name.toLowerCase(), row.line);
+    this.learners.push({ name, address });
   }
-  const before = lines.get(keyOf(name));
-  return before === undefined
-    ? undefined : `"${name}" stands in line ${before}, too`;
+
+  /** Numbers a repeated name in a spreadsheet, where two people can share one.
+   *  In a plain list the teacher chooses the names, so it is a mistake. */
+  #unique(row: Row, name: string): string {
+    const earlier = this.#lines.get(name.toLowerCase());
+    if (earlier === undefined) return name;
+    const place = `${this.#path}:${row.line}`;
+    if (separatorsOf(row).length === 0) {
+      throw new UsageError(
+        `${place}: "${name}" stands in line ${earlier}, too`);
+    }
+    let count = 2;
+    while (this.#lines.has(`${name} (${count})`.toLowerCase())) count += 1;
+    this.#note(`${place}: "${name}" is also on line ${earlier}, so this `
+      + `learner is called "${name} (${count})"`);
+    return `${name} (${count})`;
+  }
 }
 
-function keyOf(name: string): string {
-  return name.toLowerCase();
+/** Applies the rules of every common file system. */
+function isFolderName(name: string): boolean {
+  return !/^\.|[<>:"/\\|?*\p{Cc}]|\.$|^$/u.test(name)
+    && Buffer.byteLength(name) <= NAME_BYTES_MAX;
+}
+
+function unreadable(path: string, row: Row): string {
+  return `${path}:${row.line}: expected a name and an address, found "${
+    shown(row)}"`;
+}
+
+/** Gives a row for a message, without any password in its addresses. */
+function shown({ text }: Row): string {
+  return text.trim().replace(/\/\/[^/@\s]*@/g, '//');
 }

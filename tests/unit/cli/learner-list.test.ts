@@ -76,3 +76,93 @@ test('a line that cannot be meant is named', () => {
     assert.throws(() => listedIn(text, 'list'), { message }, text);
   }
 });
+
+/** Reads a list in which `@x` stands for a repository's address. */
+function read(text: string) {
+  const notes: string[] = [];
+  const base = 'https://git.example/';
+  const learners = listedIn(text.replace(/(?<![\w.])@/g, base), 'list',
+    (note) => notes.push(note))
+    .map(({ name, address }) => `${name}=${address.replace(base, '')}`);
+  return { learners, notes };
+}
+
+test('learners above the first address are kept', () => {
+  for (const top of ['', 'Name,Repository\n', 'Nimi,Arkisto\n',
+    'Fall 2026,\n', 'sep=,\nKubernetes,\n\nName,Repository/URL\n']) {
+    assert.deepEqual(read(`${top}Ada,\nBob,tbd\nCem,@c\nDee,`).learners,
+      ['Ada=', 'Bob=', 'Cem=c', 'Dee='], top);
+  }
+  assert.deepEqual(read('Name,Repository\nAda\nBob,@b').learners,
+    ['Ada=', 'Bob=b']);
+});
+
+test('every line that is skipped is reported', () => {
+  assert.deepEqual(read('ada\nbob @b').notes,
+    ['list:1: skipped "ada", which looks like a title or a header']);
+  assert.match(read('Ada,no repo yet\nBob,@b').notes.join(), /skipped "Ada,/);
+  const { learners, notes } =
+    read('Lab 1\nName,Repo\nAda,@a\nName,Repo\nBob,@b\n,x\nTotal,2');
+  assert.deepEqual(learners, ['Ada=a', 'Bob=b']);
+  assert.deepEqual(notes.map((note) => /^list:(\d): skipped/.exec(note)?.[1]),
+    ['1', '6', '7']);
+});
+
+test('the header says which columns have the name and the address', () => {
+  for (const [header, row, learner] of [
+    ['Group,Name,Repository', 'A,Ada,@a', 'Ada=a'],
+    ['Name,Team name,Repository', 'Ada,Blue,@a', 'Ada=a'],
+    ['Repository,Section,Student', '@a,B,Ada', 'Ada=a'],
+    ['Student ID,Student\'s name,Git', 's17,Ada,@a', 'Ada=a'],
+    ['#,Group,Name,Repo', '1,Group #2,Ada,@a', 'Ada=a'],
+    ['First name,Last name,Repo', 'Mary Ann,van Dam,@a', 'Mary Ann van Dam=a'],
+    ['first_name,middle_name,lastName,url', 'li,,wei,@a', 'li wei=a'],
+    ['Name;Vorname;Repo', 'von Berg;Eva;@a', 'von Berg Eva=a'],
+    ['Prénom;Nom;Dépôt', 'Jean Luc;Roy;@a', 'Jean Luc Roy=a'],
+    ['Full name,First name,Repo', 'Ada King,Ada,@a', 'Ada King=a'],
+    ['Username,Name,Repo', 'ada,Ada King,@a', 'ada=a'],
+    ['Timestamp,Username,What is your name?,Link to your repository',
+      '12/1/2026 10:15:00,a@b.example,Ada,@a', 'Ada=a'],
+    ['Timestamp,Email,Repo', '12/1/2026 10:15,a@b.de,@a', 'a@b.de=a'],
+    ['Group,Nimi,Email,Repo', 'A,Ada,a@b.example,@a', 'Ada=a'],
+    ['Team,Repo', 'Blue,@a', 'Blue=a'],
+    ['ID,Group,Repo', '00123,A,@a', '00123=a'],
+    ['Group,Name,ID,Repo', 'A,,s17,@a', 's17=a'],
+    ['Name,GitHub profile,Repository', 'Ada,@me,@a', 'Ada=a'],
+    ['Name,Date,Score,Repo', 'Ada,1/2/2026,9/10,/srv/a', 'Ada=/srv/a'],
+    ['Name,Comment,Repo', 'Ada,"late;\nsee ""#4"", @b",@a', 'Ada=a'],
+    ['Name,Repo,Comment', 'Ada,@a,late; ill', 'Ada=a'],
+    ['Name,Repo', 'King, Ada,@a', 'King Ada=a'],
+    ['Name,Repo', 'Ada King @a', 'Ada King=a'],
+    ['assignment_name,assignment_url,github_username,student_repository_url',
+      'lab,@lab,ada,@a', 'ada=a'],
+    ['', '12/1/2026 10:15:00,Ada,@a', 'Ada=a'],
+    ['', 'King, Ada @a', 'King, Ada=a'],
+  ]) assert.deepEqual(read(`${header}\n${row}`).learners, [learner], header);
+});
+
+test('another link does not stand in for a missing repository', () => {
+  assert.deepEqual(read('Name,Slides,Repo\nAda,@s,\nBob,@t,@b').learners,
+    ['Ada=', 'Bob=b']);
+});
+
+test('the chosen columns and each numbered name are reported', () => {
+  assert.deepEqual(read('Group,Name,Repo\nA,"Eva\n",@a\nB,eva,@b').notes, [
+    'list: names are taken from "Name", and addresses from "Repo"',
+    'list:4: "eva" is also on line 2, so this learner is called "eva (2)"',
+  ]);
+  assert.deepEqual(read('Name,Repo\nAda,@a').notes, []);
+});
+
+test('a guess about a row is reported', () => {
+  assert.match(read('Ferry course,\nAda,@a').notes.join(),
+    /^list:1: "Ferry course" is taken for a learner .* put # before it/);
+  assert.match(read('Name,Repo\n,@ada').notes.join(),
+    /^list:2: the row has no name, so the learner is called "ada"/);
+  assert.throws(() => read('Name,Repo\n'), /lists nobody below its header/);
+});
+
+test('a list may be pasted with a code fence, or a tab in a name', () => {
+  assert.deepEqual(read('```csv\nName,Repo\n"Ada\tKing",@a\n```'),
+    { learners: ['Ada King=a'], notes: [] });
+});
