@@ -123,9 +123,10 @@ function quiet({ fixture, usual, again, rest }: People): World {
 }
 const QUIET_SECONDS = 150;
 
-const HEAD = `# Worlds in which wrong answers leave users another cluster than
-# the solution does. CONTRIBUTING.md says how they are found: each has to tell
-# somebody from the solution whom no other does, and no right answer.
+const HEAD = `\
+# Scenarios in which wrong answers leave the cluster in a different state than
+# the solution does. docs/writing-exercises.md explains how to find them. Each
+# must expose a wrong answer that no other does, and accept all correct ones.
 `;
 
 /** What stands there stays as it is, with its comments. */

@@ -39,19 +39,34 @@ export interface Extent {
   readonly worlds: number;
 }
 
-export async function* runProofs(
+function judgeFor(loaded: LoadedExercise, { judge, note }: RunTools): Judge {
+  return (what, text, part = {}) => judge.judge(part.loaded ?? loaded, text, {
+    seeds: part.seeds ?? 'all',
+    stopAtFirst: part.stopAtFirst ?? false,
+    progress: (progress) => note(what, progress),
+  });
+}
+
+/** Grades the starter and the solution, and returns their verdicts. */
+export async function* starterAndSolutionProofs(
+  loaded: LoadedExercise, tools: RunTools,
+): AsyncGenerator<Proof, readonly Verdict[], void> {
+  const judge = judgeFor(loaded, tools);
+  const starter = await judge('starter', loaded.starter);
+  yield starterProof(loaded, starter);
+  const solution = await judge('solution', loaded.solution);
+  yield solutionProof('solution', solution);
+  return [starter, solution];
+}
+
+/** Grades the other right answers, the solution on extra seeds, and the known
+ *  wrong answers. */
+export async function* otherAnswerProofs(
   loaded: LoadedExercise,
-  { judge: textJudge, note }: RunTools,
+  tools: RunTools,
   { seeds, nearMisses }: Extent,
 ): AsyncGenerator<Proof, void, void> {
-  const judge: Judge = (what, text, part = {}) =>
-    textJudge.judge(part.loaded ?? loaded, text, {
-      seeds: part.seeds ?? 'all',
-      stopAtFirst: part.stopAtFirst ?? false,
-      progress: (progress) => note(what, progress),
-    });
-  yield starterProof(loaded, await judge('starter', loaded.starter));
-  yield solutionProof('solution', await judge('solution', loaded.solution));
+  const judge = judgeFor(loaded, tools);
   for (const [name, text] of loaded.rightAnswers) {
     const title = `right answer ${name}`;
     yield solutionProof(title, await judge(title, text));

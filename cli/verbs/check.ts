@@ -1,15 +1,15 @@
 // clusterwright check: what an author has to prove of an exercise, proved.
 
-import { mutantProofs, sampleProof } from '../check/mutant-runs.ts';
+import {
+  expensiveProofs, LONG, noteMutants, noteWorlds, quickProofs, SHORT,
+} from '../check/all-proofs.ts';
+import { mutantProofs } from '../check/mutant-runs.ts';
 import { outcomeProofs } from '../check/outcomes.ts';
 import { leftOutText, unprovable } from '../check/packages.ts';
 import type { Extra } from '../check/packages.ts';
-import { broken, holds } from '../check/proof.ts';
+import { broken } from '../check/proof.ts';
 import type { Proof } from '../check/proof.ts';
-import { runProofs } from '../check/runs.ts';
 import type { Extent } from '../check/runs.ts';
-import { shopProofs } from '../check/shop.ts';
-import { textProofs } from '../check/texts.ts';
 import { worldProofs } from '../check/worlds.ts';
 import { places } from '../course/course.ts';
 import { loadExercise } from '../course/exercises.ts';
@@ -19,11 +19,6 @@ import { readArguments, UsageError } from '../terminal/arguments.ts';
 import type { Read } from '../terminal/arguments.ts';
 import type { Look, Terminal } from '../terminal/terminal.ts';
 import { counted, hanging } from '../terminal/wrap.ts';
-
-const SHORT: Extent =
-  { seeds: 10, nearMisses: 'first', mutants: 5, worlds: 8 };
-const LONG: Extent =
-  { seeds: 1_000, nearMisses: 'all', mutants: Infinity, worlds: 1_000 };
 
 export async function runCheck(
   args: readonly string[],
@@ -151,29 +146,14 @@ async function* allProofs(
       'Correct the file that it names; nothing else was tried.');
     return;
   }
-  yield partsProof(loaded);
-  yield* textProofs(loaded);
-  yield* shopProofs(loaded);
   const judge = new TextJudge(cores);
+  const tools = { judge, progress: (text: string) => terminal.progress(text) };
   try {
-    yield* runProofs(loaded, {
-      judge,
-      note: (what, { done, of, scenario, seed: playing }) => terminal.progress(
-        ` ${slug}: ${what}, run ${done + 1} of ${of}: ${scenario} ${playing}`,
-      ),
-    }, extent);
-    if (!leftOut.includes('mutants')) {
-      const note = noteMutants(slug, terminal);
-      yield await sampleProof(loaded, extent.mutants, { judge, note });
-    }
+    yield* quickProofs(loaded, tools);
+    yield* expensiveProofs(loaded, tools, { extent, seed, leftOut });
   } finally {
     judge.close();
   }
-  if (leftOut.includes('worlds')) return;
-  yield* worldProofs(loaded, {
-    count: extent.worlds, seed, passing: new Map(),
-    note: noteWorlds(slug, terminal),
-  });
 }
 
 /** Mutants, worlds, outcomes: those asked for. Mutants that pass are played in
@@ -187,9 +167,10 @@ async function* partProofs(
 ): AsyncGenerator<Proof, void, void> {
   const loaded = await loadExercise(slug);
   const passing = new Map(loaded.equalMutants);
+  const progress = (text: string): void => terminal.progress(text);
   if (isMutants) {
     const judge = new TextJudge(cores);
-    const note = noteMutants(slug, terminal);
+    const note = noteMutants(slug, progress);
     try {
       yield* mutantProofs(loaded, { judge, note }, (mutants) => {
         for (const { line, kind, text } of mutants) {
@@ -200,7 +181,7 @@ async function* partProofs(
       judge.close();
     }
   }
-  const note = noteWorlds(slug, terminal);
+  const note = noteWorlds(slug, progress);
   if (isWorlds) {
     yield* worldProofs(loaded, { count: extent.worlds, seed, passing, note });
   }
@@ -213,25 +194,6 @@ async function* partProofs(
     const { keepProofs } = await import('../check/keep.ts');
     yield* keepProofs(loaded, runs);
   } else yield* outcomeProofs(loaded, runs);
-}
-
-function noteMutants(slug: string, terminal: Terminal) {
-  return (done: number, of: number): void =>
-    terminal.progress(` ${slug}: mutant ${done + 1} of ${of}`);
-}
-
-function noteWorlds(slug: string, terminal: Terminal) {
-  return (name: string): void =>
-    terminal.progress(` ${slug}: worlds of ${name}`);
-}
-
-function partsProof({ exercise: { spec }, nearMisses }: LoadedExercise): Proof {
-  return holds('parts', [
-    counted(spec.scenarios.length, 'scenario'),
-    counted(spec.checks.length, 'check'),
-    counted(nearMisses.size, 'near-miss', 'near-misses'),
-    counted(spec.points, 'point'),
-  ].join(', '));
 }
 
 const NAME = 34;

@@ -1,0 +1,100 @@
+// Every proof of an exercise, in two groups. `clusterwright check` runs both.
+// `npm test` always runs the quick group, and runs the expensive one only when
+// the exercise's inputs have changed.
+
+import type { Verdict } from '@clusterwright/grader';
+import type { LoadedExercise } from '../course/exercises.ts';
+import type { TextJudge } from '../judging/judging.ts';
+import { counted } from '../terminal/wrap.ts';
+import { sampleProof } from './mutant-runs.ts';
+import type { Extra } from './packages.ts';
+import { holds } from './proof.ts';
+import type { Proof } from './proof.ts';
+import { otherAnswerProofs, starterAndSolutionProofs } from './runs.ts';
+import type { Extent, RunTools } from './runs.ts';
+import { shopProofs } from './shop.ts';
+import { textProofs } from './texts.ts';
+import { worldProofs } from './worlds.ts';
+
+export const SHORT: Extent =
+  { seeds: 10, nearMisses: 'first', mutants: 5, worlds: 8 };
+export const LONG: Extent =
+  { seeds: 1_000, nearMisses: 'all', mutants: Infinity, worlds: 1_000 };
+
+type ShowProgress = (text: string) => void;
+
+export interface ProofTools {
+  readonly judge: TextJudge;
+  readonly progress: ShowProgress;
+}
+
+export interface ProofScope {
+  readonly extent: Extent;
+  /** Seed of the generated scenarios. */
+  readonly seed: number;
+  /** Proofs that cannot run because their packages are not installed. */
+  readonly leftOut: readonly Extra[];
+}
+
+/** Returns the verdicts of the starter and the solution. */
+export async function* quickProofs(
+  loaded: LoadedExercise, tools: ProofTools,
+): AsyncGenerator<Proof, readonly Verdict[], void> {
+  yield partsProof(loaded);
+  yield* textProofs(loaded);
+  yield* shopProofs(loaded);
+  return yield* starterAndSolutionProofs(loaded, runTools(loaded, tools));
+}
+
+export async function* expensiveProofs(
+  loaded: LoadedExercise,
+  tools: ProofTools,
+  { extent, seed, leftOut }: ProofScope,
+): AsyncGenerator<Proof, void, void> {
+  const { judge, progress } = tools;
+  yield* otherAnswerProofs(loaded, runTools(loaded, tools), extent);
+  if (!leftOut.includes('mutants')) {
+    const note = noteMutants(loaded.slug, progress);
+    yield await sampleProof(loaded, extent.mutants, { judge, note });
+  }
+  if (leftOut.includes('worlds')) return;
+  yield* worldProofs(loaded, {
+    count: extent.worlds, seed, passing: new Map(),
+    note: noteWorlds(loaded.slug, progress),
+  });
+}
+
+/** How many proofs `expensiveProofs` yields when all of them hold. */
+export function expensiveProofCount(loaded: LoadedExercise): number {
+  const seedsHintsMutantsAndWorlds = 4;
+  return loaded.rightAnswers.size + loaded.nearMisses.size
+    + seedsHintsMutantsAndWorlds;
+}
+
+function runTools(
+  { slug }: LoadedExercise, { judge, progress }: ProofTools,
+): RunTools {
+  return {
+    judge,
+    note: (what, { done, of, scenario, seed }) => progress(
+      ` ${slug}: ${what}, run ${done + 1} of ${of}: ${scenario} ${seed}`),
+  };
+}
+
+export function noteMutants(slug: string, progress: ShowProgress) {
+  return (done: number, of: number): void =>
+    progress(` ${slug}: mutant ${done + 1} of ${of}`);
+}
+
+export function noteWorlds(slug: string, progress: ShowProgress) {
+  return (name: string): void => progress(` ${slug}: worlds of ${name}`);
+}
+
+function partsProof({ exercise: { spec }, nearMisses }: LoadedExercise): Proof {
+  return holds('parts', [
+    counted(spec.scenarios.length, 'scenario'),
+    counted(spec.checks.length, 'check'),
+    counted(nearMisses.size, 'near-miss', 'near-misses'),
+    counted(spec.points, 'point'),
+  ].join(', '));
+}
