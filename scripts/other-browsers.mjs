@@ -1,4 +1,4 @@
-// The two other browsers that `npm test` plays an exercise in: Firefox, and
+// The two other browsers that the long tier plays an exercise in: Firefox and
 // WebKit, which is the engine of Safari. Playwright cannot drive the ones that
 // a machine has, so tests/harness does.
 import { existsSync } from 'node:fs';

@@ -37,7 +37,8 @@ export function environment(more = {}) {
  *
  * `quiet` keeps the output back, says every few seconds that it still works
  * on `what`, and shows the output only if the command failed. Otherwise the
- * output is shown as it comes. It is killed after `timeoutMs`, if given.
+ * output is shown as it comes. It is killed after `timeoutMs`, if given, and
+ * interrupted as by Ctrl-C when `signal` aborts.
  */
 export function run(command, args, options = {}) {
   const {
@@ -59,11 +60,14 @@ export function run(command, args, options = {}) {
   let output = '';
   child.stdout?.on('data', (data) => { output += data; });
   child.stderr?.on('data', (data) => { output += data; });
-  const heartbeat = quiet && setInterval(
+  const heartbeat = quiet && options.heartbeat !== false && setInterval(
     () => say(`  … ${what} (${seconds(startedAt)})`), HEARTBEAT_MS,
   );
+  const interrupt = () => child.kill('SIGINT');
+  options.signal?.addEventListener('abort', interrupt);
   return new Promise((resolve) => {
     const end = (code) => {
+      options.signal?.removeEventListener('abort', interrupt);
       clearInterval(heartbeat);
       if (quiet && code !== 0 && options.silent !== true) say(output.trimEnd());
       resolve({ code, output });

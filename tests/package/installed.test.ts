@@ -1,7 +1,9 @@
 // What `npm pack` makes, installed where nothing of the checkout is. One
 // install serves all tests, because it takes longer than they do.
 import assert from 'node:assert/strict';
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
@@ -13,7 +15,6 @@ import { ask } from '../harness/served.ts';
 import { serveInProcess } from '../harness/served-process.ts';
 
 const VITEST = 'vitest@5.1.2';
-const MANIFEST = join(ROOT, 'package.json');
 
 interface Packed {
   readonly filename: string;
@@ -22,11 +23,17 @@ interface Packed {
 
 const scratch = scratchFolder();
 const lab = join(scratch, 'my lab');
-const manifest = readFileSync(MANIFEST, 'utf8');
+// Packing rewrites package.json for a moment, which other tests must not see.
+const checkout = join(scratch, 'checkout');
+const MANIFEST = join(checkout, 'package.json');
+const manifest = readFileSync(join(ROOT, 'package.json'), 'utf8');
 let packed: Packed;
 
 before(async () => {
-  packed = await pack(ROOT);
+  await copySources(checkout);
+  symlinkSync(
+    join(ROOT, 'node_modules'), join(checkout, 'node_modules'), 'junction');
+  packed = await pack(checkout);
   // Whoever wants no install scripts gets the package all the same.
   await install(lab, '--strict-allow-scripts', join(scratch, packed.filename),
     VITEST);
@@ -36,7 +43,7 @@ after(() => rmSync(scratch, { recursive: true, force: true }));
 
 /** `what` is a folder or an address. */
 async function pack(what: string, to = scratch): Promise<Packed> {
-  const [made] = JSON.parse(await output(ROOT, 'npm', 'pack', '--json',
+  const [made] = JSON.parse(await output(checkout, 'npm', 'pack', '--json',
     '--loglevel=error', '--allow-git=all', '--pack-destination', to, what));
   return made;
 }
@@ -45,16 +52,22 @@ function clusterwright(...args: string[]) {
   return run(lab, 'npx', '--no', '--', 'clusterwright', ...args);
 }
 
+async function copySources(folder: string): Promise<void> {
+  const listed = await output(ROOT, 'git', 'ls-files', '-z', '--cached',
+    '--others', '--exclude-standard', '--deduplicate');
+  for (const path of listed.split('\0').filter(Boolean)) {
+    if (existsSync(join(ROOT, path))) {
+      cpSync(join(ROOT, path), join(folder, path));
+    }
+  }
+}
+
 /** A repository of these sources as they are, committed or not. npm installs
  *  all that its package.json names before it packs it, so what only pages and
  *  tests need is left out. */
 async function repository(): Promise<string> {
   const folder = join(scratch, 'clusterwright.git');
-  const listed = await output(ROOT, 'git', 'ls-files', '-z', '--cached',
-    '--others', '--exclude-standard', '--deduplicate');
-  for (const path of listed.split('\0').filter(Boolean)) {
-    cpSync(join(ROOT, path), join(folder, path));
-  }
+  await copySources(folder);
   writeFileSync(join(folder, 'package.json'),
     JSON.stringify({ ...JSON.parse(manifest), devDependencies: {} }));
   await output(folder, 'git', 'init', '--quiet');

@@ -1,4 +1,4 @@
-// Imports point downwards only (the picture in README.md).
+// Imports point downwards only (the picture in ARCHITECTURE.md).
 import { importsOf } from './imports.ts';
 import { isScript } from './tree.ts';
 import type { Finding, SourceFile } from './tree.ts';

@@ -22,7 +22,7 @@ const ENTRIES = [
   /^content\//,
   /^tests\/.*\.test\.ts$/,
   /^tests\/hostile\//,
-  /^tests\/(reporter|lingering)\.mjs$/,
+  /^tests\/(reporter|batch)\.mjs$/,
 ];
 
 const GLOB_CALL = 'import.meta.glob';

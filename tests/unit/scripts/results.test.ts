@@ -6,14 +6,14 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import {
-  browserResult, failedBy, failureLines, nodeResult, NOTHING,
-} from '../../../scripts/results.mjs';
 import { ROOT } from '../../../scripts/say.mjs';
+import { failureLines, finalLines } from '../../../scripts/test/report.ts';
+import {
+  browserResult, failedBy, NOTHING, reportedResult,
+} from '../../../scripts/test/results.ts';
 
 const REPORTER = join(ROOT, 'tests', 'reporter.mjs');
-const LINGERING = pathToFileURL(join(ROOT, 'tests', 'lingering.mjs')).href;
+const BATCH = join(ROOT, 'tests', 'batch.mjs');
 const PLAYWRIGHT = join(ROOT, 'node_modules', '@playwright', 'test', 'cli.js');
 
 const NODE_TESTS = `import { describe, test } from 'node:test';
@@ -39,47 +39,68 @@ before(() => {
 after(() => rmSync(folder, { recursive: true }));
 
 /** Runs Node in the folder; the tool that it runs leaves a report there. */
-function run(args: readonly string[], env: NodeJS.ProcessEnv): number {
+function run(args: readonly string[], env: NodeJS.ProcessEnv) {
   // Node runs no tests below a test, unless it is not told that it is there.
-  const { status } = spawnSync(process.execPath, args, {
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, {
     cwd: folder,
     env: { ...process.env, NODE_TEST_CONTEXT: undefined, ...env },
   });
-  return status ?? 1;
+  return { code: status ?? 1, output: `${stdout}${stderr}` };
 }
 
-test('names the tests that failed in Node, with their phase', () => {
-  writeFileSync(join(folder, 'sums.test.mjs'), NODE_TESTS);
-  writeFileSync(join(folder, 'torn.test.mjs'), 'const torn = {');
-  const report = join(folder, 'node.json');
-  const code = run([
-    '--test', `--test-reporter=${REPORTER}`, 'sums.test.mjs', 'torn.test.mjs',
-  ], { CLUSTERWRIGHT_REPORT: report });
-  const result = nodeResult(code, report);
-  assert.deepEqual([result.passed, result.failed, result.skipped], [1, 3, 1]);
-  const [added, long, torn] = failureLines([{ ...result, title: 'Node' }]);
-  assert.equal(added, 'Node: sums.test.mjs:4: add up: 3 is not 4');
-  assert.match(long!, /^Node: sums\.test\.mjs:6: is short: (long ){23}long…$/);
-  assert.match(torn!,
-    /^Node: torn\.test\.mjs:1: ended with exit code 1: SyntaxError: /);
+let batches = 0;
+
+/** Runs test files, given as name and text, in one process. */
+function runBatch(files: Record<string, string>, env = {}) {
+  for (const [name, text] of Object.entries(files)) {
+    writeFileSync(join(folder, name), text);
+  }
+  const report = join(folder, `batch-${batches += 1}.json`);
+  const exit = run(
+    [`--test-reporter=${REPORTER}`, BATCH, ...Object.keys(files)],
+    { CLUSTERWRIGHT_REPORT: report, ...env });
+  const result = reportedResult(exit, report);
+  return { ...result, lines: failureLines([{ ...result, title: 'Node' }]) };
+}
+
+test('names the tests that failed in Node, and times each file', () => {
+  const { passed, failed, skipped, lines, timings } = runBatch({
+    'torn.test.mjs': 'const torn = {', 'sums.test.mjs': NODE_TESTS,
+  });
+  assert.deepEqual([passed, failed, skipped], [1, 3, 1]);
+  const [torn, added, long] = lines;
+  assert.match(torn, /^torn\.test\.mjs: Unexpected end of input/);
+  assert.equal(added, 'sums.test.mjs:4: add up: 3 is not 4');
+  assert.match(long, /^sums\.test\.mjs:6: is short: (long ){23}long…$/);
+  assert.deepEqual(timings.map(({ name }) => name),
+    ['torn.test.mjs', 'sums.test.mjs']);
+});
+
+test('a file finishes, with its hooks, before the next one loads', () => {
+  const file = (name: string) => `
+import { after, beforeEach, test } from 'node:test';
+const log = (step) => console.log('step ${name}', step);
+log('loads');
+await new Promise((done) => setImmediate(done));
+beforeEach(() => log('prepares'));
+after(async () => { await new Promise(setImmediate); log('cleans up'); });
+test('runs', () => log('runs'));`;
+  const { output, passed } = runBatch({
+    'a.test.mjs': file('a'), 'b.test.mjs': file('b'),
+  });
+  assert.equal(passed, 2);
+  assert.deepEqual(output.match(/(?<=^step ).*/gm), ['a', 'b'].flatMap((name) =>
+    ['loads', 'prepares', 'runs', 'cleans up'].map((it) => `${name} ${it}`)));
 });
 
 /** Runs a file whose one test passes and is followed by `hook`, and gives the
  *  lines of what failed. */
 function failuresAfter(hook: string): string[] {
-  writeFileSync(join(folder, 'end.test.mjs'), `
-import { execFile } from 'node:child_process';
-import { after, test } from 'node:test';
-test('passes', () => new Promise((done) => {
-  execFile(process.execPath, ['--version'], () => done());
-}));
-after(() => { ${hook} });`);
-  const report = join(folder, 'end.json');
-  const code = run([
-    '--test', `--test-reporter=${REPORTER}`, `--import=${LINGERING}`,
-    'end.test.mjs',
-  ], { CLUSTERWRIGHT_REPORT: report, CLUSTERWRIGHT_PATIENCE_MS: '1000' });
-  return failureLines([{ ...nodeResult(code, report), title: 'Node' }]);
+  return runBatch({
+    'end.test.mjs': `import { after, test } from 'node:test';
+test('passes', () => {});
+after(() => { ${hook} });`,
+  }, { CLUSTERWRIGHT_PATIENCE_MS: '1000' }).lines;
 }
 
 test('a file may take longer to clean up than it may linger', () => {
@@ -89,9 +110,11 @@ test('a file may take longer to clean up than it may linger', () => {
 
 test('names why a file failed whose tests have passed', () => {
   for (const [hook, why] of [
-    ['setInterval(() => {}, 1e6);', /exit code 1: .* is kept by .*Timeout/],
-    ['setTimeout(() => { throw new Error(); });', /code 1: .* asynchronous/],
-    ['process.kill(process.pid, 9);', /ended with (SIGKILL|exit code 1$)/],
+    ['setInterval(() => {}, 1e6);', /code 1.* is kept alive by .*Timeout/],
+    ['setTimeout(() => { throw new Error(); });', / asynchronous/],
+    ['throw new Error("no cleanup");', /^end\.test\.mjs: no cleanup$/],
+    ['process.kill(process.pid, 9);', /^end\.test\.mjs: exited early/],
+    ['process.exit(0);', /^end\.test\.mjs: exited early with code 0/],
   ] as const) {
     assert.match(failuresAfter(hook).join('\n'), why);
   }
@@ -101,25 +124,43 @@ test('names the tests that failed in the browser', () => {
   symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
   writeFileSync(join(folder, 'sums.spec.mjs'), BROWSER_TESTS);
   const report = join(folder, 'playwright.json');
-  const code = run([PLAYWRIGHT, 'test', 'sums.spec', '--reporter=json'], {
+  const exit = run([PLAYWRIGHT, 'test', 'sums.spec', '--reporter=json'], {
     PLAYWRIGHT_JSON_OUTPUT_NAME: report, FORCE_COLOR: '1',
   });
-  const result = browserResult(code, report);
+  const result = browserResult(exit, report);
   assert.deepEqual([result.passed, result.failed], [1, 1]);
   const place = `${relative(ROOT, join(folder, 'sums.spec.mjs'))}:4`;
   assert.deepEqual(failureLines([{ ...result, title: 'Pages' }]), [
-    `Pages: ${place}: add up: Error: three is four`,
+    `${place}: add up: Error: three is four`,
   ]);
 });
 
-test('names a phase that has no failed test to show', () => {
-  const phases = [
-    { ...NOTHING, title: 'Site build' },
-    { ...NOTHING, failed: 1, title: 'Lint' },
-    { ...failedBy([{ name: 'engine' }]), title: 'Types' },
-    { ...nodeResult(1, join(folder, 'none.json')), title: 'Tests in Node' },
-  ];
-  assert.deepEqual(failureLines(phases), [
-    'Lint', 'Types: engine', 'Tests in Node',
+test('names a job that has no failed test to show', () => {
+  const crash = { code: 1, output: 'RangeError: too deep\n' };
+  assert.deepEqual(failureLines([
+    { ...NOTHING, title: 'build' },
+    { ...NOTHING, failed: 1, title: 'lint' },
+    { ...failedBy({ error: 'none starts' }), title: 'browser' },
+    { ...reportedResult(crash, join(folder, 'none.json')), title: 'tests' },
+  ]), [
+    'lint', 'browser: none starts',
+    'tests: exited early with code 1: RangeError: too deep',
   ]);
+});
+
+test('the end lists the ten slowest items and counts what was left out', () => {
+  const timings = Array.from({ length: 12 },
+    (_, index) => ({ name: `file-${index}`, ms: index * 1000 }));
+  const lines = finalLines([
+    { ...NOTHING, passed: 5, phase: 'node', title: 'unit', ms: 66e3, timings },
+    { ...NOTHING, phase: 'lint', title: 'lint it', ms: 9500 },
+  ], [{ name: 'the browser', reason: 'not reached' }], [])
+    .map((line) => line.trim());
+  assert.ok(lines.includes('66.0 s  node'));
+  const slowest = lines.slice(lines.indexOf('Slowest items') + 1);
+  assert.deepEqual(slowest.slice(0, 3),
+    ['11.0 s  file-11', '10.0 s  file-10', '9.5 s  lint it']);
+  assert.equal(slowest.indexOf(''), 10);
+  assert.deepEqual(lines.slice(-4),
+    ['not reached:', 'the browser', '', '5 passed, 0 failed, 1 skipped']);
 });

@@ -1,0 +1,46 @@
+// What all jobs of one run share, and how they start a process.
+import { randomUUID } from 'node:crypto';
+import { join } from 'node:path';
+import { run } from '../say.mjs';
+import type { Keys } from './keys.ts';
+import type { Exit } from './results.ts';
+
+export interface Context {
+  readonly isLong: boolean;
+  /** False if stored keys and the linter's cache must be ignored. */
+  readonly usesCache: boolean;
+  /** Keys stored before this run; empty if the cache is not used. */
+  readonly keys: Keys;
+  readonly cores: number;
+  /** A temporary folder for reports. */
+  readonly scratch: string;
+}
+
+/** Ends a job that hangs, so that the other jobs still get reported. */
+const JOB_TIMEOUT_MS = 2_700_000;
+
+/** The engine allocates many short-lived objects, and a larger young
+ *  generation collects them less often. */
+export const NODE_FLAGS = ['--max-semi-space-size=64'];
+
+export function reportPath({ scratch }: Context): string {
+  return join(scratch, `${randomUUID()}.json`);
+}
+
+/** Runs a command and collects its output, so that jobs do not interleave. */
+export function execute(
+  { isLong, usesCache }: Context,
+  [command, ...args]: readonly string[],
+  signal: AbortSignal,
+  env: Readonly<Record<string, string | undefined>> = {},
+): Promise<Exit> {
+  return run(command!, args, {
+    quiet: true, silent: true, heartbeat: false, signal,
+    timeoutMs: isLong ? undefined : JOB_TIMEOUT_MS,
+    env: {
+      CLUSTERWRIGHT_LONG: isLong ? '1' : undefined,
+      CLUSTERWRIGHT_NO_CACHE: usesCache ? undefined : '1',
+      ...env,
+    },
+  }) as Promise<Exit>;
+}

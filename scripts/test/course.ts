@@ -1,0 +1,30 @@
+// The course's exercises and lessons, as far as the test runner needs them.
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { ROOT } from '../say.mjs';
+import { filesAt } from './files.ts';
+
+/** Such as `exercises/01-state/first-loop`. */
+export function exerciseFolders(): string[] {
+  return filesAt('exercises')
+    .filter((path) => /^exercises\/[^/]+\/[^/]+\/exercise\.yaml$/.test(path))
+    .map((path) => posix.dirname(path));
+}
+
+export interface Lesson {
+  readonly slug: string;
+  readonly path: string;
+  /** The lesson's file and the scenarios that it names. */
+  readonly inputs: readonly string[];
+}
+
+export function lessons(): Lesson[] {
+  const files = filesAt('content');
+  const scenarios = files.filter((path) => path.includes('/scenarios/'));
+  return files.filter((path) => path.endsWith('.mdx')).map((path) => {
+    const text = readFileSync(join(ROOT, path), 'utf8');
+    const named = scenarios
+      .filter((each) => text.includes(`"${posix.parse(each).name}"`));
+    return { slug: posix.parse(path).name, path, inputs: [path, ...named] };
+  });
+}

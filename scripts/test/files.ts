@@ -1,0 +1,91 @@
+// The project's files, and which other files each one refers to. Paths are
+// relative to the project's root and have forward slashes.
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { ROOT } from '../say.mjs';
+
+const IGNORED = new Set(['node_modules', '.DS_Store']);
+
+function kindOf(path: string, root: string): 'file' | 'folder' | undefined {
+  try {
+    return statSync(join(root, path)).isDirectory() ? 'folder' : 'file';
+  } catch {
+    return undefined;
+  }
+}
+
+export function isFile(path: string, root = ROOT): boolean {
+  return kindOf(path, root) === 'file';
+}
+
+/** The files below a folder, sorted, or the path itself if it is a file. */
+export function filesAt(path: string, root = ROOT): string[] {
+  const kind = kindOf(path, root);
+  if (kind !== 'folder') return kind === 'file' ? [path] : [];
+  return readdirSync(join(root, path)).filter((name) => !IGNORED.has(name))
+    .sort().flatMap((name) => filesAt(`${path}/${name}`, root));
+}
+
+/** Whether the path is one of the places, or is below one. */
+export function isWithin(path: string, places: readonly string[]): boolean {
+  return places.some((place) => path === place || path.startsWith(`${place}/`));
+}
+
+const ALIASES: ReadonlyMap<string, string> = new Map([
+  ['#engine', 'engine/realm.ts'],
+  ['#cluster', 'engine/index.ts'],
+  ['#grader', 'grader/index.ts'],
+  ['@clusterwright/engine', 'engine/index.ts'],
+  ['@clusterwright/engine/realm', 'engine/realm.ts'],
+  ['@clusterwright/engine/verbs', 'engine/kubectl/verbs/index.ts'],
+  ['@clusterwright/grader', 'grader/index.ts'],
+  ['@clusterwright/cli', 'cli/main.ts'],
+]);
+const SCRIPT = /\.(ts|mjs|astro)$/;
+const QUOTED_PATH = /['"]([\w#@./-]+)(?:\?\w+)?['"]/g;
+
+/**
+ * Finds references by looking for quoted paths of existing files. Unlike a
+ * parser, this also finds workers, child processes and data files. It may find
+ * too much, which only makes more tests run.
+ */
+export class References {
+  readonly #root: string;
+  readonly #known = new Map<string, readonly string[]>();
+
+  constructor(root = ROOT) {
+    this.#root = root;
+  }
+
+  of(path: string): readonly string[] {
+    const found = this.#known.get(path) ?? this.#read(path);
+    this.#known.set(path, found);
+    return found;
+  }
+
+  /** The given files and all that they lead to, through accepted files only. */
+  closure(
+    paths: readonly string[], accepts: (path: string) => boolean = () => true,
+  ): Set<string> {
+    const reached = new Set(paths);
+    for (const path of reached) {
+      for (const next of this.of(path)) if (accepts(next)) reached.add(next);
+    }
+    return reached;
+  }
+
+  #read(path: string): string[] {
+    if (!SCRIPT.test(path)) return [];
+    const text = readFileSync(join(this.#root, path), 'utf8');
+    const candidates = [...text.matchAll(QUOTED_PATH)].flatMap(([, name]) => {
+      const alias = ALIASES.get(name!);
+      if (alias !== undefined) return [alias];
+      if (!/\.\w+$/.test(name!)) return [];
+      const relative = posix.join(posix.dirname(path), name!);
+      return name!.startsWith('.') ? [relative] : [relative, name!];
+    });
+    return [...new Set(candidates)].filter((candidate) =>
+      !/^(\.\.|\/|node_modules|dist)/.test(candidate)
+      && isFile(candidate, this.#root));
+  }
+}

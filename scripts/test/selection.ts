@@ -1,0 +1,167 @@
+// Decides what a run includes: everything for `npm test`, or what a change can
+// reach for `npm run check`.
+import { posix } from 'node:path';
+import { exerciseFolders, lessons } from './course.ts';
+import type { Lesson } from './course.ts';
+import { filesAt, isWithin, References } from './files.ts';
+import { KEYS_FILE } from './keys.ts';
+import type { Skip } from './results.ts';
+import { nodeTestFiles, TIDY } from './suites.ts';
+import type { TestFile } from './suites.ts';
+
+export interface Selection {
+  readonly nodeTests: readonly TestFile[];
+  /** Folders of exercises. */
+  readonly exercises: readonly string[];
+  readonly lessons: readonly Lesson[];
+  /** Files to run against the fixture course. */
+  readonly browserTests: readonly string[];
+  readonly checksSiteTypes: boolean;
+  readonly buildsCourse: boolean;
+}
+
+export function everything(): Selection {
+  return {
+    nodeTests: nodeTestFiles(),
+    exercises: exerciseFolders(),
+    lessons: lessons(),
+    browserTests: filesAt('tests/browser')
+      .filter((path) => path.endsWith('.test.ts')),
+    checksSiteTypes: true,
+    buildsCourse: true,
+  };
+}
+
+/** Nearly every test imports these folders, so imports do not narrow down a
+ *  change in them. Only the nearest tests run. */
+const CORE = ['engine', 'grader'];
+const ENGINE_BEHAVIOR = ['tests/timelines', 'tests/tutorials', 'tests/parity'];
+const KNOWN = [
+  ...CORE, 'bench', 'cli', 'content', 'design', 'docs', 'examples', 'exercises',
+  'kits', 'recordings', 'scripts', 'site', 'tests', 'LICENSE',
+  'eslint-suppressions.json', 'eslint.config.mjs',
+];
+const GRADING = ['grader', 'cli/check', 'cli/course', 'cli/engines',
+  'cli/judging', 'cli/sandbox'];
+/** Opens one page of each kind. */
+const EVERY_PAGE = 'tests/browser/pages.test.ts';
+
+/** A file such as package.json may affect anything. */
+export function isUnknown(path: string): boolean {
+  return !isWithin(path, KNOWN) && !path.endsWith('.md');
+}
+
+/** The folder of unit tests that mirrors a source file's folder, or else the
+ *  closest one above it. */
+function mirrorOf(path: string, tests: readonly TestFile[]): string {
+  let folder = posix.dirname(`tests/unit/${path.replace(/^engine\//, '')}`);
+  while (folder !== 'tests'
+    && !tests.some((test) => posix.dirname(test.path) === folder)) {
+    folder = posix.dirname(folder);
+  }
+  return folder;
+}
+
+class Change {
+  readonly #paths: readonly string[];
+  readonly #all: Selection;
+  readonly #references = new References();
+  readonly #mirrors: ReadonlySet<string>;
+
+  constructor(paths: readonly string[], all: Selection) {
+    this.#paths = paths.filter((path) => path !== KEYS_FILE);
+    this.#all = all;
+    this.#mirrors = new Set(this.#paths.filter((path) => path.endsWith('.ts'))
+      .map((path) => mirrorOf(path, all.nodeTests)));
+  }
+
+  touches(...places: readonly string[]): boolean {
+    return this.#paths.some((path) => isWithin(path, places));
+  }
+
+  /** Whether the test imports or reads a changed file, however indirectly. */
+  reaches({ path, suite }: TestFile): boolean {
+    return this.touches(...this.#references.closure([path]))
+      || this.touches(...suite.reads ?? []);
+  }
+
+  runs(test: TestFile): boolean {
+    const { path, suite: { tier, reads = [], phase } } = test;
+    if (test.suite === TIDY) return true;
+    const isNear = this.touches(path, ...this.#references.of(path))
+      || this.#mirrors.has(posix.dirname(path));
+    if (isNear || tier !== undefined) return isNear && this.reaches(test);
+    if (isWithin(path, ENGINE_BEHAVIOR) && this.touches(...CORE)) return true;
+    const isOutsideCore = (each: string): boolean => !isWithin(each, CORE);
+    return this.touches(...this.#references.closure([path], isOutsideCore),
+      ...reads.filter((each) => phase === 'tidy' || isOutsideCore(each)));
+  }
+
+  /** A changed exercise and the stages that import it. A change to grading is
+   *  tried on the first exercise. */
+  exercises(): string[] {
+    return this.#all.exercises.filter((folder, index) => {
+      const imported = this.#references
+        .closure(filesAt(folder), (path) => isWithin(path, ['exercises']));
+      return this.touches(folder, ...imported)
+        || (index === 0 && this.touches(...GRADING));
+    });
+  }
+
+  /** Changed tests, and those named after a changed folder or file of site/. */
+  browserTests(): string[] {
+    const names = this.#paths.filter((path) => isWithin(path, ['site']))
+      .map((path) => posix.parse(path.split('/')[1]!).name);
+    const isNamed = (test: string, name: string): boolean =>
+      posix.basename(test).startsWith(name);
+    const { browserTests } = this.#all;
+    const hasUnnamed = names.some((name) =>
+      !browserTests.some((test) => isNamed(test, name)));
+    return browserTests.filter((test) => (hasUnnamed && test === EVERY_PAGE)
+      || names.some((name) => isNamed(test, name))
+      || this.touches('tests/browser/fixture', ...this.#references
+        .closure([test], (path) => isWithin(path, ['tests']))));
+  }
+}
+
+const UNREACHED = 'the change cannot reach them';
+const DEFERRED = 'the change may reach them, and npm test runs them';
+
+/** What `npm run check` runs for these changed files, and what it leaves. */
+export function selectFor(
+  paths: readonly string[],
+): { readonly selection: Selection; readonly leftOut: readonly Skip[] } {
+  const all = everything();
+  if (paths.some(isUnknown)) return { selection: all, leftOut: [] };
+  const change = new Change(paths, all);
+  const changedLessons = all.lessons
+    .filter(({ inputs }) => change.touches(...inputs));
+  const selection = {
+    nodeTests: all.nodeTests.filter((test) => change.runs(test)),
+    exercises: change.exercises(),
+    lessons: changedLessons,
+    browserTests: change.browserTests(),
+    checksSiteTypes: change.touches('site'),
+    buildsCourse: change.touches('content'),
+  };
+  const skip = (name: string, isReached: boolean): Skip =>
+    ({ name, reason: isReached ? DEFERRED : UNREACHED });
+  const without = <T>(list: readonly T[], chosen: readonly T[]): T[] =>
+    list.filter((each) => !chosen.includes(each));
+  const reachesSite = change.touches(...CORE, 'site', 'exercises', 'examples',
+    'recordings', 'tests/timelines');
+  const reachesGrading = change.touches(...CORE, ...GRADING, 'recordings');
+  return {
+    selection,
+    leftOut: [
+      ...selection.buildsCourse ? [] : [skip('build the course', reachesSite)],
+      ...selection.checksSiteTypes ? [] : [skip('types of site', reachesSite)],
+      ...without(all.nodeTests, selection.nodeTests)
+        .map((test) => skip(test.path, change.reaches(test))),
+      ...without(all.exercises, selection.exercises)
+        .map((folder) => skip(folder, reachesGrading)),
+      ...without(all.browserTests, selection.browserTests)
+        .map((path) => skip(path, reachesSite)),
+    ],
+  };
+}
