@@ -1,6 +1,6 @@
-// docs/scenarios.md has a row for each command of the scenario language, in the
-// order and the words of the code's own table. GOLDEN_REWRITE=1 writes the
-// first column anew; what a command does is said by hand.
+// docs/scenarios.md has one row for each command of the scenario language, with
+// the syntax that the parser accepts. GOLDEN_REWRITE=1 regenerates the syntax
+// column. The descriptions are written by hand.
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -11,16 +11,8 @@ import { COMMAND_FORMS, readScenario, Session }
 import { parseYaml } from '../../grader/yaml.ts';
 
 const PAGE = join(import.meta.dirname, '../../docs/scenarios.md');
-const HEAD = '| command | what it does |\n|---|---|\n';
-
-/** Finds what the page says of each command, by its name. */
-function sentencesIn(page: string): ReadonlyMap<string, string> {
-  const rows = page.slice(page.indexOf(HEAD) + HEAD.length).split('\n');
-  return new Map(rows.flatMap((row) => {
-    const found = /^\| `([a-z]+)[^`]*`.*? \| ((?:[^|]|\\\|)+) \|$/.exec(row);
-    return found === null ? [] : [[found[1]!, found[2]!] as const];
-  }));
-}
+/** A row of a command table: the command's name, and its description. */
+const ROW = /^\| `([a-z]+)[^`]*`.*? \| ((?:[^|\n]|\\\|)+) \|$/gm;
 
 /** Escapes bars, which would end the cell. */
 function formsCell(name: string, forms: readonly string[]): string {
@@ -31,15 +23,19 @@ function formsCell(name: string, forms: readonly string[]): string {
 
 test('the page of the scenario language has each command', () => {
   const page = readFileSync(PAGE, 'utf8');
-  const sentences = sentencesIn(page);
-  const rows = Object.entries(COMMAND_FORMS).map(([name, forms]) =>
-    `| ${formsCell(name, forms)} | ${sentences.get(name) ?? ''} |\n`);
-  const whole = page.slice(0, page.indexOf(HEAD)) + HEAD + rows.join('');
+  const start = page.indexOf('\n## Commands\n');
+  const listed: string[] = [];
+  const tables = page.slice(start)
+    .replace(ROW, (_row, name: string, description: string) => {
+      listed.push(name);
+      const forms = formsCell(name, COMMAND_FORMS[name] ?? []);
+      return `| ${forms} | ${description} |`;
+    });
+  const whole = page.slice(0, start) + tables;
   if (process.env['GOLDEN_REWRITE'] === '1') writeFileSync(PAGE, whole);
   else assert.equal(page, whole);
-  const silent = Object.keys(COMMAND_FORMS).filter((name) =>
-    !sentences.has(name));
-  assert.deepEqual(silent, [], 'say what these do');
+  assert.deepEqual(listed.sort(), Object.keys(COMMAND_FORMS).sort(),
+    'each command needs exactly one row');
 });
 
 test('the page\'s first scenario plays, and all three Pods run again',

@@ -121,10 +121,13 @@ test('docs/manifests.md has the list of fields without effect', () => {
   for (const [field, { reason }] of WITHOUT_EFFECT) {
     byReason.set(reason, [...byReason.get(reason) ?? [], `\`${field}\``]);
   }
-  const rows = [...byReason].map(([reason, fields]) =>
-    `| ${fields.join(', ')} | ${reason} |\n`);
   const text = readFileSync(join(ROOT, 'docs/manifests.md'), 'utf8');
-  const [, table] = text.split('\n| type and field | here |\n|---|---|\n')
-    .map((part) => /^(?:\|.*\n)+/.exec(part)?.[0]);
-  assert.equal(table, rows.join(''), 'write this table into the document');
+  const [, rest = ''] = text
+    .split('\n| Fields | What happens instead |\n|---|---|\n');
+  const [table = ''] = rest.split('\n\n');
+  const listed = table.split('\n')
+    .map((row) => /^\| (.+) \| .+ \|$/.exec(row)?.[1]);
+  assert.deepEqual(listed,
+    [...byReason.values()].map((fields) => fields.join(', ')),
+    'the page needs one row for each reason in without-effect.ts');
 });
