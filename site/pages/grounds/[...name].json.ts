@@ -30,13 +30,20 @@ function compile(exercise: Exercise): CompiledExercise {
   };
 }
 
-export async function getStaticPaths() {
+async function groundFiles(): Promise<ReadonlyMap<string, ModulesFile>> {
   const parts = await loadCourse();
-  const compiled = parts.flatMap(({ exercises }) => exercises).map(compile);
-  return [...splitGrounds(compiled)].map(([name, content]) => ({
+  return splitGrounds(parts.flatMap(({ exercises }) => exercises).map(compile));
+}
+
+export async function getStaticPaths() {
+  return [...await groundFiles()].map(([name, content]) => ({
     params: { name },
     props: { content },
   }));
 }
 
-export const GET: APIRoute<Props> = ({ props }) => jsonOfBuild(props.content);
+export const GET: APIRoute<Props> = async ({ params, props }) => {
+  if (!import.meta.env.DEV) return jsonOfBuild(props.content);
+  // The dev server caches the props, which would hide an author's edits.
+  return jsonOfBuild((await groundFiles()).get(params['name']!)!);
+};
