@@ -9,14 +9,16 @@ export const TEACHER_VERBS: VerbTable = {
     details: `
 Arguments:
   LIST  A text file with one learner per line: a name and the URL of a
-        repository. A spreadsheet saved as text works too.
+        repository. It can also be a spreadsheet saved as CSV or TSV, whose
+        columns are chosen by their headings.
   DIR   Gets one folder per learner, ready for "clusterwright grade". Existing
         folders are not changed, so you can repeat the command after a
         failure.
 
 Exit codes:
   0  Every repository was fetched.
-  1  Some repository could not be fetched. The grade verb reports it too.`,
+  1  A learner has no URL, or a repository could not be fetched. When you
+     grade the class, that learner gets a row with the reason.`,
     run: async (args, terminal) =>
       (await import('../collect.ts')).runCollect(args, terminal),
   },
