@@ -42,6 +42,7 @@ const ALIASES: ReadonlyMap<string, string> = new Map([
   ['@clusterwright/cli', 'cli/main.ts'],
 ]);
 const SCRIPT = /\.(ts|mjs|astro)$/;
+const LISTS_EXERCISES = /\b(places|exerciseFolders)\(/;
 const QUOTED_PATH = /['"]([\w#@./-]+)(?:\?\w+)?['"]/g;
 
 /**
@@ -52,6 +53,7 @@ const QUOTED_PATH = /['"]([\w#@./-]+)(?:\?\w+)?['"]/g;
 export class References {
   readonly #root: string;
   readonly #known = new Map<string, readonly string[]>();
+  #exerciseFiles: string[] | undefined;
 
   constructor(root = ROOT) {
     this.#root = root;
@@ -84,8 +86,18 @@ export class References {
       const relative = posix.join(posix.dirname(path), name!);
       return name!.startsWith('.') ? [relative] : [relative, name!];
     });
+    if (isWithin(path, ['tests'])) candidates.push(...this.#exercisesIn(text));
     return [...new Set(candidates)].filter((candidate) =>
       !/^(\.\.|\/|node_modules|dist)/.test(candidate)
       && isFile(candidate, this.#root));
+  }
+
+  /** Tests load an exercise by its slug, or list all of them. */
+  #exercisesIn(text: string): string[] {
+    this.#exerciseFiles ??= filesAt('exercises', this.#root);
+    if (LISTS_EXERCISES.test(text)) return this.#exerciseFiles;
+    const words = new Set(text.match(/(?<=['"`/ ])[a-z-]+(?=['"`/ ])/g));
+    return this.#exerciseFiles
+      .filter((path) => words.has(path.split('/')[2] ?? ''));
   }
 }

@@ -17,7 +17,7 @@ export interface Suite {
   readonly phase?: Phase;
 }
 
-const RUNNER = ['cli', 'grader', 'exercises'];
+const RUNNER = ['cli', 'grader'];
 const REALM_CODE = ['engine', 'grader', 'exercises', 'examples'];
 
 function testsIn(folder: string, ...names: string[]): string[] {
@@ -46,7 +46,52 @@ const SPECIAL: readonly Suite[] = [
     reads: [...REALM_CODE, 'package.json'],
   },
   REAL_KUBECTL,
-  //SLOW
+  {
+    title: 'slow tests of the grader', tier: 'keyed', reads: ['grader'],
+    tests: testsIn('unit/grader', 'decisions/compare', 'earlier',
+      'election-orderings', 'engines', 'fair', 'first-wrong', 'grown-file',
+      'half-done', 'kubelet-witnesses', 'lens', 'witnesses'),
+  },
+  {
+    title: 'slow tests of attach', tier: 'keyed', reads: RUNNER,
+    tests: testsIn('unit/cli/attach', 'attached-kubelet', 'attached-run',
+      'attached-scheduler', 'hostile-file', 'kubeconfigs', 'kubelet-outage',
+      'own-lease', 'unplugged', 'verb'),
+  },
+  {
+    title: 'slow tests of the runner', tier: 'keyed',
+    reads: [...RUNNER, 'kits'],
+    tests: [
+      ...testsIn('unit/cli', 'cluster/verb', 'progress/editor-files', 'worlds'),
+      ...testsIn('cli', 'bytes', 'encodings', 'grade-goes-on', 'kits',
+        'own-exercises', 'watch'),
+    ],
+  },
+  {
+    title: 'transcripts of the runner', tier: 'keyed',
+    tests: testsIn('cli', 'transcripts'),
+    reads: [...RUNNER, 'content', 'exercises', 'recordings', 'tests/cli'],
+  },
+  {
+    title: 'slow tests of the sandbox', tier: 'keyed',
+    tests: [
+      ...testsIn('hostile', 'engines', 'exercises', 'families', 'hostile'),
+      ...testsIn('unit/cli/sandbox', 'child-sandbox'),
+    ],
+    reads: ['grader', 'cli/sandbox', 'engine/kernel', 'tests/hostile'],
+  },
+  {
+    title: 'slow tests of the site', tier: 'keyed',
+    tests: testsIn('unit/site', 'cluster/anew', 'triumph/shop-run'),
+    reads: ['exercises', 'grader'],
+  },
+  {
+    title: 'the installed package', tier: 'keyed', tests: ['tests/package'],
+    reads: [
+      ...RUNNER, 'docs/library.md', 'package.json', 'scripts/package.mjs',
+      'engine/index.ts', 'engine/realm.ts',
+    ],
+  },
 ];
 
 const FOLDERS: readonly Suite[] = [
@@ -65,8 +110,8 @@ const FOLDERS: readonly Suite[] = [
     reads: ['recordings'],
   },
   unit('kubectl', 'recordings', 'tests/tutorials'),
-  unit('grader', 'exercises', 'recordings'),
-  unit('cli', 'exercises', 'content', 'recordings'),
+  unit('grader', 'recordings'),
+  unit('cli', 'content', 'recordings'),
   unit('site', 'exercises', 'content', 'site/styles'),
   unit('scripts', 'scripts'),
   {
@@ -74,12 +119,6 @@ const FOLDERS: readonly Suite[] = [
     reads: ['content', 'docs', 'examples', 'exercises', 'recordings'],
   },
   { title: 'tests/properties', tests: ['tests/properties'] },
-  { title: 'tests/cli', tests: ['tests/cli'], reads: [...RUNNER, 'tests/cli'] },
-  { title: 'tests/clients', tests: ['tests/clients'] },
-  {
-    title: 'tests/hostile', tests: ['tests/hostile'],
-    reads: ['tests/hostile', 'cli/sandbox'],
-  },
   { title: 'other tests', tests: ['tests'] },
 ];
 
