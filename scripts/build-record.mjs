@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 const SOURCES = [
   'astro.config.mjs', 'content', 'engine', 'examples', 'exercises', 'grader',
   'package-lock.json', 'package.json', 'recordings', 'site',
-  join('tests', 'timelines'), 'tsconfig.json',
+  join('cli', 'verbs', 'table'), join('tests', 'timelines'), 'tsconfig.json',
 ];
 /** The last file that a build writes. It holds an id made of all the others. */
 const LAST_BUILT = join('dist', 'service-worker.js');
