@@ -1,6 +1,5 @@
 // A class on the disk, and what a grading finds in it.
 
-import { after } from 'node:test';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -9,7 +8,10 @@ import { submissionsIn } from '../../cli/grade/submissions.ts';
 import type { ClassOptions } from '../../cli/grade/submissions.ts';
 
 const made: string[] = [];
-after(() => made.forEach((folder) => rmSync(folder, { recursive: true })));
+// Test files share this module, and `after` would run for only the first one.
+process.on('exit', () => {
+  for (const folder of made) rmSync(folder, { recursive: true, force: true });
+});
 
 export function folderWith(
   files: Readonly<Record<string, string | Buffer>>,

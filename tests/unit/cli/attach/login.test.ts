@@ -4,7 +4,7 @@ import type {
   IncomingMessage, RequestListener, ServerResponse,
 } from 'node:http';
 import { delimiter } from 'node:path';
-import { test } from 'node:test';
+import { after, before, test } from 'node:test';
 import type { TLSSocket } from 'node:tls';
 import { Connection } from '../../../../cli/attach/connection.ts';
 import { loadAccess } from '../../../../cli/attach/kubeconfig.ts';
@@ -19,7 +19,14 @@ import {
 } from '../../../harness/loopback-server.ts';
 
 // What whoever runs the tests lets kubectl do is nothing to them.
-process.env['KUBERC'] = 'off';
+const { KUBERC } = process.env;
+before(() => {
+  process.env['KUBERC'] = 'off';
+});
+after(() => {
+  if (KUBERC === undefined) delete process.env['KUBERC'];
+  else process.env['KUBERC'] = KUBERC;
+});
 
 const SLOT = 'node-lifecycle-controller';
 const SCHEDULER = {
@@ -231,7 +238,7 @@ test('a server that wants another certificate says so', async () => {
 
 test('of several kubeconfigs those count that are there', async () => {
   const first = new Kubeconfig('https://first.example');
-  const before = process.env['KUBECONFIG'];
+  const original = process.env['KUBECONFIG'];
   const named = (...paths: string[]): void => {
     process.env['KUBECONFIG'] = paths.join(delimiter);
   };
@@ -245,8 +252,8 @@ test('of several kubeconfigs those count that are there', async () => {
     });
   } finally {
     first.remove();
-    if (before === undefined) delete process.env['KUBECONFIG'];
-    else process.env['KUBECONFIG'] = before;
+    if (original === undefined) delete process.env['KUBECONFIG'];
+    else process.env['KUBECONFIG'] = original;
   }
 });
 
