@@ -1,6 +1,6 @@
 // Logins that end while attach is at work.
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -34,6 +34,7 @@ async function withLogin(
   statuses: readonly object[],
   story: (scene: Scene) => Promise<void>,
   user = `exec: {apiVersion: ${API}, command: ./plugin}`,
+  onLogin = (): void => {},
 ): Promise<void> {
   const witness = await Witness.start();
   const folder = mkdtempSync(join(tmpdir(), 'clusterwright-login-'));
@@ -51,7 +52,13 @@ test $(wc -l < answers) = 1 || { sed 1d answers > rest; mv rest answers; }
   const said: string[] = [];
   try {
     const access = await loadAccess({
-      file: join(folder, 'config'), say: (line) => said.push(line),
+      file: join(folder, 'config'),
+      // The developer's own kuberc might forbid plugins.
+      env: { ...process.env, KUBERC: 'off' },
+      say: (line) => {
+        said.push(line);
+        onLogin();
+      },
     });
     const connection = new Connection(access, 'test');
     await story({
@@ -154,20 +161,22 @@ test('a renewed certificate is shown at once', async () => {
 });
 
 test('a read waits for a person, and a write is out of date by then',
-  async () => {
+  async (t) => {
+    let now = 0;
+    t.mock.method(performance, 'now', () => now);
+    t.mock.timers.enable({ apis: ['setTimeout'] });
+    const outlastTimeout = (): void => {
+      now += PATIENCE.timeoutMs + 1;
+      t.mock.timers.tick(PATIENCE.timeoutMs + 1);
+    };
     const statuses = [{ token: 'a' }, { token: 'b' }, { token: 'c' }];
-    await withLogin(statuses, async (scene) => {
-      const { witness, folder, connection, credentials } = scene;
-      const plugin = join(folder, 'plugin');
-      writeFileSync(plugin,
-        readFileSync(plugin, 'utf8').replace('\n', '\nsleep 1\n'));
-      const brief = { timeoutMs: 900 };
+    await withLogin(statuses, async ({ witness, connection, credentials }) => {
       knowOnly(witness, 'Bearer b');
-      assert.equal((await connection.ask(READ, brief)).code, 200);
+      assert.equal((await connection.ask(READ, PATIENCE)).code, 200);
       knowOnly(witness, 'Bearer c');
-      await assert.rejects(connection.ask(WRITE, brief), TooLate);
+      await assert.rejects(connection.ask(WRITE, PATIENCE), TooLate);
       assert.deepEqual(credentials(), ['Bearer a', 'Bearer b', 'Bearer b']);
-    });
+    }, undefined, outlastTimeout);
   });
 
 test('a token\'s file is read again, by the minute and after a 401',

@@ -1,41 +1,52 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { test } from 'node:test';
+import type { TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Work, workClock } from '../../../../cli/sandbox/work-clock.ts';
 
+const HANG_MS = 120_000;
+const MOCK_MS_MAX = 10_000;
+
+/** Runs a deadline on a mocked clock, and returns the time at which it expires,
+ *  or Infinity if it does not. */
 function lateAfter(
-  worked: (at: number) => number, deadline = 20,
-): Promise<void> {
-  const clock = workClock(worked);
-  return new Promise((resolve) => {
-    clock.after(deadline, resolve);
+  t: TestContext, worked: (at: number) => number, deadline = 20,
+): number {
+  let now = 0;
+  t.mock.method(performance, 'now', () => now);
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  let lateAt = Infinity;
+  workClock(worked).after(deadline, () => {
+    lateAt = now;
   });
+  while (now < MOCK_MS_MAX) {
+    now += 1;
+    t.mock.timers.tick(1);
+  }
+  return lateAt;
 }
 
-test('who has not worked yet is not late', async () => {
+test('who has not worked yet is not late', (t) => {
   const said: number[] = [];
-  await lateAfter(() => {
+  const lateAt = lateAfter(t, () => {
     said.push(said.length * 200);
     return said.at(-1)!;
   }, 400);
   assert.deepEqual(said, [0, 200, 400]);
+  assert.equal(lateAt, 400 + 400 + 200);
 });
 
-test('who only waits is late after a while', async () => {
-  let looks = 0;
-  await lateAfter(() => {
-    looks += 1;
-    return 0;
-  });
-  assert.ok(looks > 1);
+test('who only waits is late after a while', (t) => {
+  assert.equal(lateAfter(t, () => 0, 20), 4 * 20);
 });
 
-test('a system that does not say it counts all time', async () => {
+test('a system that does not say it counts all time', (t) => {
   const work = new Work(undefined);
   work.sample();
   assert.equal(work.since(0), Infinity);
-  await lateAfter((at) => work.since(at));
+  assert.equal(lateAfter(t, (at) => work.since(at), 20), 20);
 });
 
 test('an answer in time stops the clock', async () => {
@@ -51,17 +62,17 @@ test('an answer in time stops the clock', async () => {
 test('the work of a process is told from its waiting', {
   skip: process.platform === 'linux' ? false : 'only Linux says it',
 }, async () => {
-  const lazy = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
+  const lazy = spawn(process.execPath,
+    ['-e', 'console.log("started"); setInterval(() => {}, 1000)']);
   const busy = spawn(process.execPath, ['-e', 'for (;;);']);
   try {
     const [idle, working] = [new Work(lazy.pid), new Work(busy.pid)];
-    // Both have to start, which is work.
-    for (let i = 0; i < 100 && working.since(0) < 400; i += 1) await sleep(50);
+    // Starting is work, so the idle process must be past that.
+    await once(lazy.stdout, 'data');
     for (const each of [idle, working]) each.sample();
     const now = performance.now();
-    for (let i = 0; i < 100 && working.since(now) < 300; i += 1) {
-      await sleep(50);
-    }
+    const hung = AbortSignal.timeout(HANG_MS);
+    while (working.since(now) < 300 && !hung.aborted) await sleep(50);
     assert.ok(working.since(now) >= 300);
     assert.ok(idle.since(now) < working.since(now));
   } finally {
