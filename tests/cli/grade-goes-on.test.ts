@@ -12,6 +12,7 @@ import { after, before, test } from 'node:test';
 import { setTimeout as passed } from 'node:timers/promises';
 import { nearMiss } from '../harness/near-miss.ts';
 
+const HANG_MS = 120_000;
 const RUNNER = resolve('cli', 'bin.mjs');
 const folder = mkdtempSync(join(tmpdir(), 'clusterwright-goes-on-'));
 const course = join(folder, 'class');
@@ -89,17 +90,20 @@ function below(pid: number): number[] {
   return [...children, ...children.flatMap(below)];
 }
 
+function verdictsIn(out: string): number {
+  const record = join(folder, out, 'grading.jsonl');
+  return existsSync(record)
+    ? readFileSync(record, 'utf8').split('\n').length - 2 : 0;
+}
+
 const isLinux = existsSync('/proc/self/stat');
 
 test('whoever is killed leaves verdicts and no process, and goes on', {
   skip: !isLinux,
 }, async () => {
   const { child, ended } = started('killed');
-  const record = join(folder, 'killed', 'grading.jsonl');
-  const verdicts = (): number => (existsSync(record)
-    ? readFileSync(record, 'utf8').split('\n').length - 2 : 0);
   // The first is fay's, who handed in nothing.
-  while (verdicts() < 3 && child.exitCode === null) await passed(20);
+  while (verdictsIn('killed') < 3 && child.exitCode === null) await passed(20);
   const processes = below(child.pid!);
   assert.ok(processes.length > 0);
   child.kill('SIGKILL');
@@ -107,7 +111,8 @@ test('whoever is killed leaves verdicts and no process, and goes on', {
   assert.ok(!existsSync(join(folder, 'killed', 'grades.json')));
   const left = (): number[] =>
     processes.filter((pid) => existsSync(`/proc/${pid}`));
-  for (let i = 0; i < 500 && left().length > 0; i += 1) await passed(20);
+  const hung = AbortSignal.timeout(HANG_MS);
+  while (left().length > 0 && !hung.aborted) await passed(20);
   assert.deepEqual(left(), []);
 
   const { code, complained } = await started('killed').ended;
@@ -128,8 +133,8 @@ test('whoever stops it hears that it goes on from there', {
   skip: !isLinux,
 }, async () => {
   const { child, ended } = started('stopped');
-  const record = join(folder, 'stopped', 'grading.jsonl');
-  while (!existsSync(record) && child.exitCode === null) await passed(20);
+  // The record exists before the signal handler does, but no verdict does.
+  while (verdictsIn('stopped') < 1 && child.exitCode === null) await passed(20);
   child.kill('SIGINT');
   const { complained } = await ended;
   assert.equal(child.signalCode, 'SIGINT');

@@ -14,6 +14,8 @@ import { zipFolder } from '../../cli/grade/zip.ts';
 import { WORK } from '../../cli/progress/learner-folder.ts';
 import { WORKFLOW_ENVIRONMENT } from '../harness/classroom50.ts';
 
+/** Longer than the grader's own limit of ten minutes for a verdict. */
+const HANG_MS = 900_000;
 const KITS = resolve('kits');
 const folder = mkdtempSync(join(tmpdir(), 'clusterwright-kits-'));
 after(() => rmSync(folder, { recursive: true, force: true }));
@@ -51,7 +53,7 @@ function play(
   const PATH = [bin, dirname(process.execPath), process.env['PATH']]
     .join(delimiter);
   const { status, stdout, stderr } = spawnSync(program, args, {
-    cwd: join(folder, cwd), encoding: 'utf8', timeout: 200_000,
+    cwd: join(folder, cwd), encoding: 'utf8', timeout: HANG_MS,
     env: { PATH, HOME: folder, ...env },
   });
   return { code: status, said: stdout + stderr };
@@ -88,7 +90,11 @@ test('a learner\'s workflow writes beside the line that is wrong', () => {
 test('a class\'s workflow collects, judges in parts, and merges', () => {
   const git = (...args: string[]): void => {
     execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org',
-      ...args], { cwd: join(folder, 'ada'), stdio: 'ignore' });
+      ...args], {
+      cwd: join(folder, 'ada'), stdio: 'ignore',
+      // Keeps out the developer's own settings, such as commit signing.
+      env: { PATH: process.env['PATH'], HOME: folder },
+    });
   };
   git('init');
   git('add', '.');

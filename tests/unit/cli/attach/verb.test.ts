@@ -19,6 +19,8 @@ function solutionOf(exercise: string): string {
   return fileURLToPath(new URL(`${exercise}/solution.ts`, EXERCISES));
 }
 
+/** For runs that end on an event. The limit only ends a hang. */
+const HANG_LIMIT = ['--for', '10m'];
 const HEARTBEAT = solutionOf('04-failure/node-heartbeat');
 const BIN = fileURLToPath(new URL('../../../../cli/bin.mjs', import.meta.url));
 
@@ -170,7 +172,7 @@ test('a login that the server no longer takes ends with a sentence',
           makeWork();
           return false;
         },
-      }, '--for', '30s');
+      }, ...HANG_LIMIT);
       assert.equal(code, 1);
       assert.match(said, new RegExp('^ ✗ https://127.0.0.1:\\d+ no longer '
         + 'knows user "learner" \\(401\\): log in as you do', 'm'));
@@ -274,7 +276,7 @@ test('a kubelet says what its node is, and takes it back at Ctrl-C',
       }));
     }, 50);
     const { code, said } = await play(
-      /phase=Running/, ...START, '--node-name', name, '--for', '2m');
+      /phase=Running/, ...START, '--node-name', name, ...HANG_LIMIT);
     clearInterval(waiting);
     assert.equal(code, 0);
     const [banner = '', run = ''] = said.split('\n\n          t\n');

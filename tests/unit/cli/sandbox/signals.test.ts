@@ -14,6 +14,8 @@ await new ChildSandboxes().open();
 console.log('open');
 setInterval(() => {}, 1_000);`;
 
+/** Only ends a hang: a stopped sandbox that is not killed stays forever. */
+const HANG_MS = 120_000;
 const skip = existsSync('/proc/self/task') ? false : 'needs Linux\' /proc';
 
 /** Processes that were started by this one. */
@@ -45,7 +47,8 @@ for (const signal of ['SIGTERM', 'SIGHUP', 'SIGINT'] as const) {
       runner.kill(signal);
       const [, endedBy] = await once(runner, 'exit');
       assert.equal(endedBy, signal);
-      for (let i = 0; i < 100 && children.some(runs); i += 1) await delay(20);
+      const hung = AbortSignal.timeout(HANG_MS);
+      while (children.some(runs) && !hung.aborted) await delay(20);
       assert.deepEqual(children.filter(runs), []);
     } finally {
       for (const child of children.filter(runs)) process.kill(child, 'SIGKILL');
