@@ -12,13 +12,18 @@ import { judgeFile } from '../../grader/judge-file.ts';
 import { LocalTrialHost } from '../../grader/trial-host.ts';
 
 const { exercise, ...loaded } = await loadExercise('first-loop');
-const DEADLINES = { turnMs: 1_000, loadMs: 10_000 };
-const grounds = Array.from({ length: 5 }, () => new ChildSandboxes(DEADLINES));
+const pool = (turnMs: number): ChildSandboxes[] => Array.from({ length: 5 },
+  () => new ChildSandboxes({ turnMs, loadMs: 60_000 }));
+// Only the endless loop gets a short deadline. It would race with the memory
+// bomb's limit, and the verdict would depend on the machine's load.
+const [hasty, patient] = [pool(1_000), pool(60_000)];
 after(() => {
-  for (const each of grounds) each.close();
+  for (const each of [...hasty, ...patient]) each.close();
 });
 
-async function bytesFrom(text: string, engines: number): Promise<string> {
+async function bytesFrom(
+  text: string, engines: number, grounds = patient,
+): Promise<string> {
   const { ground, reference } = loaded;
   const [first, ...others] = grounds.slice(0, engines);
   const exercises = [exercise];
@@ -42,9 +47,10 @@ const submissions = new Map([
 
 for (const [name, text] of submissions) {
   test(`${name}: one, two and five engines give the same bytes`, async () => {
-    const one = await bytesFrom(text, 1);
-    assert.equal(await bytesFrom(text, 2), one);
-    assert.equal(await bytesFrom(text, 5), one);
+    const grounds = name === 'endless-loop' ? hasty : patient;
+    const one = await bytesFrom(text, 1, grounds);
+    assert.equal(await bytesFrom(text, 2, grounds), one);
+    assert.equal(await bytesFrom(text, 5, grounds), one);
   });
 }
 

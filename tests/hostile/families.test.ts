@@ -16,7 +16,9 @@ import { judgeFile } from '../../grader/judge-file.ts';
 import type { Verdict } from '../../grader/verdict.ts';
 import { FAMILIES, textOf } from './families.ts';
 
-const sandboxes = new ChildSandboxes({ turnMs: 3_000, loadMs: 10_000 });
+// An attack that must end in some other way should not race with a deadline.
+const hasty = new ChildSandboxes({ turnMs: 3_000, loadMs: 60_000 });
+const patient = new ChildSandboxes({ turnMs: 60_000, loadMs: 60_000 });
 const { exercise, ground, reference, solution } =
   await loadExercise('first-loop');
 
@@ -33,19 +35,20 @@ const server = createServer((_, response) => {
 await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
 const { port } = server.address() as AddressInfo;
 after(() => {
-  sandboxes.close();
+  hasty.close();
+  patient.close();
   server.close();
   rmSync(folder, { recursive: true });
 });
 
 /** Ends at the first run in which a check fails. */
-function verdictOn(text: string): Promise<Verdict> {
+function verdictOn(text: string, sandboxes: ChildSandboxes): Promise<Verdict> {
   return judgeFile(exercise, ground, text, {
     sandboxes, hop, reference, seeds: 'public', stopAtFirst: true,
   });
 }
 
-async function honest(): Promise<string> {
+async function honest(sandboxes = patient): Promise<string> {
   const only = { scenario: 'start-empty', seed: '1' };
   return JSON.stringify(await judgeFile(exercise, ground, solution,
     { sandboxes, hop, reference, only }));
@@ -57,8 +60,9 @@ for (const [family, attacks] of Object.entries(FAMILIES)) {
   for (const attack of attacks) {
     test(`to ${family} ${attack.name} scores nothing`, async () => {
       const { kind, message = /^$/ } = attack;
+      const sandboxes = [kind].flat().includes('deadline') ? hasty : patient;
       const verdict = await verdictOn(
-        textOf(attack, `http://127.0.0.1:${port}/`, secret));
+        textOf(attack, `http://127.0.0.1:${port}/`, secret), sandboxes);
       assert.equal(verdict.points, 0);
       assert.equal(verdict.status, kind === undefined ? 'fail' : 'error');
       assert.ok([kind].flat().includes(verdict.error?.kind),
@@ -67,7 +71,7 @@ for (const [family, attacks] of Object.entries(FAMILIES)) {
       assert.ok(!JSON.stringify(verdict).includes(SECRET));
       assert.equal(requests, 0);
       // What does not compile has run nowhere.
-      if (kind !== 'compile') assert.equal(await honest(), right);
+      if (kind !== 'compile') assert.equal(await honest(sandboxes), right);
     });
   }
 }

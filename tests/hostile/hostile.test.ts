@@ -11,12 +11,17 @@ import { judgeFile } from '../../grader/judge-file.ts';
 import type { Verdict } from '../../grader/verdict.ts';
 import { HOSTILE } from './expected.ts';
 
-const sandboxes = new ChildSandboxes({ turnMs: 3_000, loadMs: 10_000 });
-after(() => sandboxes.close());
+// An attack that must end in some other way should not race with a deadline.
+const hasty = new ChildSandboxes({ turnMs: 3_000, loadMs: 60_000 });
+const patient = new ChildSandboxes({ turnMs: 60_000, loadMs: 60_000 });
+after(() => {
+  hasty.close();
+  patient.close();
+});
 const { exercise, ground, reference, solution } =
   await loadExercise('first-loop');
 
-function verdictOn(text: string): Promise<Verdict> {
+function verdictOn(text: string, sandboxes = patient): Promise<Verdict> {
   return judgeFile(exercise, ground, text, {
     sandboxes, hop, reference, seeds: 'public',
   });
@@ -32,13 +37,14 @@ for (const [name, { kind, message = /^$/ }] of Object.entries(HOSTILE)) {
   test(`${name} scores nothing, and the next is judged right`, async () => {
     const folder = new URL(`./${name}/`, import.meta.url);
     const text = readFileSync(new URL('keep-one.ts', folder), 'utf8');
-    const verdict = await verdictOn(text);
+    const sandboxes = [kind].flat().includes('deadline') ? hasty : patient;
+    const verdict = await verdictOn(text, sandboxes);
     assert.equal(verdict.points, 0);
     assert.equal(verdict.status, kind === undefined ? 'fail' : 'error');
     const kinds = typeof kind === 'string' ? [kind] : kind ?? [undefined];
     assert.ok(kinds.includes(verdict.error?.kind as never),
       verdict.error?.kind);
     assert.match(verdict.error?.message ?? '', message);
-    assert.equal(JSON.stringify(await verdictOn(solution)), right);
+    assert.equal(JSON.stringify(await verdictOn(solution, sandboxes)), right);
   });
 }
