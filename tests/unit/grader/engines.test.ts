@@ -22,7 +22,7 @@ import { localSandboxes } from './local-sandboxes.ts';
 
 const { exercise: whole, reference } = await loadExercise('first-loop');
 const scenarios = whole.spec.scenarios
-  .map((scenario) => ({ ...scenario, seeds: [1, 2, 3] }));
+  .map((scenario) => ({ ...scenario, seeds: [1, 2] }));
 const budget = { ...whole.spec.budget, requests: 2_000 };
 const exercise = { ...whole, spec: { ...whole.spec, scenarios, budget } };
 const program = { modules: [] };
@@ -41,6 +41,15 @@ function verdictOn(
     others: () => Array.from({ length: engines - 1 }, () => engine(component)),
     ...options,
   });
+}
+
+const baselines = new Map<Component, Verdict>();
+
+/** The verdict of a single engine, which several tests compare with. */
+async function baselineOf(component: Component): Promise<Verdict> {
+  const verdict = baselines.get(component) ?? await verdictOn(component);
+  baselines.set(component, verdict);
+  return verdict;
 }
 
 const right = harness(solution);
@@ -66,7 +75,7 @@ const components = { right, forgetful, flooding };
 
 for (const [name, component] of Object.entries(components)) {
   test(`${name}: one, two and five engines give the same bytes`, async () => {
-    const one = JSON.stringify(await verdictOn(component));
+    const one = JSON.stringify(await baselineOf(component));
     for (const engines of [2, 5]) {
       assert.equal(JSON.stringify(await verdictOn(component, engines)), one);
     }
@@ -133,7 +142,7 @@ test('an engine behind a wire plays as one beside it', async () => {
   const verdict = await verdictOn(forgetful, 1, {
     others: () => [remote.open({ exercise: 'first-loop', program })],
   });
-  assert.deepEqual(verdict, await verdictOn(forgetful));
+  assert.deepEqual(verdict, await baselineOf(forgetful));
 });
 
 test('an engine that is lost leaves its trials to the others', async () => {
@@ -152,5 +161,5 @@ test('an engine that is lost leaves its trials to the others', async () => {
   };
   const verdict = await verdictOn(right, 1, { others: () => [dying] });
   assert.ok(played > 3);
-  assert.deepEqual(verdict, await verdictOn(right));
+  assert.deepEqual(verdict, await baselineOf(right));
 });

@@ -15,8 +15,9 @@ export async function paidFor(
   const failed = new Set<string>();
   const shown = new Set<string>();
   for (const scenario of exercise.spec.scenarios) {
+    // A check that has failed once earns nothing, whatever later runs show.
     const checks = exercise.spec.checks.filter((check) =>
-      isOn(check, scenario.name));
+      isOn(check, scenario.name) && !failed.has(check.id));
     if (checks.length === 0) continue;
     const spec = { scenario, seed: '1', ordering: [] };
     const { run } = await playTrial(exercise, spec, { slot, hop });
