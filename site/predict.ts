@@ -38,6 +38,7 @@ class Predict extends HTMLElement {
       this.#beside.textContent = words;
       this.#beside.classList.remove('asks');
     });
+    this.dataset['ready'] = '';
     const kept = read()[this.#id]?.text;
     const input = this.#inputs().find((each) => textOf(each) === kept);
     // A lesson may have got other choices since: then it asks again.

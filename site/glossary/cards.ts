@@ -55,6 +55,7 @@ for (const [index, term] of document.querySelectorAll('.term').entries()) {
   link.setAttribute('role', 'button');
   link.setAttribute('aria-describedby', text.id);
   link.setAttribute('aria-expanded', 'false');
+  term.toggleAttribute('data-ready', true);
 }
 
 document.addEventListener('pointerover', (event) => {

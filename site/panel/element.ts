@@ -21,6 +21,8 @@ class PanelElement extends HTMLElement {
     this.addEventListener('click', ({ target }) => {
       this.#press((target as Element).closest('button')?.dataset['does']);
     });
+    // Input that arrives before the panel's script does is queued, not lost.
+    this.dataset['ready'] = '';
   }
 
   /** Starts the deed that answers a prediction, if the panel names one. */

@@ -80,9 +80,9 @@ export class Player extends HTMLElement {
     filterRows(this);
     this.#drawRows();
     this.#offerWhy();
-    if (data.again?.dial) {
-      void import('./turn-dial.ts').then((it) => it.listenToDial(this, data));
-    }
+    // A player with a dial is ready only when the dial's script has loaded.
+    if (this.toggleAttribute('data-ready', !data.again?.dial)) return;
+    void import('./turn-dial.ts').then((it) => it.listenToDial(this, data));
   }
 
   #all<T extends Element = HTMLElement>(selector: string): T[] {

@@ -7,6 +7,7 @@ import type { Player } from './element.ts';
 
 /** Keeps the player from taking the dial for its own handle. */
 export function listenToDial(player: Player, data: PlayerData): void {
+  player.dataset['ready'] = '';
   const { again, seed } = data;
   const input = player.querySelector<HTMLInputElement>('.dial input');
   if (input === null || again?.dial === undefined) return;

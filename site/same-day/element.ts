@@ -17,6 +17,7 @@ class SameDay extends HTMLElement {
     for (const part of this.querySelectorAll<HTMLInputElement>(':disabled')) {
       part.disabled = false;
     }
+    this.dataset['ready'] = '';
     this.addEventListener('click', ({ target }) => {
       const looks = (target as Element).closest('button')?.classList;
       if (looks?.contains('back')) this.#go(this.#step - 1);

@@ -32,6 +32,7 @@ function watchEnd(slug: string): void {
   });
   mark!.querySelector('button')!.disabled = false;
   showMark(slug);
+  mark!.dataset['ready'] = '';
 }
 
 const step = nav?.dataset['step'] ?? '';

@@ -5,6 +5,7 @@ import type { Points } from '../weights/totals.ts';
 
 class Why extends HTMLElement {
   connectedCallback(): void {
+    this.dataset['ready'] = '';
     const text = this.querySelector('script')?.textContent;
     if (!text) return;
     const points = JSON.parse(text) as Points;

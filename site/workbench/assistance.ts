@@ -5,8 +5,7 @@ import {
 } from '@codemirror/autocomplete';
 import { Prec, StateEffect } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
-import { keymap } from '@codemirror/view';
-import type { EditorView } from '@codemirror/view';
+import { EditorView, keymap } from '@codemirror/view';
 import { callHelpWith } from './call-help.ts';
 import { completionWith } from './completion.ts';
 import type { Language } from './language.ts';
@@ -20,6 +19,7 @@ export function assist(
     // Enter takes a completion before it breaks the line.
     Prec.high(keymap.of([...closeBracketsKeymap, ...completionKeymap])),
     closeBrackets(), callHelpWith(language), completionWith(language),
+    EditorView.editorAttributes.of({ 'data-ready': '' }),
   ]) });
   const { doc, selection: { main: { head } } } = view.state;
   const isInWord = /[\w$.]/.test(doc.sliceString(head - 1, head));

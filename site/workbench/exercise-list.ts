@@ -28,6 +28,7 @@ class ExerciseList extends HTMLElement {
     this.querySelector<HTMLElement>('.expires')!.hidden
       = !isDeletedAfterAWeek();
     await this.#show();
+    this.dataset['ready'] = '';
   }
 
   /** What does not work is said. */
