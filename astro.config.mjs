@@ -1,7 +1,6 @@
 // The course as a static site. COURSE_URL is the address that it will have, or
 // COURSE_BASE the path alone, COURSE_OUT where it is built to and COURSE_ROOT
-// the folder whose content/ and exercises/ are the course (the tests have one
-// of their own).
+// the folder whose content/ and exercises/ are the course.
 import { satteri } from '@astrojs/markdown-satteri';
 import mdx from '@astrojs/mdx';
 import { defineConfig } from 'astro/config';

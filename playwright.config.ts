@@ -1,47 +1,53 @@
-// Tests in a real Chromium. The course is served as built, from dist/.
-import { existsSync } from 'node:fs';
+// Browser tests, in Chromium. The project "fixture" runs against the fixture
+// course (node tests/browser/build-fixture.ts), and "course" against dist/.
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 import { BROWSER_ARGS, browserPath } from './scripts/browser.mjs';
+import { COURSE_BUILD, FIXTURE_BUILD } from './tests/browser/folders.ts';
 
-// Workers load this file too and have to come to the same port; two runs on
-// one machine must not share one.
-const ownPort = String(20_000 + process.pid % 9_000);
-const port = process.env['COURSE_PORT'] ??= ownPort;
-const url = `http://127.0.0.1:${port}/`;
-const workersMax = 2;
-/** What a page shows at once may take seconds on a busy machine of two cores. A
- *  test that passes waits no longer for it. */
-const SHOWN_MS = 20_000;
+const WORKERS_MAX = 2;
+/** Timeouts only end a hang. A passing test never waits for one. */
+const STEP_MS = 60_000;
+const TEST_MS = 600_000;
 
-export default defineConfig({
+const REAL_COURSE_ONLY = ['lessons.test.ts', 'share-cards.test.ts'];
+/** These files assume nothing about the lessons, so they run on both builds. */
+const ANY_COURSE = [
+  'bundle.test.ts', 'pages.test.ts', 'search-ranking.test.ts',
+];
+
+export default defineConfig<object, { site: string }>({
   testDir: './tests/browser',
-  testMatch: '**/*.test.ts',
   outputDir: './test-results',
+  // Node strips types by itself, much faster than Playwright's Babel does.
+  build: { external: ['**/{cli,engine,grader,site}/**'] },
   forbidOnly: Boolean(process.env['CI']),
   fullyParallel: true,
-  workers: Math.min(workersMax, availableParallelism()),
+  workers: Math.min(WORKERS_MAX, availableParallelism()),
   reporter: 'list',
-  timeout: 3 * SHOWN_MS,
-  expect: { timeout: SHOWN_MS },
+  timeout: TEST_MS,
+  expect: { timeout: STEP_MS },
+  projects: [{
+    name: 'fixture',
+    testMatch: '*.test.ts',
+    testIgnore: REAL_COURSE_ONLY,
+    use: { site: FIXTURE_BUILD },
+  }, {
+    name: 'course',
+    testMatch: [...REAL_COURSE_ONLY, ...ANY_COURSE],
+    use: { site: COURSE_BUILD },
+  }],
   use: {
-    baseURL: url,
-    // Making a trace doubles a test's time. Whoever looks for a fault asks for
-    // one with `--trace on`.
+    actionTimeout: STEP_MS,
+    navigationTimeout: STEP_MS,
+    // Tracing doubles a test's time. Pass `--trace on` to debug a failure.
     trace: 'off',
     screenshot: 'only-on-failure',
-    // Each would fetch the whole course; tests of what it keeps allow it.
+    // A service worker downloads the whole course, so tests have to opt in.
     serviceWorkers: 'block',
     launchOptions: {
       ...(browserPath() ? { executablePath: browserPath() } : {}),
       args: BROWSER_ARGS,
     },
   },
-  ...(existsSync('dist') ? {
-    webServer: {
-      command: `node scripts/serve.mjs dist --port ${port}`,
-      url,
-      reuseExistingServer: false,
-    },
-  } : {}),
 });

@@ -1,19 +1,17 @@
 // What axe says of things that a page shows only when something has happened.
 // Pages as they open are asked in pages.test.ts and lessons.test.ts.
-import { expect, test } from '@playwright/test';
 import { FAILING, NOT_COMPILING, PASSING } from './fixture/verdicts.ts';
 import { SAMPLE } from './fixture/sample-run.ts';
 import { violationsOf } from './axe.ts';
 import { openWorkbench, showIn } from './course.ts';
 import { expectNoViolation } from './every-page.ts';
+import { expect, long, test } from './setup.ts';
+import { open } from './waiting.ts';
 
-// Axe takes its time on a page with many rows.
-test.describe.configure({ timeout: 120_000 });
-
-test('axe finds nothing in a player that shows all kinds', async ({
+long('axe finds nothing in a player that shows all kinds', async ({
   page,
 }) => {
-  await page.goto('course/one-command/');
+  await open(page, 'course/player/');
   const player = page.locator('cw-player').first();
   await showIn(player, SAMPLE);
   await player.getByRole('slider').press('End');

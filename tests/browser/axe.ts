@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import axe from 'axe-core';
 import type { RunOptions } from 'axe-core';
+import { isLong } from './setup.ts';
 
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
@@ -11,7 +12,6 @@ const BEST_PRACTICES = [
   'empty-heading', 'heading-order', 'landmark-unique', 'page-has-heading-one',
 ];
 
-const isLong = process.env['CLUSTERWRIGHT_LONG'] === '1';
 const CONTRAST = 'color-contrast';
 /** So many texts of the same colours and size are looked at. */
 const ALIKE_MAX = 2;

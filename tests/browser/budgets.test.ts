@@ -1,8 +1,9 @@
 import { gzipSync } from 'node:zlib';
-import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
-import { firstExercise, READING_PATHS } from './course.ts';
-import { countShifts } from './every-page.ts';
+import { openWorkbench, READING_PATHS } from './course.ts';
+import { countShifts, painted } from './every-page.ts';
+import { expect, test } from './setup.ts';
+import { open, stopClock } from './waiting.ts';
 
 /** What a reading page may load before it is touched. */
 const READING_BYTES = 10_000;
@@ -12,29 +13,40 @@ const EDITOR_BYTES = 160 * 1024;
 /** The board of a lesson is drawn before anything plays. */
 const STYLE_BYTES = 13_000;
 
+/** Files that a timer loads within this time count too. The home page starts
+ *  its shop later than that. */
+const AT_FIRST_MS = 1_000;
+
 const loaded = new WeakMap<Page, Promise<readonly [string, number]>[]>();
 
 /** Counts what every answer weighs, gzip level 9. Hides `pointerover` from the
  *  page: Chromium at times sends it for a resting mouse, and the page would
  *  then load what is meant for a reader's first touch. */
 async function weigh(page: Page): Promise<void> {
+  await stopClock(page);
   await page.addInitScript(() => {
     addEventListener('pointerover',
       (event) => event.stopImmediatePropagation(), { capture: true });
   });
   const answers: Promise<readonly [string, number]>[] = [];
   loaded.set(page, answers);
-  page.on('response', (response) => {
-    const path = new URL(response.url()).pathname;
+  page.on('request', (request) => {
+    const path = new URL(request.url()).pathname;
     if (!/\.(js|css)$/.test(path)) return;
-    answers.push(response.body().then((body) => (
-      [path, gzipSync(body, { level: 9 }).length] as const
-    )));
+    answers.push(request.response().then(async (response) => [
+      path, response ? gzipSync(await response.body(), { level: 9 }).length : 0,
+    ]));
   });
 }
 
+/** Includes the files that are still loading, and those that they import. */
 async function bytesOf(page: Page, ending: string): Promise<number> {
-  const all = await Promise.all(loaded.get(page) ?? []);
+  const answers = loaded.get(page)!;
+  let all: (readonly [string, number])[];
+  do {
+    all = await Promise.all(answers);
+    await page.clock.runFor(0);
+  } while (all.length < answers.length);
   return all.filter(([path]) => path.endsWith(ending))
     .reduce((sum, [, bytes]) => sum + bytes, 0);
 }
@@ -42,7 +54,8 @@ async function bytesOf(page: Page, ending: string): Promise<number> {
 for (const path of READING_PATHS) {
   test(`/${path} keeps to the budget of a reading page`, async ({ page }) => {
     await weigh(page);
-    await page.goto(`./${path}`, { waitUntil: 'networkidle' });
+    await open(page, `./${path}`);
+    await page.clock.runFor(AT_FIRST_MS);
     expect(await bytesOf(page, '.js')).toBeLessThanOrEqual(READING_BYTES);
     expect(await bytesOf(page, '.css')).toBeLessThanOrEqual(STYLE_BYTES);
   });
@@ -55,7 +68,7 @@ test('the first press loads what moves, within its budget', async ({
   await page.emulateMedia({ reducedMotion: 'reduce' });
   // Leaves out the engine, which has a budget of its own.
   await page.route(/\/worker[^/]*\.js$/, (route) => route.abort());
-  await page.goto('./', { waitUntil: 'networkidle' });
+  await open(page, './');
   const before = await bytesOf(page, '.js');
   const shop = page.locator('.shop');
   await expect(shop).not.toHaveAttribute('data-ready');
@@ -69,11 +82,9 @@ test('the first press loads what moves, within its budget', async ({
 test('the editor keeps to its budget, TypeScript comes on use', async ({
   page,
 }) => {
-  const path = await firstExercise(page);
   await weigh(page);
-  await page.goto(path);
-  await page.locator('cw-workbench[data-ready]').waitFor();
-  await page.waitForLoadState('networkidle');
+  await openWorkbench(page);
+  await page.clock.runFor(AT_FIRST_MS);
   expect(await bytesOf(page, '.js')).toBeLessThanOrEqual(EDITOR_BYTES);
 });
 
@@ -83,7 +94,9 @@ for (const width of [1440, 390]) {
   }) => {
     await page.setViewportSize({ width, height: 844 });
     const shifted = await countShifts(page);
-    await page.goto('course/one-command/', { waitUntil: 'networkidle' });
+    await open(page, 'course/player/');
+    await page.evaluate(() => document.fonts.ready.then(() => undefined));
+    await painted(page);
     expect(await shifted()).toBeLessThan(0.01);
   });
 }

@@ -1,16 +1,10 @@
-// Courses that lead nowhere, which must say where. A build says what the page
-// says when an author looks at it, and takes a minute for it; so most of them
-// are only looked at here, and all are built in the long run.
+// A mistake in a lesson gets a clear message, from the dev server and from the
+// build.
 import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, test } from '@playwright/test';
-import { build } from './course.ts';
-
-const isLong = process.env['CLUSTERWRIGHT_LONG'] === '1';
-/** The machine may be busy. */
-const SAID_MS = 180_000;
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { ProjectCopy } from './project-copy.ts';
+import { expect, long, SLOW } from './setup.ts';
 
 interface Lesson {
   readonly head?: string;
@@ -41,14 +35,11 @@ const NO_LESSON = [
   'a need that is no lesson', { needs: 'magic' }, /needs: there is no "magic"/,
 ] as const;
 
-class Course {
-  readonly root = mkdtempSync(join(tmpdir(), 'clusterwright-course-'));
-  readonly env = {
-    COURSE_ROOT: this.root, COURSE_OUT: join(this.root, 'dist'),
-  };
+class Course extends ProjectCopy {
   readonly #folder = join(this.root, 'content', '00-part');
 
   constructor() {
+    super();
     mkdirSync(this.#folder, { recursive: true });
     writeFileSync(join(this.root, 'content', 'parts.yaml'),
       '- { id: 00-part, title: Part }\n');
@@ -63,17 +54,13 @@ class Course {
       '', body, '',
     ].join('\n'));
   }
-
-  remove(): void {
-    rmSync(this.root, { recursive: true });
-  }
 }
 
 /** What building a course of one lesson says; nothing if it succeeds. */
 async function refusalOf(lesson: Lesson): Promise<string> {
   const course = new Course();
   course.write(1, lesson);
-  const said = await build(course.env);
+  const said = await course.build().then(() => '', String);
   course.remove();
   return said;
 }
@@ -85,10 +72,9 @@ class Shown {
   readonly #server;
   #url = '';
 
-  constructor(env: Readonly<Record<string, string>>) {
-    this.#server = spawn(process.execPath, ['tests/browser/dev-server.mjs'], {
-      env: { ...process.env, ...env },
-    });
+  constructor({ root, env }: Course) {
+    const script = resolve('tests/browser/dev-server.mjs');
+    this.#server = spawn(process.execPath, [script], { cwd: root, env });
     for (const stream of [this.#server.stdout, this.#server.stderr]) {
       stream.on('data', (data: Buffer) => {
         this.said += data.toString('utf8');
@@ -98,7 +84,7 @@ class Shown {
 
   async ready(): Promise<void> {
     const address = /http:\/\/127\.0\.0\.1:\d+\//;
-    await expect.poll(() => this.said, { timeout: SAID_MS }).toMatch(address);
+    await expect.poll(() => this.said, SLOW).toMatch(address);
     this.#url = address.exec(this.said)![0];
   }
 
@@ -113,15 +99,13 @@ class Shown {
   }
 }
 
-test.describe.configure({ mode: 'default', timeout: 2 * SAID_MS });
-
-test('who looks at a wrong lesson is told what is wrong', async () => {
+long('who looks at a wrong lesson is told what is wrong', async () => {
   const course = new Course();
   course.write(1, {});
   for (const [index, [, lesson]] of WRONG.entries()) {
     course.write(index + 2, lesson);
   }
-  const shown = new Shown(course.env);
+  const shown = new Shown(course);
   try {
     await shown.ready();
     const first = await shown.text('course/lesson-1/');
@@ -137,7 +121,7 @@ test('who looks at a wrong lesson is told what is wrong', async () => {
       await expect.poll(async () => {
         await shown.text('course/lesson-1/');
         return shown.said;
-      }, { message: what, timeout: SAID_MS }).toMatch(words);
+      }, { message: what, ...SLOW }).toMatch(words);
     }
   } finally {
     await shown.end();
@@ -145,16 +129,12 @@ test('who looks at a wrong lesson is told what is wrong', async () => {
   }
 });
 
-for (const [what, lesson, words] of [
-  UNKNOWN_KEY, ...(isLong ? [NO_LESSON, ...WRONG] : []),
-]) {
-  test(`a build refuses ${what}`, async () => {
+for (const [what, lesson, words] of [UNKNOWN_KEY, NO_LESSON, ...WRONG]) {
+  long(`a build refuses ${what}`, async () => {
     expect(await refusalOf(lesson)).toMatch(words);
   });
 }
 
-if (isLong) {
-  test('builds a course of one lesson', async () => {
-    expect(await refusalOf({})).toBe('');
-  });
-}
+long('builds a course of one lesson', async () => {
+  expect(await refusalOf({})).toBe('');
+});

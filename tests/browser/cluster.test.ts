@@ -1,8 +1,9 @@
 // The page of one's own cluster: type, break, go back, send the moment.
-import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { violationsOf } from './axe.ts';
 import { watch } from './course.ts';
+import { expect, long, SLOW, test } from './setup.ts';
+import { open } from './waiting.ts';
 import { openSolved } from './without-network.ts';
 
 /** Number of commands that the shop begins with. */
@@ -11,8 +12,7 @@ const SHOP_DEEDS = 4;
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 async function opened(page: Page, hash = ''): Promise<Locator> {
-  await page.goto(`cluster/${hash}`);
-  await page.locator('cw-cluster[data-ready]').waitFor();
+  await open(page, `cluster/${hash}`);
   await expect(page.locator('.live svg')).toBeVisible();
   return page.getByRole('textbox', { name: 'Command' });
 }
@@ -41,7 +41,7 @@ async function sendMoment(page: Page): Promise<string> {
   return link;
 }
 
-test('a decision of the scheduler is explained at its moment', async ({
+long('a decision of the scheduler is explained at its moment', async ({
   page,
 }) => {
   const prompt = await opened(page);
@@ -81,7 +81,7 @@ test('who types kubectl sees Pods come to life', async ({ page }) => {
   expect(messages).toEqual([]);
 });
 
-test('a table of seven columns shows its last one', async ({ page }) => {
+long('a table of seven columns shows its last one', async ({ page }) => {
   const prompt = await opened(page);
   await run(prompt, 'kubectl create deployment web --image=nginx');
   await run(prompt, 'kubectl autoscale deployment web --max=10 --cpu=50%');
@@ -92,7 +92,7 @@ test('a table of seven columns shows its last one', async ({ page }) => {
     element.scrollWidth - element.clientWidth)).toBe(0);
 });
 
-test('a watch prints as Pods come, until Ctrl-C', async ({ page }) => {
+long('a watch prints as Pods come, until Ctrl-C', async ({ page }) => {
   const prompt = await opened(page);
   await run(prompt, 'kubectl get pods -w | grep Running');
   const deed = page.locator('.deed').nth(SHOP_DEEDS);
@@ -106,14 +106,16 @@ test('a watch prints as Pods come, until Ctrl-C', async ({ page }) => {
   await expect(stop).toBeHidden();
 });
 
-test('who closes a Pod\'s menu is back at the Pod', async ({ page }) => {
+long('who closes a Pod\'s menu is back at the Pod', async ({ page }) => {
   const prompt = await opened(page);
   await run(prompt, 'kubectl run web --image=nginx');
   const pod = page.getByRole('button', { name: /^web.* running$/ });
   await pod.focus();
   // The node is drawn anew each second, and the Pod keeps the focus.
   const before = await pod.elementHandle();
-  await expect(page.locator('.clock')).toHaveText(/^1[5-9]\./);
+  const seconds = async (): Promise<number> => (
+    Number.parseFloat(await page.locator('.clock').innerText()));
+  await expect.poll(seconds).toBeGreaterThan(await seconds() + 2);
   await expect(pod).toBeFocused();
   expect(await pod.evaluate((now, old) => now === old, before)).toBe(true);
   await pod.press('Enter');
@@ -125,7 +127,7 @@ test('who closes a Pod\'s menu is back at the Pod', async ({ page }) => {
   await expect(pod).toBeFocused();
 });
 
-test('a question is answered step by step, and the trouble mended', async ({
+long('a question is answered step by step, and the trouble mended', async ({
   page,
 }) => {
   await opened(page);
@@ -153,7 +155,7 @@ test('a menu breaks a thing, and a link brings the moment back', async ({
   expect(await sendMoment(page)).toContain('/cluster/#v=1');
 });
 
-test('a question\'s moment is sent by an address with its own card', async ({
+long('a question\'s moment is sent by an address with its own card', async ({
   page,
 }) => {
   await opened(page);
@@ -164,7 +166,7 @@ test('a question\'s moment is sent by an address with its own card', async ({
   expect(await sendMoment(page)).toContain('/q/node-dies/#v=1');
 });
 
-test('a slip is mended with Enter, and what was done is done otherwise',
+long('a slip is mended with Enter, and what was done is done otherwise',
   async ({ page }) => {
     const prompt = await opened(page);
     await run(prompt, 'k create deployment web --image=nginx');
@@ -184,7 +186,7 @@ test('a slip is mended with Enter, and what was done is done otherwise',
     await expect(page.locator('.terminal .notice')).toContainText('is copied');
   });
 
-test('what is pasted into the line is run, or applied', async ({ page }) => {
+long('what is pasted into the line is run, or applied', async ({ page }) => {
   const prompt = await opened(page);
   const paste = async (text: string): Promise<void> => {
     await page.evaluate((given) => navigator.clipboard.writeText(given), text);
@@ -202,7 +204,7 @@ test('what is pasted into the line is run, or applied', async ({ page }) => {
   await expect(page.locator('.deed').last()).toContainText('namespace/ferry');
 });
 
-test('on a phone the line stays in view while the picture above it grows',
+long('on a phone the line stays in view while the picture above it grows',
   async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     const prompt = await opened(page);
@@ -218,7 +220,7 @@ test('on a phone the line stays in view while the picture above it grows',
     expect(line!.y + line!.height).toBeLessThan(bar!.y);
   });
 
-test('a link that is cut is refused in words, and text stays text', async ({
+long('a link that is cut is refused in words, and text stays text', async ({
   page,
 }) => {
   const prompt = await opened(page, '#v=1&t=5&s=q1Yq');
@@ -248,10 +250,9 @@ test('a link that is cut is refused in words, and text stays text', async ({
   await expect(page.locator('cw-cluster img')).toHaveCount(0);
 });
 
-test('what a learner has written runs in its slot', async ({
+long('what a learner has written runs in its slot', async ({
   page, baseURL,
 }) => {
-  test.slow();
   await openSolved(page, baseURL!);
   await expect(page.locator('.saved')).toContainText('Saved');
   const prompt = await opened(page);
@@ -259,12 +260,12 @@ test('what a learner has written runs in its slot', async ({
     .selectOption('use slot=controllers/keep-one file=first-loop');
   await page.getByRole('button', { name: 'Begin anew' }).click();
   await expect(page.locator('.terminal .notice'))
-    .toContainText('Your code of first-loop stands in', { timeout: 60_000 });
+    .toContainText('Your code of first-loop stands in', SLOW);
   await run(prompt, 'kubectl create namespace ferry');
   await expect(page.getByRole('button', { name: /^ferry\/web/ })).toBeVisible();
 });
 
-test('in a cloud a sold machine is forgotten before a crashed one', async ({
+long('in a cloud a sold machine is forgotten before a crashed one', async ({
   page,
 }) => {
   const { messages } = watch(page);
@@ -295,7 +296,7 @@ test('in a cloud a sold machine is forgotten before a crashed one', async ({
   expect(messages).toEqual([]);
 });
 
-test('stratus gives a host name, and removes a machine that stops', async ({
+long('stratus gives a host name, and removes a machine that stops', async ({
   page,
 }) => {
   const prompt = await opened(page);

@@ -1,55 +1,27 @@
 // The pages of the course, one of each kind, and what a test watches there.
-import { execFile } from 'node:child_process';
-import { mkdirSync, readdirSync, rmdirSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
-import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
+import { expect, SLOW } from './setup.ts';
+import { open, recordStates } from './waiting.ts';
 
-interface Kind {
-  readonly name: string;
-  /** The path of one page of this kind, below the base. */
-  readonly find: (page: Page) => Promise<string>;
-}
-
-let first: string | undefined;
-
-/** The first exercise of the list, whatever it is. */
-export async function firstExercise(page: Page): Promise<string> {
-  if (first === undefined) {
-    await page.goto('exercises/');
-    const link = page.locator('.list-row a').first();
-    first = await link.getAttribute('href') ?? 'exercises/';
-  }
-  return first;
-}
-
-/** But for lessons, of which LESSONS has all. */
-export const PAGES: readonly Kind[] = [
-  { name: 'home', find: async () => './' },
-  { name: 'course', find: async () => 'course/' },
-  { name: 'exercise list', find: async () => 'exercises/' },
-  { name: 'workbench', find: firstExercise },
-  { name: 'cluster', find: async () => 'cluster/' },
-  { name: 'reference', find: async () => 'reference/' },
-  { name: 'reference page', find: async () => 'reference/component/' },
-  { name: 'glossary', find: async () => 'glossary/' },
-  { name: 'runner', find: async () => 'runner/' },
-  { name: 'teachers', find: async () => 'teachers/' },
-  { name: 'coverage', find: async () => 'coverage/' },
-  { name: 'not found', find: async () => '404.html' },
-];
-
-/** The slugs of all lessons. */
-export const LESSONS: readonly string[] = readdirSync(
-  'content', { recursive: true, encoding: 'utf8' },
-).filter((path) => path.endsWith('.mdx'))
-  .map((path) => path.slice(path.lastIndexOf('/') + 1, -'.mdx'.length));
+/** A path for each kind of page, except lessons. */
+export const PAGES = {
+  'home': './',
+  'course': 'course/',
+  'exercise list': 'exercises/',
+  'workbench': 'exercises/first-loop/',
+  'cluster': 'cluster/',
+  'reference': 'reference/',
+  'reference page': 'reference/component/',
+  'glossary': 'glossary/',
+  'runner': 'runner/',
+  'teachers': 'teachers/',
+  'coverage': 'coverage/',
+  'not found': '404.html',
+};
 
 /** Below the base, without an editor. */
 export const READING_PATHS = [
-  '', 'course/', 'course/one-command/', 'exercises/', 'glossary/',
+  '', 'course/', 'course/player/', 'exercises/', 'glossary/',
   'reference/client/', 'runner/', 'teachers/', 'coverage/',
 ] as const;
 
@@ -61,11 +33,6 @@ export interface Watched {
   /** Answers of 400 and more. */
   readonly missing: string[];
 }
-
-/** What axe holds the pages against. */
-export const RULES = [
-  'wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa',
-];
 
 /** Playwright's own words, where its settings keep service workers out. */
 const NO_WORKER = 'Service Worker registration blocked by Playwright';
@@ -87,47 +54,6 @@ export function watch(page: Page): Watched {
     if (response.status() >= 400) watched.missing.push(response.url());
   });
   return watched;
-}
-
-export async function openWatched(
-  page: Page, path: string,
-): Promise<Watched> {
-  const watched = watch(page);
-  await page.goto(path, { waitUntil: 'networkidle' });
-  return watched;
-}
-
-const LOCK_POLL_MS = 200;
-
-/** One at a time, whichever worker of this test run it is in. */
-async function alone<T>(run: () => Promise<T>): Promise<T> {
-  const lock = join(tmpdir(), `clusterwright-build-${process.ppid}`);
-  for (;;) {
-    try {
-      mkdirSync(lock);
-      break;
-    } catch {
-      await setTimeout(LOCK_POLL_MS);
-    }
-  }
-  try {
-    return await run();
-  } finally {
-    rmdirSync(lock);
-  }
-}
-
-/** Builds the course; what the build says if it fails, else nothing. Builds
- *  share a cache, so they wait for one another. */
-export function build(
-  more: Readonly<Record<string, string>>,
-): Promise<string> {
-  const env = { ...process.env, ...more };
-  return alone(() => new Promise((done) => {
-    execFile('npx', ['astro', 'build'], { env }, (error, stdout, stderr) => {
-      done(error === null ? '' : stdout + stderr);
-    });
-  }));
 }
 
 /** A policy that a strict host adds to that of a page, which allows its one
@@ -171,8 +97,7 @@ export async function showRuns(page: Page): Promise<void> {
 }
 
 export async function openExercise(page: Page, slug: string): Promise<void> {
-  await page.goto(`exercises/${slug}/`);
-  await page.locator('cw-workbench[data-ready]').waitFor();
+  await open(page, `exercises/${slug}/`);
 }
 
 /** Puts a text in the place of all that stands in the editor, as a person
@@ -191,23 +116,40 @@ export async function pasteCode(page: Page, text: string): Promise<void> {
 /** Goes back to the workbench from the ferry shop, which comes by itself after
  *  the first pass of an exercise. */
 export async function leaveShop(page: Page): Promise<void> {
-  const SHOP_MS = 60_000;
   await page.getByRole('heading', { name: /^Your .* is on duty/ })
-    .waitFor({ timeout: SHOP_MS });
+    .waitFor(SLOW);
   await page.keyboard.press('Escape');
 }
 
 /** The workbench of the first exercise, ready to type into. */
 export async function openWorkbench(page: Page): Promise<void> {
-  await page.goto(await firstExercise(page));
-  await page.locator('cw-workbench[data-ready]').waitFor();
+  await openExercise(page, 'first-loop');
 }
 
 /** Clicks into the editor and waits until it closes brackets. The editor loads
- *  that at its first use, with the completion that sets this attribute. */
+ *  that, and its completion, at its first use. */
 export async function enterEditor(page: Page): Promise<Locator> {
   const editor = page.getByRole('textbox', { name: /your code/ });
   await editor.click();
-  await expect(editor).toHaveAttribute('aria-autocomplete', 'list');
+  await page.locator('.cm-editor[data-ready]').waitFor();
   return editor;
+}
+
+/** Starts the checks with `start`, and waits until the previous verdict is
+ *  gone, which is when the Run button is disabled. */
+export async function startChecks(
+  page: Page, start: () => Promise<void>,
+): Promise<void> {
+  const run = page.locator('.file-tabs .run-button');
+  const disabled = await recordStates(run, 'disabled');
+  await start();
+  await expect.poll(disabled).toContain('true');
+}
+
+/** Opens the search by its key, and types a query. */
+export async function search(page: Page, words: string): Promise<void> {
+  await page.keyboard.press('/');
+  await expect(page.getByRole('searchbox')).toBeFocused();
+  await page.keyboard.type(words);
+  await expect(page.locator('.search [role=status]')).not.toBeEmpty();
 }

@@ -1,8 +1,8 @@
 // Checks that a workbench holds a learner's scheduler against a real one, in
 // the terminal's words.
-import { expect, test } from '@playwright/test';
 import { openExercise, pasteCode, watch } from './course.ts';
 import { expectNoViolation } from './every-page.ts';
+import { expect, SLOW, test } from './setup.ts';
 
 const ENDLESS = 'export const filter = () => { for (;;) {} };';
 /** Errs in the first table and stops in the second, which saves the time of the
@@ -23,7 +23,7 @@ test('a scheduler is compared with a real one, until somebody edits it',
     await pasteCode(page, ENDLESS);
     expect(loaded.filter((url) => /decisions.*\.js$/.test(url))).toEqual([]);
     await part.getByRole('button', { name: /^Compare/ }).press('Enter');
-    await expect(part).toContainText('Table 1 of 28');
+    await expect(part).toContainText('Table 1 of 28', SLOW);
     await page.getByRole('textbox', { name: /your code/ }).press('Space');
     await expect(says).toHaveText('Stopped, because you changed your code.');
 

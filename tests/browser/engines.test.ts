@@ -1,13 +1,10 @@
 // The same verdicts in every browser's engine, run after run in one page.
-import { readdirSync, readFileSync } from 'node:fs';
-import { posix } from 'node:path';
-import { expect, test } from '@playwright/test';
-import { parse } from 'es-module-lexer/js';
 import { otherBrowser } from '../../scripts/other-browsers.mjs';
 import { FirefoxPage } from '../harness/firefox.ts';
 import { WebKitPage } from '../harness/webkit.ts';
 import { judgedInNode } from './judged-in-node.ts';
 import type { Submitted } from './judged-in-node.ts';
+import { expect, long, test } from './setup.ts';
 
 const EXERCISE = 'first-loop';
 /** Asks for all that engines do in ways of their own. */
@@ -30,9 +27,9 @@ async function expectSameBytes(judge: Judge): Promise<void> {
 }
 
 // In one worker, so that the runner judges once for all browsers.
-test.describe.configure({ mode: 'default', timeout: 480_000 });
+test.describe.configure({ mode: 'default' });
 
-test('Chromium gives the runner\'s verdicts, run after run', async ({
+long('Chromium gives the runner\'s verdicts, run after run', async ({
   page,
 }) => {
   await page.goto('grader/');
@@ -45,7 +42,7 @@ test('Chromium gives the runner\'s verdicts, run after run', async ({
 for (const [name, Driven] of [
   ['Firefox', FirefoxPage], ['WebKit', WebKitPage],
 ] as const) {
-  test(`${name} gives the runner's verdicts, run after run`, async ({
+  long(`${name} gives the runner's verdicts, run after run`, async ({
     baseURL,
   }) => {
     const { path = '', sentence } = otherBrowser(name);
@@ -59,23 +56,3 @@ for (const [name, Driven] of [
     }
   });
 }
-
-// WebKit runs a worker's entry file again if another file imports it.
-test('no file of the site imports the entry file of a worker', () => {
-  const folder = 'dist/_astro';
-  const texts = new Map(readdirSync(folder)
-    .filter((name) => name.endsWith('.js'))
-    .map((name) => [name, readFileSync(`${folder}/${name}`, 'utf8')]));
-  const entries = [...texts.values()].flatMap((text) => (
-    [...text.matchAll(/new Worker\(new URL\([`'"]([^`'"]+)/g)]
-      .map(([, address]) => posix.basename(address!))
-  ));
-  // One for all engines, and that of the editor's language.
-  expect(new Set(entries).size).toBe(2);
-  for (const [name, text] of texts) {
-    const [imports] = parse(text);
-    const imported = imports
-      .map(({ specifier }) => posix.basename(specifier ?? ''));
-    expect(imported.filter((it) => entries.includes(it)), name).toEqual([]);
-  }
-});

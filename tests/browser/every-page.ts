@@ -1,12 +1,11 @@
 // What every page of the course has to answer for. A page is opened once, and
 // then asked everything.
-import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { violationsOf } from './axe.ts';
 import { watch } from './course.ts';
 import type { Watched } from './course.ts';
-
-const isLong = process.env['CLUSTERWRIGHT_LONG'] === '1';
+import { expect, isLong } from './setup.ts';
+import { widgetsReady } from './waiting.ts';
 
 const SHIFT_MAX = 0.02;
 const WIDTHS = [320, 390, 768, 1024, 1100, 1280, 1440, 1920];
@@ -28,7 +27,7 @@ export async function countShifts(page: Page): Promise<() => Promise<number>> {
 }
 
 /** Two frames, so that what has changed is painted and noted. */
-async function painted(page: Page): Promise<void> {
+export async function painted(page: Page): Promise<void> {
   await page.evaluate(() => new Promise((done) => {
     requestAnimationFrame(() => requestAnimationFrame(done));
   }));
@@ -53,7 +52,7 @@ export async function openSlowly(page: Page, path: string): Promise<Watched> {
   await page.evaluate(() => document.fonts.ready.then(() => undefined));
   await painted(page);
   expect.soft(await shifted(), 'what shifts').toBeLessThan(SHIFT_MAX);
-  await page.waitForLoadState('networkidle');
+  await widgetsReady(page);
   return watched;
 }
 
@@ -101,10 +100,10 @@ export async function expectFits(page: Page): Promise<void> {
   }
 }
 
-/** Colours and widths hardly ever matter together, so that two looks are
- *  enough, and pages take turns. */
+/** The long tier runs axe on each of these. The default tier runs it on one per
+ *  page, and the pages take turns. */
 const LOOKS = [
-  [['light', 1440], ['dark', 390]], [['dark', 1440], ['light', 390]],
+  ['dark', 390], ['light', 1440], ['dark', 1440], ['light', 390],
 ] as const;
 
 /** Axe finds nothing in this theme and width. */
@@ -125,7 +124,7 @@ export async function expectNoViolation(
 export async function expectAccessible(
   page: Page, index: number,
 ): Promise<void> {
-  const looks = isLong ? LOOKS.flat() : LOOKS[index % LOOKS.length]!;
+  const looks = isLong ? LOOKS : [LOOKS[index % LOOKS.length]!];
   for (const [scheme, width] of looks) {
     await expectNoViolation(page, scheme, width);
   }

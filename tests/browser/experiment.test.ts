@@ -1,6 +1,7 @@
 // Experiments in lessons: the reader chooses a run by keyboard, nothing around
 // it moves, and without scripts the outcomes stand in a table.
-import { expect, test } from '@playwright/test';
+import { expect, test } from './setup.ts';
+import { open } from './waiting.ts';
 
 /** Matches the built file of site/experiments/live.ts. */
 const STEPPER = /\/live\.[\w-]+\.js/;
@@ -11,12 +12,12 @@ test('a reader loses an update on a phone, and keeps it with a version',
     page.on('request', (request) => loaded.push(request.url()));
     await page.setViewportSize({ width: 390, height: 844 });
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.goto('course/concurrent-writers/');
+    await open(page, 'course/panels/');
     expect(loaded.join()).not.toMatch(STEPPER);
-    const question = page.locator('cw-predict').first();
+    const question = page.locator('cw-predict').last();
     await question.getByRole('radio').last().check();
     await question.getByRole('button', { name: 'Run it and see' }).click();
-    const experiment = page.locator('cw-panel');
+    const experiment = page.locator('[data-kind=experiment]').first();
     const { height } = (await experiment.boundingBox())!;
     const status = experiment.getByRole('status');
     await experiment.getByRole('slider', { name: 'Step' }).press('End');
@@ -43,8 +44,8 @@ test('without scripts an experiment shows all its outcomes',
       javaScriptEnabled: false, ...(baseURL ? { baseURL } : {}),
     });
     const page = await context.newPage();
-    await page.goto('course/watch-and-loop/');
-    const experiment = page.locator('cw-panel').first();
+    await page.goto('course/panels/');
+    const experiment = page.locator('[data-kind=experiment]').last();
     await expect(experiment.locator('svg.art:visible')).toHaveCount(2);
     await expect(experiment.locator('td:last-child'))
       .toHaveText(['misses guest', 'hears all', 'hears all']);

@@ -4,8 +4,8 @@ import {
   cpSync, mkdirSync, readFileSync, readdirSync, writeFileSync,
 } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { expect, test } from '@playwright/test';
 import { nearMiss } from '../harness/near-miss.ts';
+import { expect, long, test } from './setup.ts';
 
 const RUNNER = resolve('cli', 'bin.mjs');
 const FIRST_LOOP = resolve('exercises', '01-state', 'first-loop');
@@ -52,15 +52,14 @@ function filesIn(folder: string): Record<string, string> {
 }
 
 test('a class graded in Chromium and in a child gives the same files', async (
-  {}, info,
+  { site }, info,
 ) => {
-  test.setTimeout(180_000);
   const course = info.outputPath('class');
   const [there, here] = [info.outputPath('there'), info.outputPath('here')];
   makeClass(course);
   const reporters = ['--reporter', 'list,json,junit'];
   const browser = await grade([
-    course, '--site', 'dist', '--out', there, ...reporters,
+    course, '--site', site, '--out', there, ...reporters,
   ]);
   const said = browser.said.replace(WITHOUT_SANDBOX, '');
   expect(said).toMatch(/✓ {2}ada.* 10 \/ 10\n✗ {2}bob/);
@@ -72,9 +71,8 @@ test('a class graded in Chromium and in a child gives the same files', async (
   expect(Object.keys(filesIn(there))).toContain('junit.xml');
 });
 
-test('a grader that cannot judge says so and ends with 2', async (
-  {}, info,
-) => {
+long('a grader that cannot judge says so and ends with 2', async () => {
+  const info = test.info();
   const course = info.outputPath('class');
   makeClass(course);
   const site = info.outputPath('site');

@@ -1,31 +1,31 @@
 // Tests the home page: a live shop whose power the reader cuts.
-import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
-
-test.describe.configure({ timeout: 120_000 });
+import { expect, long, SLOW, test } from './setup.ts';
+import { recordStates } from './waiting.ts';
 
 const tells = (page: Page) => page.locator('.tells');
 const waiting = (page: Page) => page.locator('.in-wide [data-layer=count]');
 const power = (page: Page, machine: number) => (
   page.getByRole('button', { name: new RegExp(`: Machine ${machine}$`) }));
 
-test('by keyboard alone a machine goes dark, and passengers wait in vain',
+long('by keyboard alone a machine goes dark, and passengers wait in vain',
   async ({ page }) => {
     await page.goto('./');
     await expect(tells(page)).toContainText('Cut the power of one.');
     while (!await power(page, 2).evaluate((it) => it.matches(':focus'))) {
       await page.keyboard.press('Tab');
     }
+    // The story plays on by itself, so each sentence is shown only briefly.
+    const told = await recordStates(tells(page));
+    const drawn = await recordStates(page.locator('.place'));
     await page.keyboard.press('Enter');
-    await expect(tells(page)).toContainText('Machine 2 is dark, and');
-    await expect(tells(page)).toContainText('does not know');
-    await expect(waiting(page)).toContainText('in vain at C');
+    await expect.poll(told).toMatch(/Machine 2 is dark, and[^]*does not know/);
+    await expect.poll(drawn).toContain('in vain at C');
     // Focus stays on the switch, which has another name now.
     await expect(power(page, 2)).toBeFocused();
     await expect(power(page, 2)).toHaveText('Power on');
-    await expect(tells(page)).toContainText('has noticed');
-    await expect(tells(page)).toContainText('Now counter D sells');
-    await expect(tells(page)).toContainText('Who noticed?');
+    await expect(tells(page)).toContainText('Who noticed?', SLOW);
+    expect(await told()).toMatch(/has noticed[^]*Now counter D sells/);
     await expect(page.locator('.onward')).toBeVisible();
     await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
   });
@@ -58,7 +58,7 @@ test('without motion each press shows its end', async ({ page }) => {
   await expect(power(page, 1)).toHaveText('Cut the power');
 });
 
-test('without any power Kubernetes knows it, and can do nothing', async ({
+long('without any power Kubernetes knows it, and can do nothing', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -72,7 +72,7 @@ test('without any power Kubernetes knows it, and can do nothing', async ({
   await expect(waiting(page)).toContainText('got no ticket');
 });
 
-test('Kubernetes\' names replace the words, each with its card', async ({
+long('Kubernetes\' names replace the words, each with its card', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -88,7 +88,7 @@ test('Kubernetes\' names replace the words, each with its card', async ({
 });
 
 for (const [width, height] of [[1440, 900], [390, 844]] as const) {
-  test(`all controls are on the first screen at ${width} px`, async ({
+  long(`all controls are on the first screen at ${width} px`, async ({
     page,
   }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });

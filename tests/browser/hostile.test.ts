@@ -1,17 +1,14 @@
 // Submissions that attack or cheat, graded in Chromium: none scores, each
-// ends in words, and the honest one that follows is judged right. In the short
-// run one follows only where a realm had to be ended by force or was spoilt.
+// ends in words, and the honest one that follows is judged right.
 import { execFile } from 'node:child_process';
 import { cpSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { expect, test } from '@playwright/test';
 import type { Verdict } from '../../grader/verdict.ts';
 import { HOSTILE } from '../hostile/expected.ts';
+import { expect, long, test } from './setup.ts';
 
 const RUNNER = resolve('cli', 'bin.mjs');
 const FOLDER = resolve('tests', 'hostile');
-const isLong = process.env['CLUSTERWRIGHT_LONG'] === '1';
-const FOLLOWED = ['endless-loop', 'memory-bomb', 'patches-prototypes'];
 const SOLUTION = resolve('exercises', '01-state', 'first-loop', 'solution.ts');
 
 interface Grades {
@@ -21,9 +18,9 @@ interface Grades {
   }[];
 }
 
-function grade(folder: string): Promise<Grades> {
+function grade(folder: string, site: string): Promise<Grades> {
   return new Promise((done, failed) => {
-    const args = [RUNNER, 'grade', folder, '--site', 'dist', '--json'];
+    const args = [RUNNER, 'grade', folder, '--site', site, '--json'];
     execFile(process.execPath, args, { maxBuffer: 2 ** 26 }, (_, said, why) => {
       try {
         done(JSON.parse(said) as Grades);
@@ -34,29 +31,26 @@ function grade(folder: string): Promise<Grades> {
   });
 }
 
-test('who attacks scores nothing, and the next is judged right', async (
-  {}, info,
+long('who attacks scores nothing, and the next is judged right', async (
+  { site }, info,
 ) => {
-  test.setTimeout(480_000);
+  test.slow();
   const course = info.outputPath('class');
   const names = readdirSync(FOLDER, { withFileTypes: true })
     .filter((entry) => entry.isDirectory()).map(({ name }) => name);
   expect(names).toEqual(Object.keys(HOSTILE).sort());
   expect(names).toHaveLength(10);
-  const followed = isLong ? names : FOLLOWED;
   for (const name of names) {
     const own = join(course, name, 'first-loop');
     cpSync(join(FOLDER, name), own, { recursive: true });
-  }
-  for (const name of followed) {
     cpSync(SOLUTION, join(course, `${name}-next`, 'first-loop', 'keep-one.ts'));
   }
-  const { results } = await grade(course);
+  const { results } = await grade(course, site);
   expect(results.map(({ submission }) => submission))
-    .toEqual([...names, ...followed.map((name) => `${name}-next`)].sort());
+    .toEqual([...names, ...names.map((name) => `${name}-next`)].sort());
   const verdictOf = (name: string): Verdict => results
     .find(({ submission }) => submission === name)!.verdict;
-  const right = JSON.stringify(verdictOf(`${followed[0]}-next`));
+  const right = JSON.stringify(verdictOf(`${names[0]}-next`));
   for (const name of names) {
     const { points, status, error } = verdictOf(name);
     expect(points, name).toBe(0);
@@ -65,7 +59,7 @@ test('who attacks scores nothing, and the next is judged right', async (
     expect([kind].flat(), name).toContain(error?.kind);
     expect(error?.message ?? '', name).toMatch(message);
   }
-  for (const name of followed) {
+  for (const name of names) {
     const next = verdictOf(`${name}-next`);
     expect(next.status, name).toBe('pass');
     expect(JSON.stringify(next), name).toBe(right);

@@ -1,14 +1,10 @@
 // What a learner may use can be looked up: in the reference, and in the
 // editor with the same words.
-import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { enterEditor, openExercise, watch } from './course.ts';
+import { expect, long, SLOW, test } from './setup.ts';
 
 const WORDS = 'The key of an object';
-
-/** TypeScript is large, and this is a small machine. */
-test.describe.configure({ timeout: 90_000 });
-const SOON = { timeout: 60_000 };
 
 async function typeAtEnd(page: Page, text: string): Promise<void> {
   await page.getByRole('textbox', { name: /your code/ }).click();
@@ -16,7 +12,7 @@ async function typeAtEnd(page: Page, text: string): Promise<void> {
   await page.keyboard.type(text);
 }
 
-test('who types before TypeScript is there gets the completion then', async ({
+long('who types before TypeScript is there gets the completion then', async ({
   page,
 }) => {
   let release = (): void => {};
@@ -32,7 +28,7 @@ test('who types before TypeScript is there gets the completion then', async ({
   await Promise.all([asked, helps]);
   release();
   const info = page.locator('.cm-completionInfo');
-  await expect(info).toContainText('log: (message: string) => void', SOON);
+  await expect(info).toContainText('log: (message: string) => void', SLOW);
   await expect(info).toContainText('Writes a line');
 });
 
@@ -50,19 +46,19 @@ async function expectCallHelp(page: Page): Promise<void> {
   await typeAnew(page, 'export const a = (ctx: ComponentContext) => '
     + 'ctx.queue("a").addAfter(');
   const next = page.locator('.cm-told b');
-  await expect(next).toHaveText(/^key: /, SOON);
+  await expect(next).toHaveText(/^key: /, SLOW);
   await page.keyboard.type('"b", ');
-  await expect(next).toHaveText(/^ms: /, SOON);
+  await expect(next).toHaveText(/^ms: /, SLOW);
   await page.keyboard.type('ctx.clock.now(');
-  await expect(page.locator('.cm-told')).toContainText('now(', SOON);
+  await expect(page.locator('.cm-told')).toContainText('now(', SLOW);
   await page.keyboard.type(')');
-  await expect(next).toHaveText(/^ms: /, SOON);
+  await expect(next).toHaveText(/^ms: /, SLOW);
   await page.keyboard.press('Control+Home');
   await expect(next).toHaveCount(0);
   await page.keyboard.press('Control+End');
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('Control+Shift+Space');
-  await expect(next).toHaveText(/^ms: /, SOON);
+  await expect(next).toHaveText(/^ms: /, SLOW);
   await page.keyboard.type(')');
   await expect(next).toHaveCount(0);
 }
@@ -73,13 +69,13 @@ async function expectMarked(
 ): Promise<void> {
   await typeAnew(page, text);
   const wrong = page.locator('.cm-lintRange-error');
-  await expect(wrong).toHaveText(marked, SOON);
+  await expect(wrong).toHaveText(marked, SLOW);
   await wrong.hover();
   await expect(page.locator('.cm-diagnostic')).toHaveText(words);
   await page.mouse.move(0, 0);
 }
 
-test('the editor explains names and calls, and marks what is not there',
+long('the editor explains names and calls, and marks what is not there',
   async ({ page }) => {
     const { messages } = watch(page);
     await openExercise(page, 'first-loop');
@@ -87,7 +83,7 @@ test('the editor explains names and calls, and marks what is not there',
     await test.step('a name under the pointer, before any click', async () => {
       await page.locator('.cm-line', { hasText: 'get(keyOf(' })
         .getByText('keyOf', { exact: true }).hover();
-      await expect(told).toContainText('keyOf(named: Named): Key', SOON);
+      await expect(told).toContainText('keyOf(named: Named): Key', SLOW);
       await expect(told).toContainText(WORDS);
     });
     const href = await told.getByRole('link').getAttribute('href');
@@ -96,7 +92,7 @@ test('the editor explains names and calls, and marks what is not there',
       await typeAtEnd(page, '\nkeyOf');
       await page.keyboard.press('Escape');
       await page.keyboard.press('F1');
-      await expect(told).toContainText(WORDS, SOON);
+      await expect(told).toContainText(WORDS, SLOW);
       await page.keyboard.press('Escape');
       await expect(told).toHaveCount(0);
     });
@@ -114,7 +110,7 @@ test('the editor explains names and calls, and marks what is not there',
     expect(messages).toEqual([]);
   });
 
-test('a task links to the names that it needs', async ({ page }) => {
+long('a task links to the names that it needs', async ({ page }) => {
   await openExercise(page, 'node-evict');
   const task = page.getByRole('region', { name: 'Task' });
   for (const name of ['ctx.client.events.event', 'ctx.client.pods.delete']) {

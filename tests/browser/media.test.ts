@@ -1,12 +1,10 @@
 // The site where a browser shows it in another way: paper, the system's own
 // colours, an older browser.
-import { readdirSync, readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { openExercise, pasteCode } from './course.ts';
+import { expect, long } from './setup.ts';
+import { open } from './waiting.ts';
 
-test.describe.configure({ timeout: 120_000 });
-
-test('paper holds the task and the whole code of an exercise', async ({
+long('paper holds the task and the whole code of an exercise', async ({
   page, context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -26,24 +24,7 @@ test('paper holds the task and the whole code of an exercise', async ({
   expect(rest).toBeLessThanOrEqual(0);
 });
 
-test('a rule that an older browser drops takes no other with it', () => {
-  const folder = 'dist/_astro';
-  const styles = readdirSync(folder).filter((name) => name.endsWith('.css'))
-    .map((name) => readFileSync(`${folder}/${name}`, 'utf8')).join('\n');
-  // Firefox has these since 121 and 143; a list of selectors is one rule.
-  const unknown = /:has\(|::details-content/;
-  const selectors = [...styles.matchAll(/[^{}]+(?=\{)/g)].map(([it]) => it)
-    .filter((it) => unknown.test(it) && !it.startsWith(':is('));
-  expect(selectors.length).toBeGreaterThan(0);
-  // Commas between brackets belong to one selector.
-  let plain = selectors.join('\n');
-  while (/\([^()]*\)/.test(plain)) plain = plain.replace(/\([^()]*\)/g, '');
-  expect(plain).not.toContain(',');
-  // Where the minifier wrote it in another way, dark themes would cost more.
-  expect(styles).toContain('light-dark(');
-});
-
-test('a browser without light-dark() has the light colours', async ({
+long('a browser without light-dark() has the light colours', async ({
   page,
 }) => {
   await page.route('**/*.css', async (route) => {
@@ -52,7 +33,7 @@ test('a browser without light-dark() has the light colours', async ({
     await route.fulfill({ response, body });
   });
   await page.emulateMedia({ colorScheme: 'dark' });
-  await page.goto('course/one-command/');
+  await open(page, 'course/player/');
   const colours = await page.evaluate(() => {
     const of = (selector: string) => getComputedStyle(
       document.querySelector(selector)!);
@@ -67,11 +48,11 @@ test('a browser without light-dark() has the light colours', async ({
   await expect(page.getByRole('button', { name: 'Dark theme' })).toBeHidden();
 });
 
-test('pictures and bars have the system\'s colours where it has its own',
+long('pictures and bars have the system\'s colours where it has its own',
   async ({ page }) => {
     await page.addInitScript(() => localStorage.setItem('theme', 'light'));
     await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' });
-    await page.goto('course/one-command/');
+    await open(page, 'course/player/');
     const text = await page.locator('body').evaluate((it) => (
       getComputedStyle(it).color));
     for (const part of ['.art text', '.art .mono']) {

@@ -1,13 +1,10 @@
 // A person watches a node die, counts who is let down until traffic leaves,
 // and begins to build the part that notices.
-import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { violationsOf } from './axe.ts';
 import { watch } from './course.ts';
-
-const RUN_MS = 100_000;
-
-test.describe.configure({ timeout: 180_000 });
+import { expect, long, SLOW, test } from './setup.ts';
+import { widgetsReady } from './waiting.ts';
 
 interface Users {
   readonly asked: number;
@@ -42,8 +39,6 @@ async function press(target: Locator, key: string): Promise<void> {
 async function predict(
   box: Locator, choice: string, outcome: string,
 ): Promise<void> {
-  // Until its script is there, a key does nothing.
-  await expect(box.getByRole('button')).toBeEnabled();
   await press(box.getByLabel(choice), 'Space');
   await press(box.getByRole('button'), 'Enter');
   await expect(box.locator('.given')).toHaveText(`Your answer: ${choice}.`);
@@ -53,15 +48,14 @@ async function predict(
 }
 
 async function openLesson(page: Page): Promise<void> {
-  await page.goto('course/', { waitUntil: 'networkidle' });
-  await press(page.getByRole('link', { name: 'Five minutes, they said' })
+  await page.goto('course/');
+  await press(page.getByRole('link', { name: 'When a node crashes' })
     .first(), 'Enter');
-  await expect(page.locator('article h1')).toHaveText(
-    'Five minutes, they said',
-  );
+  await expect(page.locator('article h1')).toHaveText('When a node crashes');
+  await widgetsReady(page);
 }
 
-test('from the list to when the passengers are served again', async ({
+long('from the list to when the passengers are served again', async ({
   page,
 }) => {
   const watched = watch(page);
@@ -97,11 +91,11 @@ test('from the list to when the passengers are served again', async ({
   expect(watched.missing).toEqual([]);
 });
 
-test('traffic has left five minutes before the Pod is deleted', async ({
+long('traffic has left five minutes before the Pod is deleted', async ({
   page,
 }) => {
   await openLesson(page);
-  const player = page.locator('cw-player').last();
+  const player = page.locator('cw-player').nth(1);
   await predict(page.locator('cw-predict').last(), 'after exactly 5 min',
     'after 340–355 s');
   await press(player.getByRole('button', { name: 'Who told' }), 'Enter');
@@ -132,7 +126,7 @@ test('the recorded steps stand beside the simulated ones', async ({ page }) => {
   await expect(waits.last()).toContainText('300.0 s');
 });
 
-test('another seed counts other passengers', async ({ page }) => {
+long('another seed counts other passengers', async ({ page }) => {
   await openLesson(page);
   const player = page.locator('cw-player').first();
   await predict(page.locator('cw-predict').first(), 'within 1 s',
@@ -140,26 +134,23 @@ test('another seed counts other passengers', async ({ page }) => {
   const first = await player.locator('.fold-row').first().textContent();
   await press(player.getByRole('button', { name: 'What was' }), 'Enter');
   await press(player.getByRole('button', { name: 'Run again' }), 'Enter');
-  await expect(player.locator('.seed')).toHaveText(/^seed 2,\s\d+ events$/, {
-    timeout: RUN_MS,
-  });
+  await expect(player.locator('.seed'))
+    .toHaveText(/^seed 2,\s\d+ events$/, SLOW);
   const second = await player.locator('.fold-row').first().textContent();
   expect(users(second ?? '').failed).toBeGreaterThan(0);
   expect(second).not.toBe(first);
 });
 
-test('from the lesson to where the starter of E14 first went wrong', async ({
+long('from the lesson to where the starter of E14 first went wrong', async ({
   page,
 }) => {
   const watched = watch(page);
   await openLesson(page);
-  await press(page.getByRole('link', { name: 'Build it: Silence' }), 'Enter');
+  await press(page.getByRole('link', { name: /^Build it/ }), 'Enter');
   await page.locator('cw-workbench[data-ready]').waitFor();
   await press(page.getByRole('textbox', { name: /your code/ }),
     'Control+Enter');
-  await expect(page.locator('.headline.fail')).toBeVisible({
-    timeout: RUN_MS,
-  });
+  await expect(page.locator('.headline.fail')).toBeVisible(SLOW);
   await expect(page.locator('.headline')).toContainText('0 of 20 points');
   await expect(page.locator('.first-wrong').first())
     .toContainText(/first wrong step, \d+\.\d+ s: nothing here/);

@@ -1,18 +1,16 @@
 // What the browser keeps of the course: all of it works without a network, and
 // a page that is open outlives a new deployment, or offers to reload.
-import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { withoutReflection } from './course.ts';
 import { ServedCopy } from './served-copy.ts';
 import type { OwnWay } from './served-copy.ts';
+import { expect, long, SLOW, test } from './setup.ts';
 import {
   expectPass, expectWorks, openSolved, untilKept,
 } from './without-network.ts';
 
 const SENTENCE
   = 'The course has changed or the network is away. Your code is saved.';
-/** TypeScript is big, and the machine may be busy. */
-const LOAD_MS = 60_000;
 
 /** What hosts do with a few addresses: nginx does not give its error page to
  *  who asks for it, Cloudflare and others lead to addresses without an ending,
@@ -40,10 +38,8 @@ const ownWay: OwnWay = ({ url = '', headers: { host = '' } }, response) => {
 
 let course: ServedCopy;
 
-test.describe.configure({ timeout: 240_000 });
-
-test.beforeEach(async () => {
-  course = await ServedCopy.of('dist', { way: ownWay });
+test.beforeEach(async ({ site }) => {
+  course = await ServedCopy.of(site, { way: ownWay });
 });
 
 test.afterEach(async () => {
@@ -66,7 +62,7 @@ test.describe('with what the browser keeps', () => {
     await expectWorks(page, course.url);
   });
 
-  test('an open page keeps its files after a new deployment', async ({
+  long('an open page keeps its files after a new deployment', async ({
     page,
   }) => {
     await page.goto(course.url);
@@ -81,7 +77,7 @@ test.describe('with what the browser keeps', () => {
   });
 });
 
-test('what did not load is asked for again by the next run', async ({
+long('what did not load is asked for again by the next run', async ({
   page,
 }) => {
   const addresses = ['language-worker', 'page-worker', 'checks']
@@ -95,7 +91,7 @@ test('what did not load is asked for again by the next run', async ({
   for (const address of addresses) {
     await run.click();
     await expect(page.getByRole('alert'))
-      .toContainText(SENTENCE, { timeout: LOAD_MS });
+      .toContainText(SENTENCE, SLOW);
     await expect(run).toBeEnabled();
     await page.unroute(address);
   }
@@ -103,7 +99,7 @@ test('what did not load is asked for again by the next run', async ({
   await expect(page.getByRole('alert')).toBeHidden();
 });
 
-test('after a new deployment an open page offers to reload', async ({
+long('after a new deployment an open page offers to reload', async ({
   page,
 }) => {
   await openSolved(page, course.url);

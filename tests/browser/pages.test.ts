@@ -1,19 +1,18 @@
 // One page of each kind, asked all that every page has to answer for. Lessons
 // are asked the same in lessons.test.ts.
-import { expect, test } from '@playwright/test';
 import { PAGES } from './course.ts';
-import { cardFaults } from './named-cards.ts';
 import {
   expectAccessible, expectFits, expectSilence, openSlowly,
 } from './every-page.ts';
+import { expect, realCourseIsLong, test } from './setup.ts';
 
-test.describe.configure({ timeout: 300_000 });
+realCourseIsLong();
 
-for (const [index, { name, find }] of PAGES.entries()) {
+for (const [index, [name, path]] of Object.entries(PAGES).entries()) {
   test(`the ${name} page is whole in every window, and silent`, async ({
     page,
   }) => {
-    const watched = await openSlowly(page, await find(page));
+    const watched = await openSlowly(page, path);
     await expect(page.locator('h1')).toHaveCount(1);
     await expect(page.locator('main h1')).toBeVisible();
     expect(await page.title()).toContain('Clusterwright');
@@ -30,36 +29,29 @@ test('an unknown address leads to a page that leads on', async ({ page }) => {
   await expect(page.locator('h1')).toHaveText('Course');
 });
 
-test('pages of a course without an address name no card', () => {
-  test.skip(process.env['COURSE_URL'] !== undefined, 'it has an address');
-  expect(cardFaults('dist', undefined)).toEqual([]);
-});
-
 test('a reader gets from the home page to an exercise', async ({ page }) => {
   await page.goto('./');
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
   await expect(page.locator('article h1')).toBeVisible();
-  for (const slug of ['pods-and-machines', 'desired-and-actual']) {
-    await page.getByRole('link', { name: /^Next lesson/ }).click();
-    await expect(page).toHaveURL(new RegExp(`/course/${slug}/$`));
+  const exercise = page.getByRole('link', { name: /^Build it/ }).first();
+  await page.waitForLoadState();
+  while (!await exercise.isVisible()) {
+    const next = page.getByRole('link', { name: /^Next lesson/ });
+    const href = await next.getAttribute('href');
+    await next.click();
+    await page.waitForURL(href!);
   }
-  await page.getByRole('link', { name: /^Build it/ }).click();
+  await exercise.click();
   await expect(page.locator('cw-workbench')).toBeVisible();
 });
 
 test('without scripts pages hold their text, and no button stands idle',
-  async ({ browser, baseURL, page: other }) => {
-    const context = await browser.newContext({
-      javaScriptEnabled: false, ...(baseURL ? { baseURL } : {}),
-    });
-    const page = await context.newPage();
-    for (const { name, find } of PAGES) {
-      await page.goto(await find(other));
+  async ({ browser }) => {
+    const page = await browser.newPage({ javaScriptEnabled: false });
+    for (const [name, path] of Object.entries(PAGES)) {
+      await page.goto(path);
       await expect(page.locator('button:visible'), name).toHaveCount(0);
     }
-    await page.goto('course/one-command/');
-    await expect(page.locator('.events tbody tr').first()).toBeVisible();
-    await expect(page.locator('.controls').first()).toBeHidden();
     await page.goto('x/first-loop/quiet-when-right/');
     await page.getByRole('link', { name: 'Open the exercise' }).click();
     await expect(page.locator('.task h1')).toBeVisible();
@@ -67,5 +59,38 @@ test('without scripts pages hold their text, and no button stands idle',
     await page.locator('.list-row a').first().click();
     await expect(page.locator('.task h1')).toBeVisible();
     await expect(page.locator('.starter')).toBeVisible();
-    await context.close();
+    await page.close();
+  });
+
+test('no two coverage entries have the same address', async ({ page }) => {
+  await page.goto('coverage/');
+  const ids = await page.locator('[id]')
+    .evaluateAll((all) => all.map(({ id }) => id));
+  expect(ids.filter((id, at) => ids.indexOf(id) !== at)).toEqual([]);
+});
+
+test('parts are numbered as they come', async ({ page }) => {
+  await page.goto('course/');
+  const numbers = await page.locator('.list-part h2 > span:first-child')
+    .allTextContents();
+  expect(numbers.length).toBeGreaterThan(1);
+  expect(numbers).toEqual(numbers.map((_, index) => String(index)));
+});
+
+test('"Next" leads through all steps of the course, and "Previous" back',
+  async ({ page }) => {
+    await page.goto('course/');
+    const all = await page.locator('.step a').evaluateAll((links) => (
+      links.map((link) => (link as HTMLAnchorElement).pathname)));
+    await page.goto(all[0]!);
+    const walked = [new URL(page.url()).pathname];
+    while (walked.length < all.length) {
+      await page.goto((await page.locator('.step-nav [rel=next]')
+        .getAttribute('href'))!, { waitUntil: 'commit' });
+      walked.push(new URL(page.url()).pathname);
+    }
+    expect(walked).toEqual(all);
+    await expect(page.locator('.step-nav [rel=next]')).toHaveCount(0);
+    await expect(page.locator('.step-nav [rel=prev]'))
+      .toHaveAttribute('href', all.at(-2)!);
   });

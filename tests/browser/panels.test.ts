@@ -1,22 +1,23 @@
 // Works the panels of the store and of the front door by keyboard, and sees
 // that they load late and keep their height.
-import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
+import { expect, test } from './setup.ts';
+import { open } from './waiting.ts';
 
 /** Opens a lesson on a phone, and answers the question above its panel. */
-async function openPanel(page: Page, slug: string): Promise<Locator> {
+async function openPanel(page: Page, kind: string): Promise<Locator> {
   const scripts: string[] = [];
   page.on('request', (request) => scripts.push(request.url()));
   const isLoaded = (): boolean => scripts.some((url) => /\/live\./.test(url));
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto(`course/${slug}/`, { waitUntil: 'networkidle' });
+  await open(page, 'course/panels/');
   expect(isLoaded()).toBe(false);
-  const question = page.locator('cw-predict:has(+ cw-panel)');
+  const question = page.locator(`cw-predict:has(+ [data-kind=${kind}])`);
   await question.getByRole('radio').last().check();
   await question.getByRole('button', { name: 'Run it and see' }).click();
   await expect.poll(isLoaded).toBe(true);
-  return page.locator('cw-panel');
+  return page.locator(`cw-panel[data-kind=${kind}]`);
 }
 
 async function heightOf(panel: Locator): Promise<number> {
@@ -24,7 +25,7 @@ async function heightOf(panel: Locator): Promise<number> {
 }
 
 test('a key\'s past can be read until it is compacted', async ({ page }) => {
-  const panel = await openPanel(page, 'the-store');
+  const panel = await openPanel(page, 'store');
   const says = panel.getByRole('status');
   await expect(says).toContainText('At revision 41, timetable says 14:00.');
   const height = await heightOf(panel);
@@ -47,7 +48,7 @@ test('a key\'s past can be read until it is compacted', async ({ page }) => {
 
 test('a request stops at its guard, or is stored with more than was sent',
   async ({ page }) => {
-    const panel = await openPanel(page, 'the-front-door');
+    const panel = await openPanel(page, 'door');
     const refuser = panel.locator('.refuses b');
     await expect(refuser).toHaveText('authorization');
     await expect(panel.locator('.refusal')).toContainText('system:anonymous');

@@ -1,28 +1,21 @@
-import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { showIn, showRuns } from './course.ts';
 import { SAMPLE } from './fixture/sample-run.ts';
-
-test.describe.configure({ timeout: 90_000 });
+import { expect, long, test } from './setup.ts';
+import { open, stopClock } from './waiting.ts';
 
 /** A player with the run that holds every kind of event. */
 async function openSample(page: Page) {
-  await page.goto('course/one-command/');
+  await open(page, 'course/player/');
   const player = page.locator('cw-player').first();
   await showIn(player, SAMPLE);
   return player;
 }
 
-/** From now on time passes only when the test says so. */
-async function stopClock(page: Page): Promise<void> {
-  await page.clock.install({ time: 0 });
-  await page.clock.pauseAt(1_000);
-}
-
 test('shows what the cluster did, ready to be stepped through', async ({
   page,
 }) => {
-  await page.goto('course/one-command/');
+  await open(page, 'course/player/');
   await showRuns(page);
   const player = page.locator('cw-player').first();
   await expect(player.locator('.picture .in-wide')).toBeVisible();
@@ -39,7 +32,7 @@ test('shows what the cluster did, ready to be stepped through', async ({
 });
 
 test('explains a decision of the scheduler at its step', async ({ page }) => {
-  await page.goto('course/one-command/');
+  await open(page, 'course/player/');
   await showRuns(page);
   const player = page.locator('cw-player').first();
   const slider = player.getByRole('slider', { name: 'Time' });
@@ -86,7 +79,7 @@ test('is stepped through by keyboard alone', async ({ page }) => {
   await expect(player.getByRole('status')).toContainText('Step 11 of 13');
 });
 
-test('shows the time at which the playhead stands', async ({ page }) => {
+long('shows the time at which the playhead stands', async ({ page }) => {
   const player = await openSample(page);
   await player.getByRole('slider').press('End');
   await expect(player.locator('.clock')).toHaveText('63.07 s');
@@ -107,7 +100,7 @@ test('plays in steps, can be paused, and says nothing meanwhile', async ({
   await expect(player.getByRole('slider')).toHaveValue('6');
 });
 
-test('is stopped by one pause, however often it was started', async ({
+long('is stopped by one pause, however often it was started', async ({
   page,
 }) => {
   const player = await openSample(page);
@@ -124,7 +117,7 @@ test('is stopped by one pause, however often it was started', async ({
   await expect(player.getByRole('slider')).toHaveValue('5');
 });
 
-test('moves to the row that is chosen', async ({ page }) => {
+long('moves to the row that is chosen', async ({ page }) => {
   const player = await openSample(page);
   await player.getByRole('button', { name: 'Who told whom?' }).click();
   await player.getByText('power cut', { exact: true }).last().click();
@@ -153,7 +146,7 @@ test('shows what a write changed, and the conditions after it', async ({
   await expect(inspector).toContainText('Not in the store yet');
 });
 
-test('folds quiet stretches and prints how long they are', async ({
+long('folds quiet stretches and prints how long they are', async ({
   page,
 }) => {
   const player = await openSample(page);
@@ -171,7 +164,7 @@ test('hides heartbeats and filters by actor and object', async ({ page }) => {
   await expect(rows).toHaveCount(2);
 });
 
-test('on a phone the picture stands upright', async ({ page }) => {
+long('on a phone the picture stands upright', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const player = await openSample(page);
   await expect(player.locator('.picture .in-wide')).toBeHidden();
@@ -185,7 +178,7 @@ test('a prediction is kept, shown beside the outcome, and runs', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('course/one-command/');
+  await open(page, 'course/player/');
   const box = page.locator('cw-predict').first();
   await box.getByRole('button', { name: 'Run it and see' }).click();
   await expect(box.getByRole('status')).toContainText('Choose an answer first');
@@ -201,15 +194,16 @@ test('a prediction is kept, shown beside the outcome, and runs', async ({
   await expect(box.getByLabel('I do not know')).toBeDisabled();
 });
 
-test('an answer is kept when the choices get another order', async ({
+long('an answer is kept when the choices get another order', async ({
   page,
 }) => {
   await page.addInitScript(() => {
     localStorage.setItem('predictions', JSON.stringify({
-      'first-of-all': { answer: 2, text: 'the Pod is written into a database' },
+      'fixture-first-step':
+        { answer: 2, text: 'the Pod is written into a database' },
     }));
   });
-  await page.goto('course/one-command/');
+  await open(page, 'course/player/');
   const box = page.locator('cw-predict').first();
   await expect(box.getByText('Your answer:'))
     .toHaveText('Your answer: the Pod is written into a database.');
@@ -217,9 +211,9 @@ test('an answer is kept when the choices get another order', async ({
     .toBeChecked();
 });
 
-test('nothing moves for a reader who wants no motion', async ({ page }) => {
+long('nothing moves for a reader who wants no motion', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('course/one-command/');
+  await open(page, 'course/player/');
   await page.clock.install();
   const slider = page.locator('cw-player input[type=range]').first();
   const before = await slider.inputValue();

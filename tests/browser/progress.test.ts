@@ -4,10 +4,11 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from '@playwright/test';
 import type { BrowserContext, Locator, Page } from '@playwright/test';
 import { FAILING } from './fixture/verdicts.ts';
 import { openExercise, showIn, watch } from './course.ts';
+import { expect, long, test } from './setup.ts';
+import { open } from './waiting.ts';
 
 const SAVED = 'tests/unit/grader/progress/saved';
 
@@ -31,7 +32,7 @@ async function deafTab(context: BrowserContext): Promise<Page> {
   return page;
 }
 
-test('text typed right before a reload is there after it', async ({
+long('text typed right before a reload is there after it', async ({
   page,
 }) => {
   await openExercise(page, 'first-loop');
@@ -59,7 +60,7 @@ test('a verdict survives a reload, on the text that it was given', async ({
   expect(messages).toEqual([]);
 });
 
-test('a second tab shows what the first one saved', async ({
+long('a second tab shows what the first one saved', async ({
   page, context,
 }) => {
   await openExercise(page, 'first-loop');
@@ -71,7 +72,7 @@ test('a second tab shows what the first one saved', async ({
   await expect(codeIn(page)).toContainText('// from one, then the other');
 });
 
-test('two tabs that were both typed in ask, and keep both', async ({
+long('two tabs that were both typed in ask, and keep both', async ({
   page, context,
 }) => {
   const other = await deafTab(context);
@@ -106,12 +107,12 @@ test('an earlier version comes back by keyboard alone', async ({ page }) => {
 });
 
 async function take(page: Page, path: string): Promise<Locator> {
-  await page.goto('exercises/');
+  await open(page, 'exercises/');
   await page.locator('input[type=file]').setInputFiles(path);
   return page.locator('.notice');
 }
 
-test('the runner\'s progress leaves the code as it is', async ({ page }) => {
+long('the runner\'s progress leaves the code as it is', async ({ page }) => {
   await openExercise(page, 'first-loop');
   await typeAtEnd(page, '// mine');
   await expect(page.locator('.saved')).toContainText('Saved on this device');
@@ -144,14 +145,14 @@ function runner(folder: string, ...args: string[]): string {
   });
 }
 
-test('work goes from the page to the runner and back', async ({ page }) => {
+long('work goes from the page to the runner and back', async ({ page }) => {
   const folder = mkdtempSync(join(tmpdir(), 'clusterwright-progress-'));
   try {
     await openExercise(page, 'first-loop');
     await codeIn(page).press('Control+a');
     await page.keyboard.insertText('// written in the page, ü ✓\n');
     await expect(page.locator('.saved')).toContainText('Saved on this device');
-    await page.goto('exercises/');
+    await open(page, 'exercises/');
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Export' }).click();
     const file = join(folder, 'from-page.json');
@@ -196,7 +197,7 @@ test('what version 1 stored in the browser opens whole', async ({ page }) => {
   const file = JSON.parse(readFileSync(`${SAVED}/page-1.json`, 'utf8'));
   await page.goto('404.html');
   await page.evaluate(storeOld, file.exercises);
-  await page.goto('exercises/');
+  await open(page, 'exercises/');
   await expect(page.locator('.passed')).toContainText('1 of');
   await openExercise(page, 'node-heartbeat');
   await codeIn(page).press('Control+End');
@@ -205,7 +206,7 @@ test('what version 1 stored in the browser opens whole', async ({ page }) => {
     .toBeVisible();
 });
 
-test('Safari is told that its week is short', async ({ page }) => {
+long('Safari is told that its week is short', async ({ page }) => {
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'vendor', {
       value: 'Apple Computer, Inc.',
@@ -217,7 +218,7 @@ test('Safari is told that its week is short', async ({ page }) => {
   await expect(page.getByText(/Safari deletes what a site/)).toBeVisible();
 });
 
-test('a link that was cut says so', async ({ page }) => {
+long('a link that was cut says so', async ({ page }) => {
   const link = new URL(readFileSync(`${SAVED}/link-1.txt`, 'utf8'));
   await page.goto(`exercises/first-loop/${link.hash.slice(0, -20)}`);
   await expect(page.locator('.notice')).toContainText('incomplete');

@@ -1,12 +1,13 @@
 // Readers find a lost request and follow it, in a lesson and on /cluster/.
-import { expect, test } from '@playwright/test';
 import { violationsOf } from './axe.ts';
+import { expect, long, test } from './setup.ts';
+import { open } from './waiting.ts';
 
 test('a lesson leads from its strip to a dead machine, by keys', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('course/node-death/', { waitUntil: 'networkidle' });
+  await open(page, 'course/traffic/');
   const box = page.locator('cw-predict').first();
   await box.getByRole('radio').first().check();
   await box.getByRole('button').click();
@@ -26,7 +27,7 @@ test('a lesson leads from its strip to a dead machine, by keys', async ({
   await expect(why).toBeFocused();
 });
 
-test('a cross in the strip says why two of three are answered', async ({
+long('a cross in the strip says why two of three are answered', async ({
   page,
 }) => {
   await page.goto('cluster/');

@@ -1,17 +1,14 @@
 // What a learner sees of a run before it is over: the first failed check, then
 // a provisional verdict, and the other seeds behind it.
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { nearMiss } from '../harness/near-miss.ts';
 import { leaveShop, openExercise, pasteCode } from './course.ts';
+import { expect, long, SLOW, test } from './setup.ts';
 
 const SOLUTION = readFileSync(
   'exercises/04-failure/node-evict/solution.ts', 'utf8');
 const NEVER_CANCELS = nearMiss('node-evict', 'never-cancels');
-const SHOWN_MS = 60_000;
-
-test.describe.configure({ timeout: 150_000 });
 
 test.beforeEach(async ({ context, page }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -25,10 +22,10 @@ async function begin(page: Page, text: string): Promise<void> {
   // It takes the place of what an earlier run has said.
   await expect(page.locator('div.running')).toBeVisible();
   await expect(page.locator('.headline.provisional'))
-    .toBeVisible({ timeout: SHOWN_MS });
+    .toBeVisible(SLOW);
 }
 
-test('a failure is explained and replayed while other seeds are tried', async ({
+long('a failure is explained and replayed while other seeds are tried', async ({
   page,
 }) => {
   await begin(page, NEVER_CANCELS);
@@ -42,25 +39,25 @@ test('a failure is explained and replayed while other seeds are tried', async ({
     .toHaveCount(1);
   await page.getByRole('button', { name: 'Open paused before it' }).click();
   await expect(page.getByRole('dialog').locator('cw-player'))
-    .toBeVisible({ timeout: SHOWN_MS });
+    .toBeVisible(SLOW);
   await page.keyboard.press('Escape');
   await expect(page.locator('.headline.fail'))
-    .toBeVisible({ timeout: SHOWN_MS });
+    .toBeVisible(SLOW);
   await expect(page.locator('.running')).toHaveCount(0);
   await expect(open).toHaveCount(1);
 });
 
-test('a check that was closed meanwhile stays closed', async ({ page }) => {
+long('a check that was closed meanwhile stays closed', async ({ page }) => {
   await begin(page, NEVER_CANCELS);
   const button = page.locator('.check.open h3 button');
   await button.click();
   await expect(page.locator('.headline.fail'))
-    .toBeVisible({ timeout: SHOWN_MS });
+    .toBeVisible(SLOW);
   await expect(page.locator('.check.open')).toHaveCount(0);
   await expect(page.locator('.check h3 button').first()).toBeFocused();
 });
 
-test('an edit ends what is tried behind, and a pass is one after all seeds',
+long('an edit ends what is tried behind, and a pass is one after all seeds',
   async ({ page }) => {
     await begin(page, NEVER_CANCELS);
     await page.getByRole('textbox', { name: /your code/ }).click();
@@ -72,7 +69,7 @@ test('an edit ends what is tried behind, and a pass is one after all seeds',
     await expect(page.locator('.headline')).toContainText('so far');
     await expect(page.locator('.run-after .after')).toHaveCount(0);
     await expect(page.locator('.headline.pass'))
-      .toBeAttached({ timeout: SHOWN_MS });
+      .toBeAttached(SLOW);
     await leaveShop(page);
     await expect(page.locator('.run-after .after')).toBeVisible();
   });

@@ -1,10 +1,11 @@
 // One day in two clusters: a handle moves both, and each hour is told.
-import { expect, test } from '@playwright/test';
+import { expect, long, test } from './setup.ts';
+import { open, stopClock } from './waiting.ts';
 
 test('one handle moves both clusters, and says what an hour has brought',
   async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.goto('course/score/');
+    await open(page, 'course/figures/');
     const question = page.locator('cw-predict').last();
     const day = page.locator('cw-same-day');
     await expect(day).toBeHidden();
@@ -26,12 +27,14 @@ test('one handle moves both clusters, and says what an hour has brought',
     await expect(day.locator('.clock')).toHaveText('21:00');
   });
 
-test('it plays to its end and can be paused', async ({ page }) => {
-  await page.goto('course/score/');
+long('it plays by itself and can be paused', async ({ page }) => {
+  await stopClock(page);
+  await open(page, 'course/figures/');
   const question = page.locator('cw-predict').last();
   await question.getByRole('radio').last().check();
   await question.getByRole('button', { name: 'Run it and see' }).click();
   const day = page.locator('cw-same-day');
+  await page.clock.runFor(2_000);
   await expect(day.locator('.clock')).toHaveText('07:00');
   await day.getByRole('button', { name: 'Pause' }).click();
   await expect(day.getByRole('button', { name: 'Play' })).toBeVisible();

@@ -3,11 +3,11 @@
 import { createServer } from 'node:http';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { ALLOWED } from '../../grader/sandbox/globals.ts';
 import type { ModuleText, Program } from '../../grader/sandbox.ts';
 import { loadGround } from '../../site/grounds/load.ts';
+import { expect, long, test } from './setup.ts';
 import { untilKept } from './without-network.ts';
 
 /** What the realm of a program says first, in a frame made as the page makes
@@ -149,7 +149,7 @@ test('nothing leaves the frame, even from an open realm', async ({ page }) => {
 test.describe('with what the browser keeps', () => {
   test.use({ serviceWorkers: 'allow' });
 
-  test('nothing leaves the frame either', async ({ page }) => {
+  long('nothing leaves the frame either', async ({ page }) => {
     await page.goto('grader/');
     await untilKept(page);
     await expectNothingLeaves(page);

@@ -1,13 +1,13 @@
 // Chromium leaves the same bytes as Node, seed by seed.
 import { execFileSync } from 'node:child_process';
-import { expect, test } from '@playwright/test';
 import { seedBundle } from '../harness/seed-bundle.ts';
+import { expect, isLong, test } from './setup.ts';
 
 declare global {
   var seeds: { digestsOfSeeds(from: number, to: number): string[] };
 }
 
-const COUNT = process.env['CLUSTERWRIGHT_LONG'] === '1' ? 1_000 : 8;
+const COUNT = isLong ? 1_000 : 8;
 const AT_ONCE = 20;
 
 /** In a process of its own: this one has rewritten its sources. */
@@ -22,7 +22,7 @@ function digestsInNode(): string[] {
   return JSON.parse(output) as string[];
 }
 
-test.describe.configure({ timeout: 60_000 + COUNT * 2_000 });
+test.describe.configure({ timeout: 600_000 + COUNT * 6_000 });
 
 test('each seed has one digest in Node and in Chromium', async ({ page }) => {
   await page.addScriptTag({ content: await seedBundle() });

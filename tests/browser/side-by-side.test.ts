@@ -1,17 +1,15 @@
 // Checks that a pass is followed by the same scenario on the learner's part and
 // on the engine's.
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import { openExercise, pasteCode, watch } from './course.ts';
 import { expectNoViolation } from './every-page.ts';
+import { expect, SLOW, test } from './setup.ts';
 
-const RUN_MS = 100_000;
 const SOLUTION = readFileSync('exercises/01-state/mvcc-store/solution.ts',
   'utf8');
 
 test('a store that passes is shown beside the engine\'s',
   async ({ page, context }) => {
-    test.setTimeout(3 * RUN_MS);
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const { messages } = watch(page);
@@ -21,10 +19,10 @@ test('a store that passes is shown beside the engine\'s',
     await pasteCode(page, SOLUTION);
     await page.keyboard.press('Control+Enter');
     await expect(page.getByRole('heading', { name: 'Your store is on duty.' }))
-      .toBeFocused({ timeout: RUN_MS });
+      .toBeFocused(SLOW);
     await page.keyboard.press('Escape');
     await expect(part.getByRole('status')).toHaveText(
-      /^Yours and the engine's take the same \d+ steps/, { timeout: RUN_MS });
+      /^Yours and the engine's take the same \d+ steps/, SLOW);
     await expect(part.getByRole('cell', { name: /crash etcd/ })).toHaveCount(2);
     const created = part.getByRole('cell', { name: /created configmap/ });
     await expect(created).toHaveCount(0);

@@ -2,45 +2,47 @@
 // course's own: it says nothing, works without a network after one visit, and a
 // person gets from the home page through the first lesson to two passed
 // exercises.
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import {
-  build, openWatched, pasteCode, READING_PATHS, showRuns, strictPolicy, watch,
+  pasteCode, READING_PATHS, showRuns, strictPolicy, watch,
 } from './course.ts';
+import { fixtureProject } from './fixture-course.ts';
 import { cardFaults } from './named-cards.ts';
 import { ServedCopy } from './served-copy.ts';
+import { expect, long, SLOW, test } from './setup.ts';
+import { open, widgetsReady } from './waiting.ts';
 import { expectWorks, untilKept } from './without-network.ts';
 
 const BASE = '/learn/it/';
 /** Address of the course, as its build is told. */
 const ADDRESS = `https://course.example${BASE}`;
-const RUN_MS = 100_000;
 
 let course: ServedCopy;
 let faults: readonly string[];
 
 // In one worker, so that the course is built once.
-test.describe.configure({ mode: 'serial', timeout: 300_000 });
+test.describe.configure({ mode: 'serial' });
 
 test.beforeAll(async () => {
-  test.setTimeout(600_000);
-  const root = mkdtempSync(join(tmpdir(), 'clusterwright-site-'));
-  const folder = join(root, 'dist');
-  expect(await build({ COURSE_URL: ADDRESS, COURSE_OUT: folder })).toBe('');
-  const csp = strictPolicy(readFileSync(join(folder, 'index.html'), 'utf8'));
-  faults = cardFaults(folder, ADDRESS);
-  course = await ServedCopy.of(folder, { base: BASE, csp });
-  rmSync(root, { recursive: true });
+  const project = fixtureProject();
+  try {
+    await project.build({ COURSE_URL: ADDRESS });
+    const { dist } = project;
+    const csp = strictPolicy(readFileSync(join(dist, 'index.html'), 'utf8'));
+    faults = cardFaults(dist, ADDRESS);
+    course = await ServedCopy.of(dist, { base: BASE, csp });
+  } finally {
+    project.remove();
+  }
 });
 
 test.afterAll(async () => {
   await course.remove();
 });
 
-test('every page names a card that is there, by its whole address', () => {
+long('every page names a card that is there, by its whole address', () => {
   expect(faults).toEqual([]);
 });
 
@@ -49,35 +51,33 @@ async function passWith(page: Page, solution: string): Promise<void> {
   await page.locator('cw-workbench[data-ready]').waitFor();
   await pasteCode(page, text);
   await page.getByRole('button', { name: 'Run checks' }).click();
-  await expect(page.locator('.headline.pass')).toBeAttached({
-    timeout: RUN_MS,
-  });
+  await expect(page.locator('.headline.pass')).toBeAttached(SLOW);
 }
 
-test('from the home page to a passed E06', async ({ page, context }) => {
+long('from the home page to a passed E06', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const watched = watch(page);
-  await page.goto(course.url, { waitUntil: 'networkidle' });
+  await open(page, course.url);
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
-  await expect(page).toHaveURL(/\/learn\/it\/course\/one-command\/$/);
+  await expect(page).toHaveURL(/\/learn\/it\/course\/player\/$/);
   await expect(page.locator('article h1')).toBeVisible();
+  await widgetsReady(page);
   await showRuns(page);
   const player = page.locator('cw-player').first();
   await player.getByRole('button', { name: 'Step forward' }).click();
   await expect(player.locator('.step')).toHaveText(/^step 2 of/);
-  for (const slug of ['pods-and-machines', 'desired-and-actual']) {
-    await page.getByRole('link', { name: /^Next lesson/ }).click();
-    await expect(page).toHaveURL(`${course.url}course/${slug}/`);
-  }
+  await page.getByRole('link', { name: /^Next lesson/ }).click();
+  await expect(page).toHaveURL(`${course.url}course/panels/`);
   await page.getByRole('link', { name: /^Build it/ }).click();
   await page.locator('cw-workbench[data-ready]').waitFor();
   await pasteCode(page, 'const wrong: string = 1;\n');
   await expect(page.locator('.cm-lintRange-error').first()).toBeVisible();
   await passWith(page, '01-state/first-loop/solution.ts');
   await page.getByRole('link', { name: /^Next:/ }).click();
-  await expect(page).toHaveURL(`${course.url}course/the-store/`);
-  await page.locator('.course-nav a[href$="/course/filter/"]').click();
-  await expect(page).toHaveURL(`${course.url}course/filter/`);
+  await expect(page).toHaveURL(`${course.url}exercises/mvcc-store/`);
+  await page.goto(`${course.url}course/panels/`);
+  await page.locator('.course-nav a[href$="/course/figures/"]').click();
+  await expect(page).toHaveURL(`${course.url}course/figures/`);
   await page.getByRole('link', { name: /^Build it/ }).click();
   await passWith(page, '02-scheduling/scheduler-filter/solution.ts');
   await page.getByRole('navigation').getByRole('link', {
@@ -92,9 +92,10 @@ test('from the home page to a passed E06', async ({ page, context }) => {
 test.describe('with what the browser keeps', () => {
   test.use({ serviceWorkers: 'allow' });
 
-  test('works, after one visit without a network', async ({ page }) => {
+  long('works, after one visit without a network', async ({ page }) => {
     for (const path of READING_PATHS) {
-      const watched = await openWatched(page, course.url + path);
+      const watched = watch(page);
+      await open(page, course.url + path);
       expect(watched.missing, path).toEqual([]);
       expect(watched.messages, path).toEqual([]);
     }

@@ -1,15 +1,16 @@
 // Cards on terms, by mouse, keyboard and touch, and without scripts.
-import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
-import { withoutReflection } from './course.ts';
+import { openWorkbench, withoutReflection } from './course.ts';
+import { expect, long, test } from './setup.ts';
+import { firstTouch } from './waiting.ts';
 
-const LESSON = 'course/one-command/';
+const LESSON = 'course/player/';
 
 function openCards(page: Page) {
   return page.locator('.term-card:visible');
 }
 
-test('a card opens on hover, stays under the mouse, and closes', async ({
+long('a card opens on hover, stays under the mouse, and closes', async ({
   page,
 }) => {
   await page.goto(LESSON);
@@ -27,7 +28,7 @@ test('a card opens on focus; its link is a stop only after Enter', async ({
   await withoutReflection(page);
   await page.goto(LESSON);
   const word = page.locator('.term > a').first();
-  await page.keyboard.press('Shift');
+  await firstTouch(page);
   await word.focus();
   await expect(openCards(page)).toHaveCount(1);
   await expect(word).toHaveAccessibleDescription(/\.$/);
@@ -63,18 +64,15 @@ test('a clicked card stays, and leads to the glossary', async ({ page }) => {
   await expect(page.locator('.glossary :target')).toBeInViewport();
 });
 
-test('a tap opens a card inside a phone\'s window', async ({ browser }) => {
+long('a tap opens a card inside a phone\'s window', async ({ browser }) => {
   const context = await browser.newContext({
     hasTouch: true, viewport: { width: 390, height: 844 },
-    baseURL: test.info().project.use.baseURL!,
   });
   const page = await context.newPage();
-  await page.goto('exercises/first-loop/');
-  await page.locator('cw-workbench[data-ready]').waitFor();
+  await openWorkbench(page);
   await page.locator('[data-panel=task]').first().tap();
-  await page.locator('.term [aria-expanded]').first().waitFor({
-    state: 'attached',
-  });
+  await expect(page.locator('.task .term').first())
+    .toHaveAttribute('data-ready');
   await page.locator('.task .term > a').first().tap();
   const box = (await openCards(page).boundingBox())!;
   expect(box.x).toBeGreaterThanOrEqual(0);
@@ -82,7 +80,7 @@ test('a tap opens a card inside a phone\'s window', async ({ browser }) => {
   await context.close();
 });
 
-test('without scripts a term is a link to the glossary', async ({
+long('without scripts a term is a link to the glossary', async ({
   browser, baseURL,
 }) => {
   const context = await browser.newContext({

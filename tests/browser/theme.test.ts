@@ -1,4 +1,4 @@
-import { expect, test } from '@playwright/test';
+import { expect, long, test } from './setup.ts';
 
 const background = () => getComputedStyle(document.documentElement)
   .backgroundColor;
@@ -6,7 +6,7 @@ const background = () => getComputedStyle(document.documentElement)
 const LIGHT = 'rgb(245, 247, 249)';
 const DARK = 'rgb(15, 21, 27)';
 
-test('the theme follows the system until one is chosen', async ({ page }) => {
+long('the theme follows the system until one is chosen', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.goto('./');
   expect(await page.evaluate(background)).toBe(DARK);
@@ -26,7 +26,7 @@ test('a chosen theme stays, over reload and pages', async ({ page }) => {
   await expect(button).toHaveAttribute('aria-pressed', 'true');
 });
 
-test('the theme is set before the first paint', async ({ page }) => {
+long('the theme is set before the first paint', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('theme', 'dark'));
   await page.route('**/*.js', (route) => route.abort());
   await page.goto('./');

@@ -1,28 +1,23 @@
 // Checks that a learner's file goes on duty in the ferry shop after its first
 // pass, and not after the next one.
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
-import { openExercise, pasteCode, watch } from './course.ts';
+import { openExercise, pasteCode, startChecks, watch } from './course.ts';
 import { expectNoViolation } from './every-page.ts';
+import { expect, long, SLOW } from './setup.ts';
 
-const RUN_MS = 100_000;
 const SOLUTION = readFileSync(
   'exercises/02-scheduling/scheduler-filter/solution.ts', 'utf8',
 ).replaceAll('../contract.ts', './contract.ts');
 
-test.describe.configure({ timeout: 240_000 });
-
 async function pass(page: Page): Promise<void> {
   await page.getByRole('textbox', { name: /your code/ }).focus();
-  await page.keyboard.press('Control+Enter');
-  const run = page.locator('.file-tabs .run-button');
-  await expect(run).toBeDisabled();
+  await startChecks(page, () => page.keyboard.press('Control+Enter'));
   await expect(page.locator('.run-after .after'))
-    .toBeAttached({ timeout: RUN_MS });
+    .toBeAttached(SLOW);
 }
 
-test('a scheduler that passes sends counters to machines, once by itself',
+long('a scheduler that passes sends counters to machines, once by itself',
   async ({ page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -34,7 +29,7 @@ test('a scheduler that passes sends counters to machines, once by itself',
       name: 'Your scheduler is on duty.',
     });
     const heading = shop.getByRole('heading');
-    await expect(heading).toBeFocused({ timeout: RUN_MS });
+    await expect(heading).toBeFocused(SLOW);
     await expect(heading).toHaveAccessibleDescription(
       /counters A and B to machine 1, and counter C .* \d+ passengers/);
     await expect(shop.locator('.scene[data-over]')).toBeVisible();
@@ -56,7 +51,7 @@ test('a scheduler that passes sends counters to machines, once by itself',
     await expect(again).toBeVisible();
     await expect(shop).toHaveCount(0);
     await again.click();
-    await expect(heading).toBeFocused({ timeout: RUN_MS });
+    await expect(heading).toBeFocused(SLOW);
     await shop.getByRole('link', { name: /^Run it/ }).click();
     await expect(page.locator('.notice'))
       .toContainText('Your code of scheduler-filter stands in kube-scheduler');

@@ -1,9 +1,9 @@
 // The page and the runner give the same verdict, byte for byte.
-import { expect, test } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { importForms } from '../harness/import-forms.ts';
 import { judgedInNode } from './judged-in-node.ts';
 import type { Submitted } from './judged-in-node.ts';
+import { expect, long, test } from './setup.ts';
 
 /** What the page for test runners offers. */
 interface GraderPage {
@@ -22,32 +22,19 @@ interface Case {
   readonly names: readonly string[];
 }
 
-/** Whatever is judged here is judged twice; all of it is checked in Node alone.
- *  For starter and solution of first-loop see engines.test.ts. */
-const CASES: readonly Case[] = [
-  // One that asks for too much, and one that stands still.
-  { exercise: 'first-loop', names: [
-    'creates-always', 'takes-leaving-for-gone',
-  ] },
-  // One of another slot.
-  { exercise: 'scheduler-filter', names: ['compares-text'] },
-  // One that waits, pauses and skews.
-  { exercise: 'node-heartbeat', names: ['compares-clocks'] },
-];
 /** With stages before them: each verdict is some hundred runs. */
-const LONG_CASES: readonly Case[] = [
+const CASES: readonly Case[] = [
   { exercise: 'first-loop', names: [] },
   { exercise: 'scheduler-filter', names: ['solution', 'compares-text'] },
   { exercise: 'node-heartbeat', names: [] },
   { exercise: 'node-taint', names: ['solution', 'one-limiter'] },
   { exercise: 'node-evict', names: ['never-cancels'] },
 ];
-const isLong = process.env['CLUSTERWRIGHT_LONG'] === '1';
 
-test.describe.configure({ timeout: isLong ? 3_600_000 : 240_000 });
+test.describe.configure({ timeout: 3_600_000 });
 
-for (const { exercise, names } of isLong ? LONG_CASES : CASES) {
-  test(`${exercise}: equal bytes in Node and in Chromium`, async ({
+for (const { exercise, names } of CASES) {
+  long(`${exercise}: equal bytes in Node and in Chromium`, async ({
     page,
   }) => {
     const { file, verdicts } = judgedInNode(exercise, names);
@@ -59,19 +46,18 @@ for (const { exercise, names } of isLong ? LONG_CASES : CASES) {
   });
 }
 
-test('equal bytes, however the imports are written', async ({ page }) => {
+long('equal bytes, however the imports are written', async ({ page }) => {
   const exercise = 'first-loop';
   const { file, verdicts } = judgedInNode(exercise, ['solution']);
   const { text: solution, verdict } = verdicts['solution']!;
   await page.goto('grader/');
-  for (const [form, text] of [...importForms(solution)]
-    .slice(0, isLong ? undefined : 1)) {
+  for (const [form, text] of importForms(solution)) {
     const inPage = await judgedInPage(page, { exercise, file, text });
     expect(inPage, form).toBe(verdict);
   }
 });
 
-test('a file that does not compile has its verdict in the page', async ({
+long('a file that does not compile has its verdict in the page', async ({
   page,
 }) => {
   await page.goto('grader/');

@@ -1,11 +1,9 @@
 // Windows of every size: narrow ones, and low ones as at 400 % zoom. What
 // every page has to do in them is asked in pages.test.ts and lessons.test.ts.
-import { expect, test } from '@playwright/test';
 import { openExercise, openWorkbench } from './course.ts';
+import { expect, long } from './setup.ts';
 
-test.describe.configure({ timeout: 120_000 });
-
-test('an exercise opens on its task, in each window', async ({ page }) => {
+long('an exercise opens on its task, in each window', async ({ page }) => {
   for (const width of [390, 768, 1100, 1440]) {
     await page.setViewportSize({ width, height: 844 });
     await openWorkbench(page);
@@ -13,7 +11,7 @@ test('an exercise opens on its task, in each window', async ({ page }) => {
   }
 });
 
-test('between phone and desk the code stays beside task and result', async ({
+long('between phone and desk the code stays beside task and result', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1100, height: 768 });
@@ -26,7 +24,7 @@ test('between phone and desk the code stays beside task and result', async ({
   await expect(code).toBeVisible();
 });
 
-test('at 400 % zoom the page scrolls, and many lines are seen', async ({
+long('at 400 % zoom the page scrolls, and many lines are seen', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 320, height: 256 });
@@ -45,7 +43,7 @@ test('at 400 % zoom the page scrolls, and many lines are seen', async ({
   expect(rows).toBeGreaterThan(5);
 });
 
-test('a phone page ends where the workbench does', async ({ page }) => {
+long('a phone page ends where the workbench does', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openWorkbench(page);
   for (const name of ['Task', 'Code', 'Result']) {

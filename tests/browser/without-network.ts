@@ -1,10 +1,10 @@
 // What a reader may do without a network after one visit.
 import { readFileSync } from 'node:fs';
-import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
-import { leaveShop, showRuns, watch } from './course.ts';
+import { leaveShop, showRuns, startChecks, watch } from './course.ts';
+import { expect, SLOW } from './setup.ts';
+import { open } from './waiting.ts';
 
-const RUN_MS = 100_000;
 const EXERCISE = 'first-loop';
 
 /** The solution as a learner would have it, in the exercise's own folder. */
@@ -16,13 +16,12 @@ export const SOLUTION = readFileSync(
 export async function untilKept(page: Page): Promise<void> {
   await page.waitForFunction(() => (
     navigator.serviceWorker.controller !== null
-  ));
+  ), undefined, SLOW);
 }
 
 /** Opens the exercise and puts our solution into the editor. */
 export async function openSolved(page: Page, url: string): Promise<void> {
-  await page.goto(`${url}exercises/${EXERCISE}/`);
-  await page.locator('cw-workbench[data-ready]').waitFor();
+  await open(page, `${url}exercises/${EXERCISE}/`);
   await page.getByRole('textbox', { name: /your code/ }).focus();
   await page.keyboard.press('Control+a');
   await page.keyboard.insertText(SOLUTION);
@@ -31,16 +30,15 @@ export async function openSolved(page: Page, url: string): Promise<void> {
 /** Runs what stands in the editor; all its checks hold. */
 export async function expectPass(page: Page): Promise<void> {
   const run = page.locator('.file-tabs .run-button');
-  await run.click();
-  await expect(run).toBeDisabled();
+  await startChecks(page, () => run.click());
   await expect(page.locator('.headline.pass'))
-    .toContainText('10 of 10', { timeout: RUN_MS });
+    .toContainText('10 of 10', SLOW);
 }
 
 /** Opens a lesson, an exercise and a cluster, none of which was open before. */
 export async function expectWorks(page: Page, url: string): Promise<void> {
   const { messages } = watch(page);
-  await page.goto(`${url}course/one-command/`);
+  await open(page, `${url}course/player/`);
   await showRuns(page);
   const player = page.locator('cw-player').first();
   await player.getByRole('slider', { name: 'Time' }).press('End');

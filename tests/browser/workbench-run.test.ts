@@ -1,20 +1,18 @@
 // The workbench judges for real: what fails, passes, ends in an error, is
 // stopped, shared and replayed.
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { nearMiss } from '../harness/near-miss.ts';
 import { violationsOf } from './axe.ts';
 import {
-  leaveShop, openExercise, pasteCode, showRuns,
+  leaveShop, openExercise, pasteCode, showRuns, startChecks,
 } from './course.ts';
 import { expectNoViolation } from './every-page.ts';
+import { expect, long, SLOW, test } from './setup.ts';
+import { open } from './waiting.ts';
 
 const FIRST_LOOP = '01-state/first-loop';
 const FILTER = '02-scheduling/scheduler-filter';
-const RUN_MS = 100_000;
-
-test.describe.configure({ timeout: 150_000 });
 
 test.beforeEach(async ({ context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -31,17 +29,14 @@ async function verdictOf(
   page: Page, status: 'pass' | 'fail' | 'error',
 ): Promise<Locator> {
   await page.getByRole('textbox', { name: /your code/ }).focus();
-  await page.keyboard.press('Control+Enter');
-  // Until then it stands there what an earlier run has said.
+  await startChecks(page, () => page.keyboard.press('Control+Enter'));
   await expect(page.locator('.stale')).toBeHidden();
   if (status === 'pass') {
-    await expect(page.locator('.headline.pass')).toBeAttached({
-      timeout: RUN_MS,
-    });
+    await expect(page.locator('.headline.pass')).toBeAttached(SLOW);
     await leaveShop(page);
   }
   const headline = page.locator(`.headline.${status}`);
-  await expect(headline).toBeVisible({ timeout: RUN_MS });
+  await expect(headline).toBeVisible(SLOW);
   await expect(page.locator('.file-tabs .run-button')).toBeEnabled();
   return headline;
 }
@@ -76,7 +71,8 @@ const CASES: readonly Case[] = [
 for (const {
   slug, folder, starter, miss, missed, points, answer,
 } of CASES) {
-  test(`${slug}: the starter fails, a near-miss too, the solution passes`,
+  const tier = slug === 'first-loop' ? test : long;
+  tier(`${slug}: the starter fails, a near-miss too, the solution passes`,
     async ({ page }) => {
       await openExercise(page, slug);
       await verdictOf(page, 'fail');
@@ -118,7 +114,7 @@ export async function keepOne(
 }
 `;
 
-test('what does not compile or throws is told with its line', async ({
+long('what does not compile or throws is told with its line', async ({
   page,
 }) => {
   await openExercise(page, 'first-loop');
@@ -141,16 +137,14 @@ function placesOf(page: Page): Promise<number[]> {
     rows.map((row) => row.getBoundingClientRect().top)));
 }
 
-test('an endless run can be stopped, or is an error; the next one is right',
+long('an endless run can be stopped, or is an error; the next one is right',
   async ({ page }) => {
     await openExercise(page, 'first-loop');
     const places = await placesOf(page);
     expect(places.length).toBeGreaterThan(1);
     await pasteCode(page, ENDLESS);
     await page.keyboard.press('Control+Enter');
-    await expect(page.locator('.running')).toContainText('Run 1 of', {
-      timeout: RUN_MS,
-    });
+    await expect(page.locator('.running')).toContainText('Run 1 of', SLOW);
     expect(await placesOf(page)).toEqual(places);
     await page.getByRole('button', { name: 'Stop' }).click();
     await expect(page.locator('.headline')).toContainText('not run yet');
@@ -171,9 +165,8 @@ test('a line says what it had each time it ran', async ({ page }) => {
   await pasteCode(page, `${fileOf(`${FIRST_LOOP}/solution.ts`)}// end`);
   await page.keyboard.press('F9');
   const values = page.locator('.cm-values');
-  await expect(values).toContainText('has nothing to show in start-empty', {
-    timeout: RUN_MS,
-  });
+  await expect(values)
+    .toContainText('has nothing to show in start-empty', SLOW);
   await page.locator('.cm-line', { hasText: 'await read(' }).click();
   await expect(values).toContainText(/ran \d+ times in/);
   await expect(values.locator('li').first()).toContainText('pod = undefined');
@@ -189,7 +182,7 @@ test('a line says what it had each time it ran', async ({ page }) => {
 async function openPaused(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Open paused before it' }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog.locator('cw-player')).toBeVisible({ timeout: RUN_MS });
+  await expect(dialog.locator('cw-player')).toBeVisible(SLOW);
   await expect(dialog.locator('.replay-says')).toContainText('Paused one');
   expect(await violationsOf(page)).toEqual([]);
   await expect(dialog.locator('.lane.yours').first()).toBeAttached();
@@ -206,10 +199,10 @@ async function playUpToIt(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Play up to it' }).click();
   const dialog = page.getByRole('dialog');
   await expect(dialog.locator('.picture .yours').first())
-    .toBeVisible({ timeout: RUN_MS });
+    .toBeVisible(SLOW);
   await expect(dialog.locator('.replay-lens')).toContainText(/Your line \d+/);
   const current = dialog.locator('.row[aria-current]');
-  await expect(current).toContainText('first wrong step', { timeout: RUN_MS });
+  await expect(current).toContainText('first wrong step', SLOW);
   await expect(dialog.getByRole('button', { name: 'Play' })).toBeVisible();
   await expect(dialog.locator('.first-wrong')).toBeVisible();
   await dialog.getByRole('button', { name: 'What should have' }).click();
@@ -236,9 +229,7 @@ async function openElsewhere(page: Page): Promise<void> {
   await expect(offer).toContainText('Nothing is asked for while');
   await expect(theirs.locator('.headline')).toContainText('not run yet');
   await offer.getByRole('button', { name: 'Replay the failure' }).click();
-  await expect(theirs.locator('dialog.replay cw-player')).toBeVisible({
-    timeout: RUN_MS,
-  });
+  await expect(theirs.locator('dialog.replay cw-player')).toBeVisible(SLOW);
   await other.close();
 }
 
@@ -263,7 +254,7 @@ test('a failure is replayed, played beside the right run, sent and kept',
   });
 
 test('a lesson runs again with another seed', async ({ page }) => {
-  await page.goto('course/one-command/');
+  await open(page, 'course/player/');
   await showRuns(page);
   const player = page.locator('cw-player').first();
   await player.getByRole('button', { name: 'What was written?' }).click();
@@ -272,24 +263,20 @@ test('a lesson runs again with another seed', async ({ page }) => {
   });
   await expect(player.locator('.seed')).toContainText('seed 1');
   await again.click();
-  await expect(player.locator('.seed')).toHaveText(/^seed 2,\s+\d+ events$/, {
-    timeout: 30_000,
-  });
+  await expect(player.locator('.seed'))
+    .toHaveText(/^seed 2,\s+\d+ events$/, SLOW);
   await expect(again).toBeFocused();
   await expect(player.locator('td.real').first()).toBeAttached();
 });
 
 test('a dial plays the lesson with another number', async ({ page }) => {
-  await page.goto('course/scale-and-evict/');
-  await showRuns(page);
-  const player = page.locator('cw-player').first();
-  const dial = player.getByRole('slider', { name: 'Passengers a second' });
+  await open(page, 'course/traffic/');
+  const player = page.locator('cw-player').last();
+  const dial = player.getByRole('slider', { name: 'Requests per second' });
   await expect(player.locator('.tells')).toContainText('3 Pods, not 1');
   await dial.focus();
   await page.keyboard.press('ArrowRight');
-  await expect(player.locator('.tells')).toContainText('4 Pods, not 1', {
-    timeout: 60_000,
-  });
+  await expect(player.locator('.tells')).toContainText('4 Pods, not 1', SLOW);
   await expect(dial).toBeFocused();
   await expect(dial).toHaveAttribute('aria-valuetext', '80');
 });

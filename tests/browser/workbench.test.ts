@@ -1,9 +1,12 @@
-import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import {
   FAILING, NOT_COMPILING, PASSING, UNHANDLED,
 } from './fixture/verdicts.ts';
-import { enterEditor, openWorkbench, showIn, watch } from './course.ts';
+import {
+  enterEditor, openExercise, openWorkbench, showIn, watch,
+} from './course.ts';
+import { expect, long, test } from './setup.ts';
+import { open, widgetsReady } from './waiting.ts';
 
 async function show(page: Page, verdict: typeof FAILING): Promise<Locator> {
   const bench = page.locator('cw-workbench');
@@ -27,7 +30,7 @@ test('keeps the code over a reload, and says when', async ({ page }) => {
   await expect(page.locator('.saved')).toContainText('Saved on this device');
 });
 
-test('reset gives the starter back, and Undo the code', async ({ page }) => {
+long('reset gives the starter back, and Undo the code', async ({ page }) => {
   await openWorkbench(page);
   await typeAtEnd(page, '// mine');
   await page.getByRole('button', { name: 'Reset' }).click();
@@ -37,7 +40,7 @@ test('reset gives the starter back, and Undo the code', async ({ page }) => {
   await expect(page.locator('.notice')).toBeEmpty();
 });
 
-test('typing over a selection leaves no error, and can be undone', async ({
+long('typing over a selection leaves no error, and can be undone', async ({
   page,
 }) => {
   const { messages } = watch(page);
@@ -57,21 +60,17 @@ test('typing over a selection leaves no error, and can be undone', async ({
   expect(messages).toEqual([]);
 });
 
-test('a later stage goes on from one\'s own file of the stage before', async ({
+long('a later stage goes on from one\'s own file of the stage before', async ({
   page,
 }) => {
-  const grow = page.getByRole('button', { name: 'Start from your Silence' });
+  const grow = page.getByRole('button', { name: /^Start from your/ });
   const editor = page.locator('.editor');
-  const ready = page.locator('cw-workbench[data-ready]');
-  await page.goto('exercises/node-taint/');
-  await ready.waitFor();
+  await openExercise(page, 'node-taint');
   await expect(grow).toBeHidden();
-  await page.goto('exercises/node-heartbeat/');
-  await ready.waitFor();
+  await openExercise(page, 'node-heartbeat');
   await typeAtEnd(page, 'const myOwn = 1;\nfunction zoneRate() {}\n');
   await expect(page.locator('.saved')).toContainText('Saved on this device');
-  await page.goto('exercises/node-taint/');
-  await ready.waitFor();
+  await openExercise(page, 'node-taint');
   await grow.focus();
   await page.keyboard.press('Enter');
   await expect(page.locator('.notice'))
@@ -81,7 +80,7 @@ test('a later stage goes on from one\'s own file of the stage before', async ({
   await expect(page.locator('.saved')).toContainText('Saved on this device');
 });
 
-test('the code is one key away; Tab indents, and leaves after Escape', async ({
+long('the code is one key away; Tab indents, and leaves after Escape', async ({
   page,
 }) => {
   await openWorkbench(page);
@@ -102,6 +101,7 @@ test('knows the types of the engine: squiggle, hover, completion', async ({
   page,
 }) => {
   await openWorkbench(page);
+  await enterEditor(page);
   await typeAtEnd(page, '\nimport * as engine from "#engine";\n'
     + 'const wrong: number = engine.keyOf(1);\n');
   await expect(page.locator('.cm-lintRange-error').first()).toBeVisible();
@@ -114,7 +114,7 @@ test('knows the types of the engine: squiggle, hover, completion', async ({
     .toContainText('isNotFound');
 });
 
-test('the starter has no squiggle but where work is left', async ({
+long('the starter has no squiggle but where work is left', async ({
   page,
 }) => {
   await openWorkbench(page);
@@ -145,7 +145,7 @@ test('a failed check opens by itself and says three things', async ({
   await expect(open).toHaveCount(0);
 });
 
-test('equal steps are folded, and open on request', async ({ page }) => {
+long('equal steps are folded, and open on request', async ({ page }) => {
   await openWorkbench(page);
   const bench = await show(page, FAILING);
   const rows = bench.locator('.paired-table tbody tr:visible');
@@ -155,7 +155,7 @@ test('equal steps are folded, and open on request', async ({ page }) => {
   await expect(rows).toHaveCount(count + 3);
 });
 
-test('a verdict on older code says so', async ({ page }) => {
+long('a verdict on older code says so', async ({ page }) => {
   await openWorkbench(page);
   const bench = await show(page, FAILING);
   await expect(bench.locator('.stale')).toBeHidden();
@@ -163,7 +163,7 @@ test('a verdict on older code says so', async ({ page }) => {
   await expect(bench.locator('.stale')).toBeVisible();
 });
 
-test('the line that led to a failure is marked while it stands there', async ({
+long('the line that led to a failure is marked while it stands there', async ({
   page,
 }) => {
   await openWorkbench(page);
@@ -192,7 +192,7 @@ test('the line that led to a failure is marked while it stands there', async ({
     .toBeFocused();
 });
 
-test('code that does not compile is shown at its line', async ({ page }) => {
+long('code that does not compile is shown at its line', async ({ page }) => {
   await openWorkbench(page);
   const bench = await show(page, NOT_COMPILING);
   await expect(bench.getByText('It does not compile')).toBeVisible();
@@ -243,13 +243,13 @@ test('the solution asks once before a pass, and not after', async ({
   await page.keyboard.type('x');
   expect(await solution.textContent()).toBe(before);
   await page.reload();
-  await page.locator('[data-ready]').waitFor();
+  await widgetsReady(page);
   await show(page, PASSING);
   await tab.click();
   await expect(solution).toBeVisible();
 });
 
-test('applying the solution is a step that Undo takes back', async ({
+long('applying the solution is a step that Undo takes back', async ({
   page,
 }) => {
   await openWorkbench(page);
@@ -283,7 +283,7 @@ test('a link carries code, opens paused and asks', async ({
   await other.close();
 });
 
-test('a closed gate says what it asks for, and leads to the line', async ({
+long('a closed gate says what it asks for, and leads to the line', async ({
   page,
 }) => {
   await openWorkbench(page);
@@ -297,7 +297,7 @@ test('a closed gate says what it asks for, and leads to the line', async ({
 });
 
 test('a scenario shows its cluster and its manifests', async ({ page }) => {
-  await page.goto('exercises/scheduler-filter/');
+  await openExercise(page, 'scheduler-filter');
   await page.getByRole('button', { name: 'scenarios' }).click();
   const scenarios = page.locator('.scenarios');
   await expect(scenarios)
@@ -313,7 +313,7 @@ test('the list knows what was passed, and carries it elsewhere', async ({
 }) => {
   await openWorkbench(page);
   await show(page, PASSING);
-  await page.goto('exercises/');
+  await open(page, 'exercises/');
   await expect(page.locator('.passed')).toContainText('1 of');
   await expect(page.locator('.list-row').first()).toContainText('10 / 10');
   const download = page.waitForEvent('download');

@@ -1,0 +1,16 @@
+// Builds the fixture course for `playwright test --project fixture`.
+//   node tests/browser/build-fixture.ts
+import { cpSync, rmSync } from 'node:fs';
+import { fixtureProject } from './fixture-course.ts';
+import { FIXTURE_BUILD } from './folders.ts';
+
+// If this build fails, the tests must not run against the previous one.
+rmSync(FIXTURE_BUILD, { recursive: true, force: true });
+const project = fixtureProject();
+try {
+  await project.build();
+  cpSync(project.dist, FIXTURE_BUILD, { recursive: true });
+  process.stdout.write(`Built the fixture course in ${FIXTURE_BUILD}\n`);
+} finally {
+  project.remove();
+}

@@ -1,0 +1,36 @@
+// The fixture course: the lessons in fixture/course/, which use every widget,
+// and a few of the real exercises.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseDocument } from 'yaml';
+import { FIXTURE_SOURCES } from './folders.ts';
+import { ProjectCopy } from './project-copy.ts';
+
+/** Each exercise, and the fixture lesson that leads to it. */
+const EXERCISES = {
+  '01-state/first-loop': 'panels',
+  '01-state/mvcc-store': 'panels',
+  '02-scheduling/scheduler-filter': 'figures',
+  '04-failure/node-heartbeat': 'traffic',
+  '04-failure/node-taint': 'traffic',
+  '04-failure/node-evict': 'traffic',
+};
+
+/** Points an exercise's references to real lessons at a fixture lesson. */
+function relink(path: string, lesson: string): void {
+  const exercise = parseDocument(readFileSync(path, 'utf8')
+    .replace(/(?<=\blesson\s+)[a-z-]+(?=,\s+ideas? \d)/g, lesson));
+  exercise.set('lessons', [lesson]);
+  writeFileSync(path, exercise.toString({ lineWidth: 0 }));
+}
+
+/** A project that holds the fixture course. The caller removes it. */
+export function fixtureProject(): ProjectCopy {
+  const project = new ProjectCopy();
+  project.add(FIXTURE_SOURCES, '.');
+  for (const [folder, lesson] of Object.entries(EXERCISES)) {
+    project.add(`exercises/${folder}`);
+    relink(join(project.root, 'exercises', folder, 'exercise.yaml'), lesson);
+  }
+  return project;
+}

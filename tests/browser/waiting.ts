@@ -1,0 +1,52 @@
+// How tests wait. A widget sets `data-ready` on itself once it responds to
+// input, and tests wait for that attribute, never for a length of time.
+import { expect } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
+
+/** Waits for every custom element of the page. The workbench's replay player
+ *  is left out: it stays hidden, and empty, until there is a run to show. */
+export async function widgetsReady(page: Page): Promise<void> {
+  await page.waitForLoadState();
+  await expect.poll(() => page.evaluate(() => (
+    [...document.querySelectorAll('main :not([data-ready], [hidden])')]
+      .map(({ localName }) => localName).filter((tag) => tag.startsWith('cw-'))
+  )), { message: 'widgets without data-ready', intervals: [50] }).toEqual([]);
+}
+
+export async function open(page: Page, path: string): Promise<void> {
+  await page.goto(path);
+  await widgetsReady(page);
+}
+
+/** Term cards and the read mark load at the reader's first input. Provides
+ *  that input and waits for them. */
+export async function firstTouch(page: Page): Promise<void> {
+  await page.keyboard.press('Shift');
+  await expect(page.locator(':is(.term, .read-mark):not([data-ready])'))
+    .toHaveCount(0);
+}
+
+/** From now on, the page's timers fire only in `page.clock.runFor`. */
+export async function stopClock(page: Page): Promise<void> {
+  const DAY_MS = 86_400_000;
+  await page.clock.install({ time: 0 });
+  // The clock runs until it is paused, and cannot be paused in the past.
+  await page.clock.pauseAt(DAY_MS);
+}
+
+/** Records an element's text, or another property, at every change from now
+ *  on. Use it for a state that passes by itself, which polling could miss. */
+export async function recordStates(
+  element: Locator, property = 'textContent',
+): Promise<() => Promise<string>> {
+  const states = await element.evaluateHandle((target, name) => {
+    const seen = new Set<string>();
+    new MutationObserver(() => {
+      seen.add(String(Reflect.get(target, name)).replace(/\s+/g, ' '));
+    }).observe(target, {
+      attributes: true, characterData: true, childList: true, subtree: true,
+    });
+    return seen;
+  }, property);
+  return () => states.evaluate((seen) => [...seen].join('\n'));
+}

@@ -1,0 +1,45 @@
+// The checks of lessons.test.ts on the fixture course, whose lessons together
+// hold every widget.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { FIXTURE_SOURCES } from './folders.ts';
+import {
+  checkOnDesktop, checkOnPhone, checkWithoutScripts, lessonsIn,
+} from './lesson-checks.ts';
+import { expect, long, test } from './setup.ts';
+import { open } from './waiting.ts';
+
+const spoilers = (): RegExp => /What happens:/;
+
+for (const [index, slug] of lessonsIn(FIXTURE_SOURCES).entries()) {
+  test(`the ${slug} lesson fits every window and is accessible`, ({ page }) => (
+    checkOnDesktop(page, slug, spoilers, index)));
+
+  const onPhone = slug === 'player' ? test : long;
+  onPhone(`the ${slug} lesson shows every step on a phone`, ({ page }) => (
+    checkOnPhone(page, slug, spoilers)));
+
+  test(`the ${slug} lesson is complete without scripts`, ({ browser }) => (
+    checkWithoutScripts(browser, slug)));
+}
+
+test('the fixture course uses every component that lessons can use', () => {
+  const lessons = readdirSync(FIXTURE_SOURCES, { recursive: true }).map(String)
+    .filter((path) => path.endsWith('.mdx'))
+    .map((path) => readFileSync(join(FIXTURE_SOURCES, path), 'utf8')).join('');
+  const index = readFileSync('site/author-components/index.ts', 'utf8');
+  const unused = index.match(/(?<=default as )\w+/g)!
+    .filter((name) => !new RegExp(`<${name}\\b`).test(lessons));
+  // The build inserts these two for code blocks and for glossary terms.
+  expect(unused).toEqual(['Fence', 'Mention']);
+});
+
+test('changing a score\'s weight changes which node wins', async ({ page }) => {
+  await open(page, 'course/figures/');
+  const why = page.locator('cw-why');
+  const winner = why.getByRole('status');
+  await expect(winner).toContainText('node-1');
+  await why.getByRole('slider', { name: /NodeResourcesFit/ }).press('Home');
+  await expect(winner).toContainText('node-2');
+  await expect(winner).not.toContainText('node-1');
+});
