@@ -22,6 +22,7 @@ const ENTRIES = [
   /^content\//,
   /^tests\/.*\.test\.ts$/,
   /^tests\/hostile\//,
+  /^tests\/browser\/fixture\/course\//,
   /^tests\/(reporter|batch)\.mjs$/,
 ];
 
