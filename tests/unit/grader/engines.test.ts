@@ -22,7 +22,7 @@ import { localSandboxes } from './local-sandboxes.ts';
 
 const { exercise: whole, reference } = await loadExercise('first-loop');
 const scenarios = whole.spec.scenarios
-  .map((scenario) => ({ ...scenario, seeds: [1, 2] }));
+  .map((scenario) => ({ ...scenario, seeds: [1, 2, 3] }));
 const budget = { ...whole.spec.budget, requests: 2_000 };
 const exercise = { ...whole, spec: { ...whole.spec, scenarios, budget } };
 const program = { modules: [] };
