@@ -32,7 +32,7 @@ Options:
     usage: 'EXERCISE [OPTIONS]',
     details: `
 Runs your file in work/EXERCISE/ through each of the exercise's scenarios,
-with several seeds and event orderings, and prints a verdict. If you have no
+with several seeds and message orders, and prints a verdict. If you have no
 file yet, it is created from the starter code.
 
 Arguments:
@@ -45,10 +45,11 @@ Options:
   --public          Use only the seeds listed in the exercise, and skip the
                     hidden ones.
   --key KEY         Derive the hidden seeds from this key instead of the
-                    public one.
+                    default key.
   --only SCENARIO   Run only this scenario.
   --seed N          Run only with this seed.
-  --ordering ORDER  Run only with this event ordering, such as 0.0.1.
+  --ordering ORDER  Deliver simultaneous messages in this order. Copy the
+                    value from a failure.
   --log             Also show what your code logged.
   --values LINE     Instead of a verdict, show the variables at this line each
                     time it ran. Choose the run with --only and --seed.
@@ -73,7 +74,7 @@ Arguments:
   EXERCISE   The exercise's name or number, such as scheduler-filter or 2.1.
 
 Options:
-  --key KEY  Derive the hidden seeds from this key instead of the public one.
+  --key KEY  Derive the hidden seeds from this key instead of the default key.
 
 Keys:
   h  Show a hint.
@@ -103,7 +104,7 @@ Options:
       (await import('../hint.ts')).runHint(args, terminal),
   },
   replay: {
-    summary: 'repeat one run from a verdict and show its timeline',
+    summary: 'rerun a failed scenario and show its timeline',
     usage: 'LINK-OR-JSON [OPTIONS]',
     details: `
 Shows the steps of your code next to those of the reference solution, around
@@ -122,7 +123,7 @@ Options:
       (await import('../replay.ts')).runReplay(args, terminal),
   },
   compare: {
-    summary: 'compare your component with kube-scheduler or the built-in one',
+    summary: 'compare your code with the built-in or the real component',
     usage: 'EXERCISE [OPTIONS]',
     details: `
 For a scheduler exercise, such as scheduler-filter, this compares your

@@ -23,14 +23,14 @@ Options:
   --mutants     Run only the mutants, all of them. Shows which ones still
                 pass, and which ones only a single scenario catches. Takes
                 minutes.
-  --worlds N    Run only N generated scenarios, which every right answer must
-                pass. Shows any scenario in which a mutant listed as
-                equivalent differs from the solution. With --mutants, it also
-                tries the mutants that still pass.
+  --worlds N    Run only N generated scenarios. Reports right answers that
+                fail, and supposedly equivalent mutants that behave
+                differently. With --mutants, it also tries the mutants that
+                still pass.
   --outcomes N  Skip the checks. Instead, run the right and wrong answers next
                 to the solution, in the scenarios of worlds.yaml and in N
-                generated ones, and show which answers make a difference to
-                the cluster's users. Takes minutes.
+                generated ones. Shows which answers leave the cluster in a
+                different state than the solution does. Takes minutes.
   --keep        With --outcomes: add the most revealing generated scenarios to
                 worlds.yaml.
   --wrong DIR   With --outcomes: also run the answers in this folder. Files
@@ -39,9 +39,9 @@ Options:
   --cores N     The number of CPU cores to use. Default: all.
   --json        Print the results as JSON.
 
-Mutants, generated scenarios and outcomes need packages that learners do not
-install. If those are missing, these tests are skipped, and the summary says
-how to install them.`,
+Mutation tests, generated scenarios and --outcomes need packages that learners
+do not install. If those are missing, these tests are skipped, and the summary
+says how to install them.`,
     run: async (args, terminal) =>
       (await import('../check.ts')).runCheck(args, terminal),
   },

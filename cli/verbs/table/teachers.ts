@@ -60,15 +60,15 @@ Options:
   --shard I/N        Grade only one part of the class; 2/5 is the second of
                      five. Combine the parts with "clusterwright merge".
   --again            Also regrade submissions that have a verdict in --out.
-  --here             Grade in child processes instead of a browser, as the
-                     installed package always does. The verdicts are the same.
+  --here             Grade without a browser. The installed package always
+                     does this. The verdicts are the same.
   --site DIR         Grade with this built course site instead of building
                      one.
 
 Exit codes:
   0  Every submission passed.
-  1  Some submission did not pass.
-  2  Some submission could not be graded.`,
+  1  At least one submission did not pass.
+  2  At least one submission could not be graded.`,
     run: async (args, terminal) =>
       (await import('../grade.ts')).runGrade(args, terminal),
   },
