@@ -1,8 +1,9 @@
 // A mistake in a lesson gets a clear message, from the dev server and from the
 // build.
 import { spawn } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { FIXTURE_SOURCES } from './folders.ts';
 import { ProjectCopy } from './project-copy.ts';
 import { expect, long, SLOW } from './setup.ts';
 
@@ -40,6 +41,8 @@ class Course extends ProjectCopy {
 
   constructor() {
     super();
+    // The home page needs a few terms.
+    this.add(`${FIXTURE_SOURCES}/content/glossary`, 'content/glossary');
     mkdirSync(this.#folder, { recursive: true });
     writeFileSync(join(this.root, 'content', 'parts.yaml'),
       '- { id: 00-part, title: Part }\n');
@@ -48,11 +51,14 @@ class Course extends ProjectCopy {
   write(
     number: number, { head = '', needs = '', body = 'Text.' }: Lesson,
   ): void {
-    writeFileSync(join(this.#folder, `lesson-${number}.mdx`), [
+    // Renamed into place, so that the server never reads half a file.
+    const draft = join(this.root, 'draft');
+    writeFileSync(draft, [
       '---', `number: ${number}`, 'title: A lesson', 'question: Who?',
       'minutes: 1', `needs: [${needs}]`, 'leads: []', 'terms: []', head, '---',
       '', body, '',
     ].join('\n'));
+    renameSync(draft, join(this.#folder, `lesson-${number}.mdx`));
   }
 }
 
@@ -116,8 +122,12 @@ long('who looks at a wrong lesson is told what is wrong', async () => {
       await shown.text(`course/lesson-${index + 2}/`);
       await expect.poll(() => shown.said, what).toMatch(words);
     }
-    for (const [what, lesson, words] of [UNKNOWN_KEY, NO_LESSON]) {
-      course.write(9, lesson);
+    // Each mistake is a new file, because the server's watcher can miss a
+    // change to a file that has only just appeared.
+    for (const [number, [what, lesson, words]] of [
+      [8, UNKNOWN_KEY], [9, NO_LESSON],
+    ] as const) {
+      course.write(number, lesson);
       await expect.poll(async () => {
         await shown.text('course/lesson-1/');
         return shown.said;
