@@ -51,7 +51,7 @@ function filesIn(folder: string): Record<string, string> {
     [name, readFileSync(join(folder, name), 'utf8')]));
 }
 
-test('a class graded in Chromium and in a child gives the same files', async (
+long('a class graded in Chromium and in a child gives the same files', async (
   { site }, info,
 ) => {
   const course = info.outputPath('class');

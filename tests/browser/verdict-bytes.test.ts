@@ -57,7 +57,7 @@ long('equal bytes, however the imports are written', async ({ page }) => {
   }
 });
 
-long('a file that does not compile has its verdict in the page', async ({
+test('a file that does not compile has its verdict in the page', async ({
   page,
 }) => {
   await page.goto('grader/');

@@ -71,8 +71,7 @@ const CASES: readonly Case[] = [
 for (const {
   slug, folder, starter, miss, missed, points, answer,
 } of CASES) {
-  const tier = slug === 'first-loop' ? test : long;
-  tier(`${slug}: the starter fails, a near-miss too, the solution passes`,
+  long(`${slug}: the starter fails, a near-miss too, the solution passes`,
     async ({ page }) => {
       await openExercise(page, slug);
       await verdictOf(page, 'fail');
