@@ -1,5 +1,6 @@
 // Jobs that build a course and test it in a browser: the small fixture course
 // for the site's pages and widgets, and the real course for its lessons.
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureBrowser } from '../browser.mjs';
 import { isBuilt, recordBuild, sourcesDigest } from '../build-record.mjs';
@@ -39,6 +40,8 @@ async function buildCourse(
     const skip = { name: 'build the course', reason: UNCHANGED };
     return { ...NOTHING, skipped: 1, skips: [skip] };
   }
+  // Astro would reuse the lessons that an earlier build has stored.
+  rmSync(join(ROOT, 'node_modules/.astro'), { recursive: true, force: true });
   const exit = await execute(context, ['astro', 'build'], signal);
   if (exit.code === 0) recordBuild(ROOT, sources);
   return commandResult(exit);

@@ -46,6 +46,16 @@ for (const { exercise, names } of CASES) {
   });
 }
 
+test('a wrong answer gets the same bytes in Node and in Chromium', async ({
+  page,
+}) => {
+  const [exercise, name] = ['first-loop', 'takes-leaving-for-gone'];
+  const { file, verdicts } = judgedInNode(exercise, [name]);
+  const { text, verdict } = verdicts[name];
+  await page.goto('grader/');
+  expect(await judgedInPage(page, { exercise, file, text })).toBe(verdict);
+});
+
 long('equal bytes, however the imports are written', async ({ page }) => {
   const exercise = 'first-loop';
   const { file, verdicts } = judgedInNode(exercise, ['solution']);

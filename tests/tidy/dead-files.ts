@@ -17,6 +17,7 @@ const ENTRIES = [
   /^site\/(content\.config|env\.d)\.ts$/,
   /^[^/]+\.config\.(ts|mjs)$/,
   /^package\.json$/,
+  /^scripts\/test\/main\.ts$/,
   /^exercises\//,
   /^bench\//,
   /^content\//,
