@@ -6,7 +6,7 @@ import { ensureBrowser } from '../browser.mjs';
 import { isBuilt, recordBuild, sourcesDigest } from '../build-record.mjs';
 import { ensureOtherBrowsers } from '../other-browsers.mjs';
 import { ROOT } from '../say.mjs';
-import { execute, reportPath } from './context.ts';
+import { execute, LONG_TIER, reportPath } from './context.ts';
 import type { Context } from './context.ts';
 import type { Lesson } from './course.ts';
 import { Keyed, UNCHANGED } from './keys.ts';
@@ -63,8 +63,20 @@ async function playwright(
     'playwright', 'test', ...files, `--project=${project}`,
     `--workers=${workers}`, `--output=${join('test-results', project)}`,
     '--reporter=dot,json', '--pass-with-no-tests',
+    ...context.bail ? ['--max-failures=1'] : [],
   ], signal, { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: report });
   return browserResult(exit, report);
+}
+
+async function testFixture(
+  context: Context, files: readonly string[], signal: AbortSignal,
+): Promise<Result> {
+  const result = await playwright(context, 'fixture', { files }, signal);
+  const { skipped, failed } = result;
+  // After a failure, the tests that did not start count as skipped too.
+  if (context.isLong || skipped === 0 || failed > 0) return result;
+  const skip = { name: `${skipped} browser tests`, reason: LONG_TIER };
+  return { ...result, skips: [skip] };
 }
 
 /** A lesson has passed if it has tests, and all of them ran and passed. */
@@ -110,7 +122,7 @@ export function browserJobs(
   };
   const fixtureTests: Job = {
     phase: 'browser', title: 'browser tests', needs: [browsers, fixture],
-    run: (signal) => playwright(context, 'fixture', { files }, signal),
+    run: (signal) => testFixture(context, files, signal),
   };
   const courseTests: Job = {
     phase: 'browser', title: 'browser tests of the real course',

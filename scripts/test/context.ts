@@ -12,9 +12,13 @@ export interface Context {
   /** Keys stored before this run; empty if the cache is not used. */
   readonly keys: Keys;
   readonly cores: number;
+  /** Whether the first failure ends the run. */
+  readonly bail: boolean;
   /** A temporary folder for reports. */
   readonly scratch: string;
 }
+
+export const LONG_TIER = 'only npm run test:long runs them';
 
 /** Ends a job that hangs, so that the other jobs still get reported. */
 const JOB_TIMEOUT_MS = 2_700_000;

@@ -11,10 +11,13 @@ export function exerciseFolders(): string[] {
     .map((path) => posix.dirname(path));
 }
 
+const LESSON_CHECKS = ['lessons.test', 'lesson-checks', 'every-page', 'axe']
+  .map((name) => `tests/browser/${name}.ts`);
+
 export interface Lesson {
   readonly slug: string;
   readonly path: string;
-  /** The lesson's file and the scenarios that it names. */
+  /** The lesson's file, the scenarios that it names, and its browser tests. */
   readonly inputs: readonly string[];
 }
 
@@ -25,6 +28,7 @@ export function lessons(): Lesson[] {
     const text = readFileSync(join(ROOT, path), 'utf8');
     const named = scenarios
       .filter((each) => text.includes(`"${posix.parse(each).name}"`));
-    return { slug: posix.parse(path).name, path, inputs: [path, ...named] };
+    const inputs = [path, ...named, ...LESSON_CHECKS];
+    return { slug: posix.parse(path).name, path, inputs };
   });
 }

@@ -78,7 +78,7 @@ function limitTo(jobs: readonly Job[], { only }: Options): Job[] {
 
 /** Stores the keys as each job finishes, so an interrupted run keeps them. */
 async function runAndReport(
-  jobs: readonly Job[], { cores }: Context, { bail }: Options, startMs: number,
+  jobs: readonly Job[], { cores, bail }: Context, startMs: number,
 ): Promise<Finished[]> {
   const heartbeat = setInterval(() => say('        still running'), SILENCE_MS);
   const finished = await runJobs(jobs, {
@@ -105,7 +105,8 @@ async function test(options: Options, scratch: string): Promise<number> {
     .filter((name) => !isFile(name) && !isFile(`${name}/exercise.yaml`));
   updateKeys(Object.fromEntries(gone.map((name) => [name, null])));
   const context = {
-    isLong: options.long, usesCache: options.cache, scratch,
+    isLong: options.long, usesCache: options.cache, bail: options.bail,
+    scratch,
     keys: options.cache ? stored : {}, cores: availableParallelism(),
   };
   const { selection, leftOut } = select(options);
@@ -114,7 +115,7 @@ async function test(options: Options, scratch: string): Promise<number> {
   const installMs = Number(process.env['CLUSTERWRIGHT_INSTALL_MS'] ?? 0);
   const finished: Finished[] = [
     { ...NOTHING, phase: 'setup', title: 'install', ms: installMs },
-    ...await runAndReport(jobs, context, options, installMs),
+    ...await runAndReport(jobs, context, installMs),
   ];
   writeTimes(finished);
   const minutes = (installMs + performance.now()) / 60_000;

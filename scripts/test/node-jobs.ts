@@ -2,7 +2,7 @@
 // in one part of the course.
 import { posix } from 'node:path';
 import { ensureKubectl } from '../kubectl.mjs';
-import { execute, NODE_FLAGS, reportPath } from './context.ts';
+import { execute, LONG_TIER, NODE_FLAGS, reportPath } from './context.ts';
 import type { Context } from './context.ts';
 import { References } from './files.ts';
 import { Keyed, UNCHANGED } from './keys.ts';
@@ -59,7 +59,7 @@ async function runSuite(
 ): Promise<Result> {
   const paths = files.map(({ path }) => path);
   if (suite.tier === 'long' && !context.isLong) {
-    return skippedFiles(paths, 'only npm run test:long runs them');
+    return skippedFiles(paths, LONG_TIER);
   }
   if (suite === REAL_KUBECTL) {
     const { sentence, isFault } = await ensureKubectl();

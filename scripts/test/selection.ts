@@ -125,6 +125,7 @@ class Change {
 }
 
 const UNREACHED = 'the change cannot reach them';
+const UNEDITED = 'lessons that the change does not edit';
 const DEFERRED = 'the change may reach them, and npm test runs them';
 
 /** What `npm run check` runs for these changed files, and what it leaves. */
@@ -142,7 +143,7 @@ export function selectFor(
     lessons: changedLessons,
     browserTests: change.browserTests(),
     checksSiteTypes: change.touches('site'),
-    buildsCourse: change.touches('content'),
+    buildsCourse: change.touches('content') || changedLessons.length > 0,
   };
   const skip = (name: string, isReached: boolean): Skip =>
     ({ name, reason: isReached ? DEFERRED : UNREACHED });
@@ -160,6 +161,8 @@ export function selectFor(
         .map((test) => skip(test.path, change.reaches(test))),
       ...without(all.exercises, selection.exercises)
         .map((folder) => skip(folder, reachesGrading)),
+      ...without(all.lessons, selection.lessons)
+        .map(({ path }) => ({ name: path, reason: UNEDITED })),
       ...without(all.browserTests, selection.browserTests)
         .map((path) => skip(path, reachesSite)),
     ],

@@ -108,7 +108,7 @@ test('no lesson of the tree imports', () => {
 
 test("ARCHITECTURE's table has who fits whose interface", () => {
   const text = wholeTree().find(({ path }) => path === 'ARCHITECTURE.md')!.text;
-  const lines = text.matchAll(/^\| `(engine\/.+\/)` \| also (.*) \|$/gm);
+  const lines = text.matchAll(/^\| `(engine\/[^`]+\/)` \| ([^|]*) \|$/gm);
   const rows = new Map(Array.from(lines, ([, folder, words]) =>
     [folder, words!]));
   assert.deepEqual([...rows.keys()].sort(), Object.keys(FITS).sort());

@@ -41,6 +41,11 @@ test('a changed lesson is built, and checked in Node and the browser', () => {
   assert.deepEqual([lessons, exercises], [[lesson], []]);
 });
 
+test('a change to the lessons\' browser tests checks every lesson', () => {
+  const { lessons, buildsCourse } = select('tests/browser/lesson-checks.ts');
+  assert.deepEqual([lessons, buildsCourse], [everything().lessons, true]);
+});
+
 test('a site change runs the browser tests that are named after it', () => {
   assert.deepEqual(select('site/player/element.ts').browserTests,
     ['tests/browser/player.test.ts']);
