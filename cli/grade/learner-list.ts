@@ -73,7 +73,8 @@ function withoutTitles(rows: readonly Row[]): Row[] {
     !NO_ADDRESS.test(guessCells(row)?.[column] ?? ''));
   const learners = above.slice(header + 1).filter((row) => {
     const name = guessLearner(row)?.name ?? '';
-    return column >= 0 && isFolderName(name) && !/^sep=|\s\d{4}\b/.test(name);
+    return column >= 0 && isFolderName(withoutPunctuation(name))
+      && !/^sep=|\s\d{4}\b/.test(name);
   });
   return [...learners, ...rows.slice(first)];
 }
@@ -103,7 +104,8 @@ class Roster {
       return this.skip(row, found.name === '' ? 'an unused row' : 'a total');
     }
     const repository = address.replace(/^.*[/:]/, '').replace(/\.git$/, '');
-    const name = this.#unique(row, (found.name || repository).normalize('NFC'));
+    const name = this.#unique(row,
+      this.#forFolder(row, (found.name || repository).normalize('NFC')));
     if (!isFolderName(name)) {
       throw new UsageError(`${this.#path}:${row.line}: expected a name that a `
         + `folder can have, found "${name}". A name cannot contain any of `
@@ -116,6 +118,16 @@ class Roster {
     }
     this.#lines.set(name.toLowerCase(), row.line);
     this.learners.push({ name, address });
+  }
+
+  /** Drops the punctuation that real names have and folder names cannot: a
+   *  final dot, as in `Jr.`, and the quotes around a nickname. */
+  #forFolder(row: Row, name: string): string {
+    const plain = withoutPunctuation(name);
+    if (plain === name || !isFolderName(plain)) return name;
+    this.#note(`${this.#path}:${row.line}: a folder cannot be named "${name}", `
+      + `so this learner is called "${plain}"`);
+    return plain;
   }
 
   /** Numbers a repeated name in a spreadsheet, where two people can share one.
@@ -134,6 +146,10 @@ class Roster {
       + `learner is called "${name} (${count})"`);
     return `${name} (${count})`;
   }
+}
+
+function withoutPunctuation(name: string): string {
+  return name.replaceAll('"', '').replace(/\.$/, '').trimEnd();
 }
 
 /** Applies the rules of every common file system. */

@@ -63,6 +63,17 @@ test('two people of one name have a row each', () => {
   assert.deepEqual(names, ['Weiß Eva', 'Weiß Eva (2)']);
 });
 
+test('a final dot or a quoted nickname does not stop the class', () => {
+  const notes = [];
+  const names = listedIn([
+    'Name,Repository', '"García, Jr.",a/x', '"Robert ""Bob"" Li",b/x',
+    '"García, Jr",c/x',
+  ].join('\n'), 'list', (note) => notes.push(note)).map(({ name }) => name);
+  assert.deepEqual(names, ['García, Jr', 'Robert Bob Li', 'García, Jr (2)']);
+  assert.match(notes.join('\n'), /list:2: .* is called "García, Jr"/);
+  assert.equal(listedIn('Ann B.,\nCy,a/x', 'list')[0].name, 'Ann B');
+});
+
 test('a line that cannot be meant is named', () => {
   const wrong = {
     'ada': /^list:1: expected a name and an address, found "ada"$/,
