@@ -117,3 +117,9 @@ test('exercises and fields of a newer course are kept', () => {
   const mine: Progress = { version: 2, exercises: {} };
   assert.deepEqual(mergedProgress(mine, theirs), theirs);
 });
+
+test('a pass on either side wins over a stored failure', () => {
+  const [failed, passed] = [{ hasPassed: false }, { hasPassed: true }];
+  assert.equal(mergedExercise(failed, passed).hasPassed, true);
+  assert.equal(mergedExercise(passed, failed).hasPassed, true);
+});
