@@ -79,14 +79,19 @@ export class References {
   #read(path: string): string[] {
     if (!SCRIPT.test(path)) return [];
     const text = readFileSync(join(this.#root, path), 'utf8');
+    const isTest = isWithin(path, ['tests']);
     const candidates = [...text.matchAll(QUOTED_PATH)].flatMap(([, name]) => {
       const alias = ALIASES.get(name!);
       if (alias !== undefined) return [alias];
       if (!/\.\w+$/.test(name!)) return [];
       const relative = posix.join(posix.dirname(path), name!);
-      return name!.startsWith('.') ? [relative] : [relative, name!];
+      // Tests run in the project's root. Elsewhere, a name such as README.md
+      // means a file in the user's folder.
+      const mayBeRooted = isTest || name!.includes('/');
+      return mayBeRooted && !name!.startsWith('.')
+        ? [relative, name!] : [relative];
     });
-    if (isWithin(path, ['tests'])) candidates.push(...this.#exercisesIn(text));
+    if (isTest) candidates.push(...this.#exercisesIn(text));
     return [...new Set(candidates)].filter((candidate) =>
       !/^(\.\.|\/|node_modules|dist)/.test(candidate)
       && isFile(candidate, this.#root));

@@ -1,6 +1,8 @@
 // Decides what a run includes: everything for `npm test`, or what a change can
 // reach for `npm run check`.
-import { posix } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { ROOT } from '../say.mjs';
 import { exerciseFolders, lessons } from './course.ts';
 import type { Lesson } from './course.ts';
 import { filesAt, isWithin, References } from './files.ts';
@@ -62,6 +64,16 @@ function mirrorOf(path: string, tests: readonly TestFile[]): string {
   return folder;
 }
 
+/** The browser tests named after a part of the site, or else those that use its
+ *  custom element, or else the test of every kind of page. */
+function testsFor(name: string, tests: readonly string[]): readonly string[] {
+  const named = tests.filter((test) => posix.basename(test).startsWith(name));
+  if (named.length > 0) return named;
+  const using = tests.filter((test) =>
+    readFileSync(join(ROOT, test), 'utf8').includes(`cw-${name}`));
+  return using.length > 0 ? using : [EVERY_PAGE];
+}
+
 class Change {
   readonly #paths: readonly string[];
   readonly #all: Selection;
@@ -86,9 +98,9 @@ class Change {
   }
 
   runs(test: TestFile): boolean {
-    const { path, suite: { tier, reads = [], phase } } = test;
+    const { path, suite: { tier, reads = [], covers = [], phase } } = test;
     if (test.suite === TIDY) return true;
-    const isNear = this.touches(path, ...this.#references.of(path))
+    const isNear = this.touches(path, ...this.#references.of(path), ...covers)
       || this.#mirrors.has(posix.dirname(path));
     if (isNear || tier !== undefined) return isNear && this.reaches(test);
     if (isWithin(path, ENGINE_BEHAVIOR) && this.touches(...CORE)) return true;
@@ -108,17 +120,13 @@ class Change {
     });
   }
 
-  /** Changed tests, and those named after a changed folder or file of site/. */
+  /** Changed tests, and the tests for each changed folder or file of site/. */
   browserTests(): string[] {
     const names = this.#paths.filter((path) => isWithin(path, ['site']))
       .map((path) => posix.parse(path.split('/')[1]!).name);
-    const isNamed = (test: string, name: string): boolean =>
-      posix.basename(test).startsWith(name);
     const { browserTests } = this.#all;
-    const hasUnnamed = names.some((name) =>
-      !browserTests.some((test) => isNamed(test, name)));
-    return browserTests.filter((test) => (hasUnnamed && test === EVERY_PAGE)
-      || names.some((name) => isNamed(test, name))
+    const forSite = names.flatMap((name) => testsFor(name, browserTests));
+    return browserTests.filter((test) => forSite.includes(test)
       || this.touches('tests/browser/fixture', ...this.#references
         .closure([test], (path) => isWithin(path, ['tests']))));
   }

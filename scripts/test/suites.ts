@@ -11,6 +11,8 @@ export interface Suite {
   readonly tests: readonly string[];
   /** What the tests read, or start as a process, without importing it. */
   readonly reads?: readonly string[];
+  /** Source whose closest tests these are, although they do not mirror it. */
+  readonly covers?: readonly string[];
   /** By default `npm test` always runs a suite. It runs a file of a keyed suite
    *  when that file's inputs have changed, and leaves a long suite out. */
   readonly tier?: 'keyed' | 'long';
@@ -70,6 +72,7 @@ const SPECIAL: readonly Suite[] = [
   {
     title: 'transcripts of the runner', tier: 'keyed',
     tests: testsIn('cli', 'transcripts'),
+    covers: ['cli/verbs', 'cli/terminal', 'cli/progress', 'tests/cli'],
     reads: [...RUNNER, 'content', 'exercises', 'recordings', 'tests/cli'],
   },
   {

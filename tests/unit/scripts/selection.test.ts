@@ -53,6 +53,16 @@ test('a site change runs the browser tests that are named after it', () => {
     ['tests/browser/pages.test.ts']);
 });
 
+test('a widget without tests of its name runs those that use it', () => {
+  assert.ok(select('site/predict.ts').browserTests
+    .includes('tests/browser/player.test.ts'));
+});
+
+test('a changed verb runs the runner\'s transcripts', () => {
+  assert.ok(select('cli/verbs/hint.ts').tests
+    .includes('tests/cli/transcripts.test.ts'));
+});
+
 test('a changed test helper runs the tests that import it', () => {
   const { tests, browserTests } = select('tests/harness/transcript.ts');
   assert.ok(tests.includes('tests/cli/transcripts.test.ts'));
