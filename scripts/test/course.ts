@@ -4,6 +4,10 @@ import { join, posix } from 'node:path';
 import { ROOT } from '../say.mjs';
 import { filesAt } from './files.ts';
 
+/** The code that grades an answer. A change here can affect every exercise. */
+export const GRADING = ['grader', 'cli/check', 'cli/course', 'cli/engines',
+  'cli/judging', 'cli/sandbox'];
+
 /** Such as `exercises/01-state/first-loop`. */
 export function exerciseFolders(): string[] {
   return filesAt('exercises')

@@ -8,6 +8,7 @@ import type { Proof } from '../../cli/check/proof.ts';
 import type { Extent } from '../../cli/check/runs.ts';
 import { folderNamed } from '../../cli/course/exercise-parts.ts';
 import type { LoadedExercise } from '../../cli/course/exercises.ts';
+import { GRADING } from './course.ts';
 import { filesAt, References } from './files.ts';
 import { digestOf, Keyed, UNCHANGED } from './keys.ts';
 import type { Keys } from './keys.ts';
@@ -16,8 +17,7 @@ import type { Result } from './results.ts';
 /** The engine is not listed. It enters the key through the verdicts of the
  *  starter and the solution, which hold a digest of all their runs. */
 const SHARED_INPUTS = [
-  'grader', 'cli/check', 'cli/course', 'cli/engines', 'cli/judging',
-  'cli/sandbox', 'recordings/milestones', 'package-lock.json',
+  ...GRADING, 'recordings/milestones', 'package-lock.json',
 ];
 
 export function exerciseInputs({ folder, exercise }: LoadedExercise): string[] {

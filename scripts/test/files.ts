@@ -31,7 +31,8 @@ export function isWithin(path: string, places: readonly string[]): boolean {
   return places.some((place) => path === place || path.startsWith(`${place}/`));
 }
 
-const ALIASES: ReadonlyMap<string, string> = new Map([
+/** Import specifiers that name one of the project's entry points. */
+export const ALIASES: ReadonlyMap<string, string> = new Map([
   ['#engine', 'engine/realm.ts'],
   ['#cluster', 'engine/index.ts'],
   ['#grader', 'grader/index.ts'],

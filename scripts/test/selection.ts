@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { ROOT } from '../say.mjs';
-import { exerciseFolders, lessons } from './course.ts';
+import { exerciseFolders, GRADING, lessons } from './course.ts';
 import type { Lesson } from './course.ts';
 import { filesAt, isWithin, References } from './files.ts';
 import { KEYS_FILE } from './keys.ts';
@@ -43,8 +43,6 @@ const KNOWN = [
   'kits', 'recordings', 'scripts', 'site', 'tests', 'LICENSE',
   'eslint-suppressions.json', 'eslint.config.mjs',
 ];
-const GRADING = ['grader', 'cli/check', 'cli/course', 'cli/engines',
-  'cli/judging', 'cli/sandbox'];
 /** Opens one page of each kind. */
 const EVERY_PAGE = 'tests/browser/pages.test.ts';
 

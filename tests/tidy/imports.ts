@@ -1,6 +1,7 @@
 // The imports of a file, and where they lead.
 import { posix } from 'node:path';
 import ts from 'typescript';
+import { ALIASES } from '../../scripts/test/files.ts';
 import { isScript, lineOf, parse, walk } from './tree.ts';
 import type { SourceFile } from './tree.ts';
 
@@ -11,25 +12,13 @@ export interface Import {
   readonly target: string | undefined;
 }
 
-/** The names under which the doors are known (package.json, "imports"). */
-const DOORS: Readonly<Record<string, string>> = {
-  '#engine': 'engine/realm.ts',
-  '#cluster': 'engine/index.ts',
-  '#grader': 'grader/index.ts',
-  '@clusterwright/engine': 'engine/index.ts',
-  '@clusterwright/engine/realm': 'engine/realm.ts',
-  '@clusterwright/engine/verbs': 'engine/kubectl/verbs/index.ts',
-  '@clusterwright/grader': 'grader/index.ts',
-  '@clusterwright/cli': 'cli/main.ts',
-};
-
 export function targetOf(from: string, specifier: string): string | undefined {
   const bare = specifier.replace(/\?.*$/, '');
   if (bare.startsWith('./') || bare.startsWith('../')) {
     return posix.join(posix.dirname(from), bare);
   }
   if (bare.startsWith('/')) return bare.slice(1);
-  return DOORS[bare];
+  return ALIASES.get(bare);
 }
 
 /** The specifier that a node imports from, if it imports at all. */
