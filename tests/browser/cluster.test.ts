@@ -127,7 +127,7 @@ long('who closes a Pod\'s menu is back at the Pod', async ({ page }) => {
   await expect(pod).toBeFocused();
 });
 
-long('a question is answered step by step, and the trouble mended', async ({
+long('a question is answered step by step, and the fault is fixed', async ({
   page,
 }) => {
   await opened(page);

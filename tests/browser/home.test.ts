@@ -8,7 +8,7 @@ const waiting = (page: Page) => page.locator('.in-wide [data-layer=count]');
 const power = (page: Page, machine: number) => (
   page.getByRole('button', { name: new RegExp(`: Machine ${machine}$`) }));
 
-long('by keyboard alone a machine goes dark, and passengers wait in vain',
+long('a node can be powered off by keyboard, and its requests then fail',
   async ({ page }) => {
     await page.goto('./');
     await expect(tells(page)).toContainText('Cut the power of one.');

@@ -55,7 +55,7 @@ async function openLesson(page: Page): Promise<void> {
   await widgetsReady(page);
 }
 
-long('from the list to when the passengers are served again', async ({
+long('from the list to when requests are answered again', async ({
   page,
 }) => {
   const watched = watch(page);
