@@ -10,6 +10,8 @@ export interface Import {
   readonly line: number;
   /** A path of this tree, or undefined for a package or a Node module. */
   readonly target: string | undefined;
+  /** True for `import type` and the like, which load nothing at run time. */
+  readonly isTypeOnly: boolean;
 }
 
 export function targetOf(from: string, specifier: string): string | undefined {
@@ -33,6 +35,13 @@ function specifierOf(node: ts.Node): ts.Node | undefined {
   return isDynamic ? node.arguments[0] : undefined;
 }
 
+function isTypeOnly(node: ts.Node): boolean {
+  return ts.isImportTypeNode(node)
+    || (ts.isExportDeclaration(node) && node.isTypeOnly)
+    || (ts.isImportDeclaration(node)
+      && node.importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword);
+}
+
 /** The scripts of an .astro file: its frontmatter and its script elements. */
 export function scriptsOf(file: SourceFile): SourceFile[] {
   if (isScript(file)) return [file];
@@ -54,6 +63,7 @@ export function importsOf(file: SourceFile): Import[] {
         specifier: specifier.text,
         line: lineOf(specifier),
         target: targetOf(file.path, specifier.text),
+        isTypeOnly: isTypeOnly(node),
       });
     });
   }
