@@ -1,8 +1,8 @@
 // The door for hosts: clusters, their journals and pictures of them. A page,
 // a runner, a grader and a test import this.
 
-export { createCluster } from './cluster-with-kubectl.ts';
-export { ADDONS, createClusterWithVerbs } from './cluster-with-verbs.ts';
+export { createCluster } from './assembly/cluster-with-kubectl.ts';
+export { ADDONS, createClusterWithVerbs } from './assembly/full-cluster.ts';
 export { isAnswered, VERBS_AT_HAND } from './kubectl/index.ts';
 export { GLOBAL as GLOBAL_FLAGS } from './kubectl/flags.ts';
 export type { Flags, Verb, Verbs } from './kubectl/invocation.ts';
@@ -11,13 +11,13 @@ export type {
   KubectlRun, NodeSpec, RunUntil, SlotFill,
 } from './cluster/options.ts';
 export type { ProviderName } from './world/cloud/index.ts';
-export type { ControlPlaneSpec } from './cluster/control-plane-spec.ts';
-export { REFUSAL_CODES } from './cluster/refusal.ts';
+export type { ControlPlaneSpec } from './cluster/ha/control-plane-spec.ts';
+export { REFUSAL_CODES } from './cluster/faults/injected-errors.ts';
 export type {
   MachineRequest, RegistryRequest, UsersRequest,
-} from './cluster/requests.ts';
+} from './cluster/validate-requests.ts';
 export { FLAG_NAMES } from './cluster/flags.ts';
-export { UNLIKE_TWIN } from './cluster/twin.ts';
+export { UNLIKE_TWIN } from './cluster/shadow-etcd.ts';
 export { plainPath } from './kubectl/index.ts';
 export { SERVED_KINDS } from './cluster/served-kinds.ts';
 export { ENGINE_VERSION } from './version.ts';
@@ -92,14 +92,14 @@ export { actionOf, isMasqueraded } from './machinery/packets/rule-table.ts';
 // Explains why a Pod has the node that it has, or none.
 export {
   explainDecisions, explainPod, schedulingAnnotations,
-} from './explain-pod.ts';
-export type { ExplainOptions } from './explain-pod.ts';
+} from './assembly/explain-pod.ts';
+export type { ExplainOptions } from './assembly/explain-pod.ts';
 export type {
   ExplainedNode, PodExplanation, WhichAttempt,
 } from './control-plane/scheduler/recall/explain-pod.ts';
 export type { Way } from './control-plane/scheduler/recall/ways.ts';
 
-export { schedulerWithPlugins } from './scheduler-with-plugins.ts';
+export { schedulerWithPlugins } from './assembly/scheduler-plugins.ts';
 export type {
   PluginHandle, PluginNode, QueuedPod, SchedulerPlugin, WaitingPod,
 } from './control-plane/scheduler/config/user-plugin.ts';

@@ -1,8 +1,8 @@
 // Hints and tasks name an idea of a lesson: 'lesson heartbeats, idea 5' or
 // 'lesson mass-failure, ideas 2 to 4'. Readers know the lesson by its title,
 // and want to go there.
-import { html } from '../engine/drawing.ts';
-import type { Html } from '../engine/drawing.ts';
+import { html } from '../engine/entry/drawing.ts';
+import type { Html } from '../engine/entry/drawing.ts';
 import { splitAtIdeas } from '../grader/named-ideas.ts';
 
 export interface NamedLesson {

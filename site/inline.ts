@@ -1,6 +1,6 @@
 // Code and stress within a sentence, as exercises write them: `so`, *so*.
-import { html } from '../engine/drawing.ts';
-import type { Html } from '../engine/drawing.ts';
+import { html } from '../engine/entry/drawing.ts';
+import type { Html } from '../engine/entry/drawing.ts';
 
 export function inline(
   text: string,

@@ -4,8 +4,8 @@
 import { withTerms } from './glossary/card.ts';
 import { highlightedLines, languageOf } from './highlight.ts';
 import type { NamedLessons } from './ideas.ts';
-import { html } from '../engine/drawing.ts';
-import type { Html } from '../engine/drawing.ts';
+import { html } from '../engine/entry/drawing.ts';
+import type { Html } from '../engine/entry/drawing.ts';
 
 const ITEM = /^(?:(\d+)\.|-) /;
 const FENCE = /^```(\w*)$/;

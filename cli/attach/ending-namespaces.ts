@@ -2,8 +2,8 @@
 // whoever tries again and again is told so here, and the server is left alone.
 // Upstream: the controllers look for this cause, and do not try again.
 
-import { fieldsOf, groupResource } from '../../engine/client.ts';
-import type { ApiRequest, Micros, Outcome } from '../../engine/client.ts';
+import { fieldsOf, groupResource } from '../../engine/entry/client.ts';
+import type { ApiRequest, Micros, Outcome } from '../../engine/entry/client.ts';
 
 const CAUSE = 'NamespaceTerminating';
 /** Then the server is asked once more, whatever was seen. */

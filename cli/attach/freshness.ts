@@ -6,8 +6,8 @@
 // ends itself (OnStoppedLeading in cmd/kube-controller-manager/app) and is
 // started again with empty caches; a kubelet has no such end.
 
-import { groupResource } from '../../engine/client.ts';
-import type { ApiRequest, Micros } from '../../engine/client.ts';
+import { groupResource } from '../../engine/entry/client.ts';
+import type { ApiRequest, Micros } from '../../engine/entry/client.ts';
 import type { HostClock } from './wall-clock.ts';
 
 /** Why a component has to begin anew. */

@@ -7,10 +7,10 @@
 import type { v1 } from '@clusterwright/engine';
 import {
   fieldsOf, taintingRate, textOf, toleratedSeconds, zoneKeyOf, zoneStateOf,
-} from '../../engine/client.ts';
+} from '../../engine/entry/client.ts';
 import type {
   ApiRequest, Lease, Micros, ZoneCount, ZoneKey,
-} from '../../engine/client.ts';
+} from '../../engine/entry/client.ts';
 import { RolloutNet } from './rollout-net.ts';
 import type { HostClock } from './wall-clock.ts';
 

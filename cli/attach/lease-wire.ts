@@ -1,8 +1,8 @@
 // The wire of whoever seeks or holds a Lease. It waits for each answer, even
 // when nobody else does any more: the server may grant what was asked for.
 
-import { fieldsOf } from '../../engine/client.ts';
-import type { ApiRequest, Lease, Outcome } from '../../engine/client.ts';
+import { fieldsOf } from '../../engine/entry/client.ts';
+import type { ApiRequest, Lease, Outcome } from '../../engine/entry/client.ts';
 import type { Patience } from './connection.ts';
 import type { Wire } from './wall-host.ts';
 

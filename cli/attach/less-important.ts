@@ -5,8 +5,8 @@
 
 import { isFinished, isTerminating } from '@clusterwright/engine';
 import type { v1 } from '@clusterwright/engine';
-import { fieldsOf, textOf } from '../../engine/client.ts';
-import type { ApiRequest } from '../../engine/client.ts';
+import { fieldsOf, textOf } from '../../engine/entry/client.ts';
+import type { ApiRequest } from '../../engine/entry/client.ts';
 import type { Net } from './last-net.ts';
 import { OwnPods } from './own-pods.ts';
 

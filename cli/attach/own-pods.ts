@@ -3,8 +3,8 @@
 // Upstream: no such net; each scheduler leaves others' Pods alone by itself.
 
 import type { v1 } from '@clusterwright/engine';
-import { fieldsOf, textOf } from '../../engine/client.ts';
-import type { ApiRequest } from '../../engine/client.ts';
+import { fieldsOf, textOf } from '../../engine/entry/client.ts';
+import type { ApiRequest } from '../../engine/entry/client.ts';
 import type { Net } from './last-net.ts';
 
 export class OwnPods implements Net {

@@ -5,8 +5,8 @@
 
 import { controllerOf, isActive, isTerminating } from '@clusterwright/engine';
 import type { appsv1, v1 } from '@clusterwright/engine';
-import { fieldsOf, textOf } from '../../engine/client.ts';
-import type { ApiRequest } from '../../engine/client.ts';
+import { fieldsOf, textOf } from '../../engine/entry/client.ts';
+import type { ApiRequest } from '../../engine/entry/client.ts';
 import type { Net } from './last-net.ts';
 
 /** Fields of a Pod's metadata that a patch may have. */

@@ -5,8 +5,9 @@
 
 import {
   apiErrors, fieldsOf, forbidden, groupResource, textOf,
-} from '../../engine/client.ts';
-import type { ApiRequest, KernelRefusal, Status } from '../../engine/client.ts';
+} from '../../engine/entry/client.ts';
+import type { ApiRequest, KernelRefusal, Status }
+  from '../../engine/entry/client.ts';
 import { parsedJson } from '../json.ts';
 
 const REASONS: Readonly<Record<number, string>> = {

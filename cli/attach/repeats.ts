@@ -1,6 +1,6 @@
 // What is said again and again is said once, and then how often it came.
 
-import type { Micros } from '../../engine/client.ts';
+import type { Micros } from '../../engine/entry/client.ts';
 
 const KNOWN_MAX = 1_000;
 

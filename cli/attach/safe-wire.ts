@@ -2,10 +2,10 @@
 // rest on an old state, or that the real component would never send.
 
 import type { ApiObject, WatchEvent } from '@clusterwright/engine';
-import { fieldsOf, MICROS_PER_MS } from '../../engine/client.ts';
+import { fieldsOf, MICROS_PER_MS } from '../../engine/entry/client.ts';
 import type {
   ApiRequest, Micros, Millis, Outcome,
-} from '../../engine/client.ts';
+} from '../../engine/entry/client.ts';
 import type { WatchListener, WireObserver } from './api-wire.ts';
 import { readAsked } from './asked.ts';
 import type { Patience } from './connection.ts';

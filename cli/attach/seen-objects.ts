@@ -2,7 +2,7 @@
 // them was sent. A watch often brings what a write has stored before the
 // write's own answer does.
 
-import { fieldsOf } from '../../engine/client.ts';
+import { fieldsOf } from '../../engine/entry/client.ts';
 import type { ApiObject } from '@clusterwright/engine';
 
 /** Objects that are remembered. */

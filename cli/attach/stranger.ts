@@ -2,7 +2,7 @@
 // log in at, a web site, a proxy. Every API server tells its version in JSON,
 // or refuses to with a Status.
 
-import { fieldsOf, textOf } from '../../engine/client.ts';
+import { fieldsOf, textOf } from '../../engine/entry/client.ts';
 import { parsedJson } from '../json.ts';
 import type { Answer } from './connection.ts';
 import { plainText } from './plain-text.ts';

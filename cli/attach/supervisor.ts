@@ -5,8 +5,9 @@
 // Upstream: a controller manager ends itself, and the kubelet starts it again.
 
 import type { RealmEnd } from '@clusterwright/engine';
-import { Backoff, createRandom, MICROS_PER_MS } from '../../engine/client.ts';
-import type { Boot, Millis } from '../../engine/client.ts';
+import { Backoff, createRandom, MICROS_PER_MS }
+  from '../../engine/entry/client.ts';
+import type { Boot, Millis } from '../../engine/entry/client.ts';
 import { ApiWire } from './api-wire.ts';
 import type { Connection } from './connection.ts';
 import { Freshness } from './freshness.ts';

@@ -3,8 +3,8 @@
 // `release`, so that no client learns of a write that the disk lacks.
 
 import type { Effect } from '@clusterwright/engine';
-import type { Input, Millis, Outcome } from '../../engine/client.ts';
-import type { Kernel } from '../../engine/serving.ts';
+import type { Input, Millis, Outcome } from '../../engine/entry/client.ts';
+import type { Kernel } from '../../engine/entry/serving.ts';
 
 /** Hears one request. Only a stream that was opened gets more than `answer`. */
 export interface Listener {

@@ -3,9 +3,9 @@
 // as fast as it can fills any memory before that.
 
 import type { EntryBody } from '@clusterwright/engine';
-import type { Micros } from '../../engine/client.ts';
-import { weigh } from '../../engine/serving.ts';
-import type { Kernel, Revision } from '../../engine/serving.ts';
+import type { Micros } from '../../engine/entry/client.ts';
+import { weigh } from '../../engine/entry/serving.ts';
+import type { Kernel, Revision } from '../../engine/entry/serving.ts';
 
 export interface Bounds {
   /** Writes, or bytes of them, that make one span of history. The last whole

@@ -6,9 +6,9 @@ import { BudgetExceeded } from '@clusterwright/engine';
 import type {
   Cluster, ClusterOptions, EntryBody, JournalEntry, SlotFill,
 } from '@clusterwright/engine';
-import type { Micros } from '../../engine/client.ts';
-import { createServedCluster } from '../../engine/serving.ts';
-import type { TokenSigner } from '../../engine/serving.ts';
+import type { Micros } from '../../engine/entry/client.ts';
+import { createServedCluster } from '../../engine/entry/serving.ts';
+import type { TokenSigner } from '../../engine/entry/serving.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import type { DataFolder } from './data/folder.ts';
 import type { Saved } from './data/records.ts';

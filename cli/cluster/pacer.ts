@@ -2,8 +2,8 @@
 // slices between which Node serves its sockets. A cluster that cannot keep up
 // falls behind and goes on answering.
 
-import type { Micros } from '../../engine/client.ts';
-import type { Kernel } from '../../engine/serving.ts';
+import type { Micros } from '../../engine/entry/client.ts';
+import type { Kernel } from '../../engine/entry/serving.ts';
 
 export interface PacerOptions {
   readonly kernel: Kernel<object>;

@@ -2,7 +2,7 @@
 // that kube-apiserver answers with. Upstream: apiserver/pkg/endpoints/filters
 // and pkg/server/filters.
 
-import type { HttpResponse } from '../../engine/serving.ts';
+import type { HttpResponse } from '../../engine/entry/serving.ts';
 
 export const JSON_TYPE = 'application/json';
 

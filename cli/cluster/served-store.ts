@@ -6,8 +6,10 @@ import {
   apiVersionOf, groupResource, keyOf, RESOURCES,
 } from '@clusterwright/engine';
 import type { ApiObject } from '@clusterwright/engine';
-import { createEtcd, createStore, deepFreeze } from '../../engine/serving.ts';
-import type { Change, EtcdContext, MvccStore } from '../../engine/serving.ts';
+import { createEtcd, createStore, deepFreeze }
+  from '../../engine/entry/serving.ts';
+import type { Change, EtcdContext, MvccStore }
+  from '../../engine/entry/serving.ts';
 import type { Saved } from './data/records.ts';
 
 const AFTER_LAST_KEY = '\uffff';

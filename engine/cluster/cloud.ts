@@ -18,7 +18,7 @@ import type { CloudBalancer, Sight } from '../world/traffic/index.ts';
 import type { Builder } from './create-cluster.ts';
 import { pluginFlags } from './flags.ts';
 import type { ClusterOptions, NodeSpec } from './options.ts';
-import { sightOf } from './sight.ts';
+import { sightOf } from './load-balancer-view.ts';
 import { CLOUD_MANAGER, CONTROLLER_MANAGER, MASTER, part } from './slots.ts';
 import type { Part } from './slots.ts';
 

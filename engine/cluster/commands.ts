@@ -3,7 +3,7 @@
 import { assert } from '../kernel/assert.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { EntryBody } from '../machinery/journal.ts';
-import { sentence } from './observer.ts';
+import { sentence } from './journal/observer.ts';
 import type { KubectlInput, KubectlResult, KubectlRun } from './options.ts';
 
 /** Arguments of kubectl, or a line with kubectl in it. */

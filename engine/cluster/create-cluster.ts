@@ -25,23 +25,23 @@ import {
 } from './check-options.ts';
 import type { Cloud } from './cloud.ts';
 import { contextFor } from './contexts.ts';
-import type { ControlPlane } from './control-plane.ts';
+import type { ControlPlane } from './ha/control-plane.ts';
 import { flagsFor } from './flags.ts';
-import { LateParts } from './late-parts.ts';
-import { MemoryArrival } from './memory-arrival.ts';
+import { LateParts } from './lazy-components.ts';
+import { MemoryArrival } from './memfs-loader.ts';
 import { MemoryDisk } from './memory-disk.ts';
-import { createObserver } from './observer.ts';
+import { createObserver } from './journal/observer.ts';
 import type { Cluster, ClusterOptions, NodeSpec, SlotFill }
   from './options.ts';
 import { RunningCluster } from './running-cluster.ts';
-import { sightOf } from './sight.ts';
+import { sightOf } from './load-balancer-view.ts';
 import {
   CONTROLLER_MANAGER, controlPlaneParts, extraPart, latePart, nodeParts,
   withStoreSlot, worldParts,
 } from './slots.ts';
 import type { AnyComponent, Guests, Part } from './slots.ts';
 import { STORE_SLOT } from './store-slot.ts';
-import { twinned } from './twin.ts';
+import { twinned } from './shadow-etcd.ts';
 import { purposeOf } from './untrusted.ts';
 import type { ReadHttp } from './untrusted.ts';
 

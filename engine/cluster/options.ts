@@ -14,11 +14,11 @@ import type { ImageDescription } from '../machinery/image-behaviour.ts';
 import type * as v1 from '../machinery/api/v1.ts';
 import type { RuntimeChoice } from '../node/container-runtime/index.ts';
 import type { ProviderName } from '../world/cloud/index.ts';
-import type { ControlPlaneSpec } from './control-plane-spec.ts';
-import type { RefusalCode } from './refusal.ts';
+import type { ControlPlaneSpec } from './ha/control-plane-spec.ts';
+import type { RefusalCode } from './faults/injected-errors.ts';
 import type {
   MachineRequest, RegistryRequest, UsersRequest,
-} from './requests.ts';
+} from './validate-requests.ts';
 
 export interface NodeSpec extends RuntimeChoice {
   readonly name: string;

@@ -7,25 +7,25 @@ import type { Step } from '../kernel/sequence.ts';
 import { microsOf, type Micros, type Millis } from '../kernel/time.ts';
 import type { ApiObject, Key } from '../machinery/api/meta.ts';
 import type { EntryBody, EntryOf, JournalEntry } from '../machinery/journal.ts';
-import { checkKey, checkResource } from './asked-names.ts';
-import { crashAtCall, interfere } from './call-faults.ts';
+import { checkKey, checkResource } from './validate-names.ts';
+import { crashAtCall, interfere } from './faults/call-faults.ts';
 import { checkNode } from './check-options.ts';
 import type { Cloud } from './cloud.ts';
 import { Commands } from './commands.ts';
 import { ConvergedWatch } from './converged.ts';
 import type { Builder } from './create-cluster.ts';
-import { corruptLog, slowDisks } from './disk-faults.ts';
-import { checkMethod } from './faults.ts';
-import { among, partsNamed, resolved, unknownName } from './named-parts.ts';
+import { corruptLog, slowDisks } from './faults/disk-faults.ts';
+import { checkMethod } from './faults/faults.ts';
+import { among, partsNamed, resolved, unknownName } from './faults/targets.ts';
 import { registration } from './node-object.ts';
 import type {
   CallFault, Cluster, Duration, KubectlInput, KubectlRun, NodeSpec, RunUntil,
 } from './options.ts';
-import { pluginFaultIn } from './plugin-faults.ts';
-import { checkRequest } from './requests.ts';
+import { pluginFaultIn } from './faults/cni-faults.ts';
+import { checkRequest } from './validate-requests.ts';
 import { QuietWatch } from './settled.ts';
-import { microsIn, runUntil, runUntilAsync } from './waiting.ts';
-import type { Watch } from './waiting.ts';
+import { microsIn, runUntil, runUntilAsync } from './run-until.ts';
+import type { Watch } from './run-until.ts';
 
 /** Faults that bring something back. */
 const BACK = ['start', 'replace', 'heal'];

@@ -26,7 +26,7 @@ import type { Component, ComponentName } from '../machinery/component.ts';
 import type { EntryBody } from '../machinery/journal.ts';
 import { ROUTE } from '../machinery/packets/addresses.ts';
 import type { Cloud } from './cloud.ts';
-import type { ControlPlane } from './control-plane.ts';
+import type { ControlPlane } from './ha/control-plane.ts';
 import { etcdWithOwnStore, STORE_SLOT } from './store-slot.ts';
 import type { ReadHttp } from './untrusted.ts';
 

@@ -1,7 +1,7 @@
 // Draws what only a cluster on rented machines has: its provider as a cloud,
 // the shutter of a stopped machine, and the empty lot of one that is gone.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import {
   box, EDGE, INK, moved, ON_UNLIT, PAPER, path, short, SURFACE, TROUBLE, words,
 } from './svg.ts';

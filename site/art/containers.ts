@@ -1,7 +1,7 @@
 // Tiles for containers: the shape says what kind one is, the fill how far it
 // has come. And the growing waits of one that keeps failing.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import {
   box, EDGE, IDLE, INK, moved, OK, path, polygon, short, SURFACE, TROUBLE,
   words,

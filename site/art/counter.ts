@@ -1,8 +1,8 @@
 // Draws the API server as a long counter, with a card for each thing that is
 // written there. It keeps state, and has a double edge as the store has
 // everywhere.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import {
   box, CHANGED, EDGE, INK, moved, PAPER, SUNKEN, TROUBLE, words, YOURS,
 } from './svg.ts';

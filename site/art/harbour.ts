@@ -1,7 +1,7 @@
 // Draws the ferry shop, the face of the course: machines are houses on a quay,
 // Pods are ticket counters, and the ferry Replica waits for the passengers.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import {
   box, disc, EDGE, INK, moved, OK, ON_UNLIT, path, SURFACE, UNLIT, words,
   YOURS,

@@ -1,7 +1,7 @@
 // Lines between somebody and the counter: a write with its sheet of paper, a
 // thing heard, a message that is lost, and silence where words were due.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import {
   INK, moved, PAPER, path, polygon, short, TROUBLE,
 } from './svg.ts';

@@ -1,7 +1,7 @@
 // Passengers of the ferry shop: one figure is one request. A queue counts up to
 // eight of them, then a number does.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { box, INK, OK, PAPER, short, SURFACE, TROUBLE } from './svg.ts';
 
 export type Fate = 'waits' | 'served' | 'in-vain';

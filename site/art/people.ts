@@ -1,7 +1,7 @@
 // People who work in a cluster: head and shoulders behind a desk. Who acts is
 // ink, who has nothing to do is grey, the learner's own wears a cap.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import {
   disc, EDGE, IDLE, INK, moved, path, SURFACE, TROUBLE, YOURS,
 } from './svg.ts';

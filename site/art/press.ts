@@ -1,6 +1,6 @@
 // Buttons in pictures. They have a thick lower edge, and nothing else has one.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { box, INK, moved, PAPER, words, YOURS } from './svg.ts';
 import type { Markup } from './svg.ts';
 

@@ -1,7 +1,7 @@
 // Pieces that every picture is made of: words, boxes, lines and groups, as
 // markup. Colours are the page's own variables, so a picture follows the theme.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 
 export type Point = readonly [x: number, y: number];
 export type Markup = string | Html | readonly (string | Html)[];

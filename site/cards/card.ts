@@ -1,6 +1,6 @@
 // Cards for links: chats show them beside an address, at a third of their size.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { box, INK, moved, path, YOURS } from '../art/svg.ts';
 import { written } from './letters.ts';
 import type { Type } from './letters.ts';

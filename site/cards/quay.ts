@@ -12,8 +12,8 @@ import { person } from '../art/people.ts';
 import {
   box, INK, moved, path, SURFACE, TROUBLE, words, YOURS,
 } from '../art/svg.ts';
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 
 /** Pod as a ticket counter, or as the containers in it. */
 export type Held = Counter | Pod;

@@ -1,7 +1,7 @@
 // Makes a file of a picture: colours become values and words outlines, so that
 // it needs neither stylesheet nor fonts.
 import { short } from '../art/svg.ts';
-import type { Html } from '../../engine/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { written } from './letters.ts';
 import type { Theme } from './theme.ts';
 

@@ -1,6 +1,6 @@
 // Figure of the page: it follows the moment shown, and what is pressed on it
 // offers what can be done to it.
-import { html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
 import type { FigureData } from '../figure/figure.ts';
 import { listView } from '../figure/list.ts';
 import { renew } from '../figure/patch.ts';

@@ -1,8 +1,8 @@
 // Draws the API server from inside: a corridor of guards, each behind a
 // barrier, with the store at its end. A barrier that a request has passed
 // is open, and the sheet lies where the request has ended.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { Guard } from '../../engine/index.ts';
 import { sheet } from '../art/lines.ts';
 import { person } from '../art/people.ts';

@@ -1,8 +1,8 @@
 // Writes the front door as markup: the choice of a request, the corridor, and
 // what was sent beside what came of it. The build does it, and live.ts renews
 // parts.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { headView } from '../panel/panel.ts';
 import { corridorView } from './corridor.ts';
 import { MANIFESTS, SENDERS } from './requests.ts';

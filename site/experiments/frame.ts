@@ -1,7 +1,7 @@
 // Writes an experiment as markup: the choices, a sentence, the picture and a
 // handle. The build does it, and the page renews what changes at each step.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { trackView } from '../figure/track.ts';
 import { storyView } from '../panel/panel.ts';
 import type {

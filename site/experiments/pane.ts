@@ -1,7 +1,7 @@
 // Frames one half of an experiment's picture. The halves stand side by side,
 // and on a phone below each other.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { Markup } from '../art/svg.ts';
 
 export const PANE_WIDTH = 380;

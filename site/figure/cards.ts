@@ -1,6 +1,6 @@
 // Words on the card of an object: its kind and name, and the two or three facts
 // that decide what comes next.
-import { fitted } from '../../engine/drawing.ts';
+import { fitted } from '../../engine/entry/drawing.ts';
 import {
   conditionOf, groupResource, isFinished, isTerminating, keyOf, readyStatus,
   RESOURCES,

@@ -1,8 +1,8 @@
 // Draws the provider as a cloud above the figure. Its cards say what the
 // provider knows, which is neither what is written nor all that there is: it
 // lists a crashed machine as running.
-import { fitted, html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { fitted, html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { BILLOW, cloud } from '../art/cloud.ts';
 import { card, cardWidth } from '../art/counter.ts';
 import type { Field } from '../art/counter.ts';

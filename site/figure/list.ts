@@ -1,7 +1,7 @@
 // Says in words what the picture shows, in the same order: for who hears the
 // page, and for who reads it without a picture.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { cloudWords } from './cloud-view.ts';
 import type { Container, MachinePod, Room } from './figure.ts';
 import { AWAY, homeOf, PROVIDER, roleOf } from './names.ts';

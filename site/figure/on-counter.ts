@@ -1,7 +1,7 @@
 // Lays cards on the counter: first what the step has changed, then what was
 // changed last, as far as there is room.
-import { fitted } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { fitted } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { card, cardWidth, counter } from '../art/counter.ts';
 import type { CardLook, Field } from '../art/counter.ts';
 import type { Card, Room, Written } from './figure.ts';

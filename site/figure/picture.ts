@@ -1,7 +1,7 @@
 // Puts a step into a page: the picture in a wide and in a narrow frame,
 // of which a window shows one, and the same in words.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { FigureData } from './figure.ts';
 import { listView } from './list.ts';
 import { sceneAt } from './scene.ts';

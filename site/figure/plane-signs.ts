@@ -1,6 +1,6 @@
 // Draws the signs of the control plane's band, and the line that explains them.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { box, disc, INK, PAPER, TROUBLE, words } from '../art/svg.ts';
 import type { Seat } from './figure.ts';
 

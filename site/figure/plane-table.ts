@@ -1,7 +1,7 @@
 // Draws a control plane on several machines for a phone, as a table: a column
 // for each machine, and a row for each slot, which is named once.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { pressable } from '../art/press.ts';
 import { box, EDGE, moved, PAPER, SURFACE, UNLIT, words } from '../art/svg.ts';
 import type { Room, Seat } from './figure.ts';

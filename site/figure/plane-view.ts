@@ -1,7 +1,7 @@
 // Draws a control plane on several machines as a band above the figure: a house
 // for each machine, and in it a line for each replica. Phones get a table.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { pressable } from '../art/press.ts';
 import { box, EDGE, moved, PAPER, SURFACE, UNLIT, words } from '../art/svg.ts';
 import type { Room, Seat } from './figure.ts';

@@ -1,7 +1,7 @@
 // Pods in a room: one is drawn with its containers in the order in which they
 // start, several are a tile each, and many are counted.
-import { fitted, html, shortTime } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { fitted, html, shortTime } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { tile, waits } from '../art/containers.ts';
 import type { ContainerState } from '../art/containers.ts';
 import { pressable } from '../art/press.ts';

@@ -1,7 +1,7 @@
 // Draws the components that work in a machine's room beside its kubelet, such
 // as kube-proxy. One is seen if it acts in the story, or does not work.
-import { fitted, html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { fitted, html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { person } from '../art/people.ts';
 import type { Doing } from '../art/people.ts';
 import { words } from '../art/svg.ts';

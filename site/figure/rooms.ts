@@ -1,7 +1,7 @@
 // Draws the machines: a room each, with its kubelet and what runs there. Rooms
 // never show what is written about them.
-import { html, shortTime } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html, shortTime } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { lot, shutter, soldSign } from '../art/cloud.ts';
 import { person } from '../art/people.ts';
 import type { Doing } from '../art/people.ts';

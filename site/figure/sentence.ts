@@ -1,6 +1,6 @@
 // Writes the sentence above a picture, in the author's voice.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { Step } from './figure.ts';
 
 /** Makes names bold, which stand between asterisks. */

@@ -1,8 +1,8 @@
 // Draws the bar on which a reader drags the handle of time. It names the
 // stretches of the story, each as wide as it has steps, and fills those that
 // are over.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { FigureData } from './figure.ts';
 
 /** Share of the track that each letter of a name needs. */

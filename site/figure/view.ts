@@ -1,7 +1,7 @@
 // Draws one step: who works stands above the counter, what is written
 // lies on it, what there is lies below.
-import { fitted, html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { fitted, html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { hears, isLost, sheet, silence, writes } from '../art/lines.ts';
 import { person } from '../art/people.ts';
 import type { Doing } from '../art/people.ts';

@@ -1,7 +1,7 @@
 // Draws the app's users in a room: who was served just now has a ticket, who
 // asked a machine that cannot answer waits in vain.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { passenger, QUEUE_MAX, queue } from '../art/passengers.ts';
 import { words } from '../art/svg.ts';
 import type { Scene } from './scene.ts';

@@ -1,7 +1,7 @@
 // A word that opens the card of its term. Without scripts, and on paper, it is
 // a link to the glossary.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { withIdeas } from '../ideas.ts';
 import type { NamedLessons } from '../ideas.ts';
 import { inline } from '../inline.ts';

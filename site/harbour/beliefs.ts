@@ -1,7 +1,7 @@
 // Draws what is written in the API server, as cards on its counter, and the
 // line on which it hears from each machine.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { card, cardWidth, counter } from '../art/counter.ts';
 import type { Field } from '../art/counter.ts';
 import { sheet, silence, writes } from '../art/lines.ts';

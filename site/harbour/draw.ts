@@ -1,8 +1,8 @@
 // Pictures of the ferry shop. layersOf() draws all of it, in layers that a page
 // may redraw one by one; harbour(), houses() and people() are for whoever puts
 // a scene together from them.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import {
   ABOARD_MAX, booth, ferry, house, quay, waves,
 } from '../art/harbour.ts';

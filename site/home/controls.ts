@@ -1,7 +1,7 @@
 // Writes the shop's buttons as markup: a switch on each machine, and the
 // controls of time. Until begin.ts hears them, they are disabled.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { machineName } from '../harbour/names.ts';
 import type { Machine } from '../harbour/shop.ts';
 import { TRACK_MAX } from './track.ts';

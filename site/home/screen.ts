@@ -1,5 +1,5 @@
 // Writes a moment of the shop into the page, and touches only what has changed.
-import { html, Html } from '../../engine/drawing.ts';
+import { html, Html } from '../../engine/entry/drawing.ts';
 import type { Reel } from '../board/reel.ts';
 import { aloud } from '../harbour/aloud.ts';
 import { layersOf } from '../harbour/draw.ts';

@@ -1,7 +1,7 @@
 // Sentences of the home page's shop, one for each chapter: first what is, then
 // who knows it. Names of the chapters stand on the track.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { oneOf, seconds } from '../harbour/names.ts';
 import type { Machine, Shop } from '../harbour/shop.ts';
 import type { Chapter, Stretch } from './chapters.ts';

@@ -1,7 +1,7 @@
 // Draws the handle's track: the chapters so far, each with its share of the
 // width. All are played in the same time, though they last seconds or minutes.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { Millis } from '../../engine/index.ts';
 import { seconds } from '../harbour/names.ts';
 import type { Stretch } from './chapters.ts';

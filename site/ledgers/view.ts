@@ -1,7 +1,7 @@
 // Draws a ticket shop Pod by Pod: a ticket counter for each container that
 // sells, a book for each database, and each counter's answer to one question.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { booth } from '../art/harbour.ts';
 import { passenger } from '../art/passengers.ts';
 import { capital } from '../capital.ts';

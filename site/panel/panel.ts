@@ -1,7 +1,7 @@
 // Contract between <cw-panel> and the script of one kind of panel, and what
 // such scripts share.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { sentenceView } from '../figure/sentence.ts';
 
 export interface Panel {

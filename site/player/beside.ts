@@ -1,5 +1,5 @@
 // Finds what our solution did at a moment of a learner's run.
-import { stopsOf } from '../../engine/drawing.ts';
+import { stopsOf } from '../../engine/entry/drawing.ts';
 import type { FigureData } from '../figure/figure.ts';
 import type { PlayerData } from './data.ts';
 import { wrongAt } from './stage.ts';

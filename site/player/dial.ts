@@ -1,7 +1,7 @@
 // Dials of a lesson's cluster: one number of its scenario, which the reader may
 // change. The run is played again with the number that is chosen.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { LessonRun } from '../lesson-run.ts';
 
 export interface Dial {

@@ -1,8 +1,8 @@
 // The whole of a player as markup. The build writes it; the element renews the
 // parts that depend on the step. One view is seen at a time: the picture, who
 // told whom, or what was written.
-import { html, stopsOf, timeText } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html, stopsOf, timeText } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { pictureView } from '../figure/picture.ts';
 import { toldView } from '../figure/sentence.ts';
 import { trackView } from '../figure/track.ts';

@@ -3,8 +3,8 @@
 import { changedLines } from './change.ts';
 import type { Line } from './change.ts';
 import type { PlayerData } from './data.ts';
-import { html, stopsOf, timeText } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html, stopsOf, timeText } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { tellingPart } from './telling.ts';
 import { yamlLines } from './yaml.ts';
 

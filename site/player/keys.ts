@@ -1,5 +1,5 @@
 // Where a key moves the playhead to.
-import type { Stop } from '../../engine/drawing.ts';
+import type { Stop } from '../../engine/entry/drawing.ts';
 import type { PlayerData } from './data.ts';
 
 const SECOND_MS = 1_000;

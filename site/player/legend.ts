@@ -1,6 +1,6 @@
 // How to read a player: each sign that its own run has, and no other.
-import { arrow, diamond, faultMark, html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { arrow, diamond, faultMark, html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { LaneEvent, PlayerData } from './data.ts';
 
 const ENDS = { x1: 3, y1: 7, x2: 25, y2: 7 };

@@ -1,5 +1,5 @@
 // How long a player stays at a step while it plays, and where it ends.
-import type { Stop } from '../../engine/drawing.ts';
+import type { Stop } from '../../engine/entry/drawing.ts';
 import type { PlayerData } from './data.ts';
 
 const TICK_MS = 100;

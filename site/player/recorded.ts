@@ -1,7 +1,7 @@
 // Shows what a real cluster did beside the run: the recording's time for each
 // step that both took, in the row of the run's own event.
-import { html, stopsOf, timeText } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html, stopsOf, timeText } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { PlayerData, RecordedStep } from './data.ts';
 
 /** Times come from one journal, and only rounding lies between them. */

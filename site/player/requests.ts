@@ -1,7 +1,7 @@
 // Writes what a player says about requests at a step: a strip for each client,
 // and the button that opens one request's way.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { renew } from '../figure/patch.ts';
 import { offerOf, stripsView } from '../requests/strip-view.ts';
 import type { PlayerData } from './data.ts';

@@ -1,5 +1,5 @@
 // The small parts of a player that change with every step.
-import { stopsOf, timeText } from '../../engine/drawing.ts';
+import { stopsOf, timeText } from '../../engine/entry/drawing.ts';
 import type { Wrong } from '../figure/sentence.ts';
 import type { PlayerData } from './data.ts';
 

@@ -3,8 +3,9 @@ import type { Fold, LaneEvent, PlayerData } from './data.ts';
 import { gutter } from './gutter.ts';
 import { besideOf, recordedCell, recordedRow } from './recorded.ts';
 import type { Beside } from './recorded.ts';
-import { html, shortTime, stopsOf, timeText } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html, shortTime, stopsOf, timeText }
+  from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 
 /** Action and object together; longer ones take two lines on a phone. */
 const LINE_MAX = 26;

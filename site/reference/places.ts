@@ -1,6 +1,6 @@
 // Where the reference tells of a name, and its texts as markup.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { link } from '../link.ts';
 import { doorEntries } from './door.ts';
 import type { Piece } from './entry.ts';

@@ -1,7 +1,7 @@
 // Writes what is said about one request: the answer first, then its way as a
 // drawing and as a list of steps that says the same.
-import { html, timeText } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html, timeText } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { TraceStep } from '../../engine/index.ts';
 import { sentenceView } from '../figure/sentence.ts';
 import { FATES } from './fates.ts';

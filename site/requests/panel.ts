@@ -1,6 +1,6 @@
 // Shows one request in the place of a figure's sentence and picture, and leads
 // from it to the others. A page loads this file with the first press.
-import { html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
 import { isLoadFailure, loadFailure } from '../load-failure.ts';
 import styles from '../styles/followed.css?url';
 import { answerView, followedView } from './followed-view.ts';

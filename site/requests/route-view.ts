@@ -1,7 +1,7 @@
 // Draws a request's way, from left to right or in a narrow frame downwards. The
 // way that it took is thick; those that a rule did not choose are dashed.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { Trace } from '../../engine/index.ts';
 import {
   box, disc, EDGE, INK, moved, OK, PAPER, path, short, SURFACE, TROUBLE, words,

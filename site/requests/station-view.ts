@@ -1,7 +1,7 @@
 // Draws one station of a request's way: who sends it, the signpost of a rule,
 // or a Pod, each in the room of its machine.
-import { fitted, html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { fitted, html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { tile } from '../art/containers.ts';
 import { passenger } from '../art/passengers.ts';
 import {

@@ -1,7 +1,7 @@
 // Draws the requests of each client over time: answered ones stand above a
 // line, lost ones hang below it. Those after the handle are pale.
-import { html, shortTime } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html, shortTime } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { EDGE, INK, OK, TROUBLE } from '../art/svg.ts';
 import { columnOf, COLUMNS, tallyOf } from './strips.ts';
 import type { Mark, Strip, Strips } from './strips.ts';

@@ -1,7 +1,7 @@
 // Writes a day as markup: a sentence, two clusters side by side, and one handle
 // for both. The build does it, and the element renews what changes by the hour.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { sentenceView } from '../figure/sentence.ts';
 import { trackView } from '../figure/track.ts';
 import type { Day } from './day.ts';

@@ -1,7 +1,7 @@
 // Draws one of the two clusters at an hour: a row for each machine, as wide as
 // its CPUs, and a box for each Pod, as wide as what it asks for.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import {
   box, CHANGED, EDGE, INK, moved, PAPER, path, SURFACE, TROUBLE, words,
 } from '../art/svg.ts';

@@ -1,8 +1,8 @@
 // The search: a dialog over the page, loaded when it is opened first. It reads
 // one index that was made with the course, so it works without a network.
 import MiniSearch from 'minisearch';
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { link } from '../link.ts';
 import { excerpt, marked } from './excerpt.ts';
 import { find } from './find.ts';

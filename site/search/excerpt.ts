@@ -1,6 +1,6 @@
 // The part of a text in which the words of a search stand, with these marked.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { stemOf } from './options.ts';
 
 const LENGTH = 150;

@@ -1,9 +1,9 @@
 // One look into a store: a key, a revision, and etcd's answer. The store is the
 // engine's own, filled with the history of the keys that a run has written.
-import { createStore, StoreError } from '../../engine/store.ts';
+import { createStore, StoreError } from '../../engine/entry/store.ts';
 import type {
   Change, EtcdKey, KeyValue, Revision, SnapshotStore,
-} from '../../engine/store.ts';
+} from '../../engine/entry/store.ts';
 
 /** Journal's words about a revision; etcd itself keeps no names or times. */
 export interface Write {

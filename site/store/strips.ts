@@ -1,9 +1,9 @@
 // Draws the life of a key from left to right, a column for each revision. A
 // value is a card that reaches up to the key's next change. Compacted revisions
 // are dark, and a forgotten value leaves its outline there.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
-import type { Change, EtcdKey, Revision } from '../../engine/store.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
+import type { Change, EtcdKey, Revision } from '../../engine/entry/store.ts';
 import type { History, Look } from './look.ts';
 import { gistOf } from './telling.ts';
 

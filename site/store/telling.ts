@@ -1,5 +1,5 @@
 // Words about a look into the store.
-import type { KeyValue } from '../../engine/store.ts';
+import type { KeyValue } from '../../engine/entry/store.ts';
 import type { Told } from '../panel/panel.ts';
 import type { Look } from './look.ts';
 

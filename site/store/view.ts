@@ -1,8 +1,8 @@
 // Writes a look into the store as markup: keys with their lives, a handle for
 // the revision, and etcd's answer. The build does it, and live.ts renews parts.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
-import type { EtcdKey } from '../../engine/store.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
+import type { EtcdKey } from '../../engine/entry/store.ts';
 import { headView } from '../panel/panel.ts';
 import { yamlLines } from '../player/yaml.ts';
 import { firstValueOf, lookInto, storeOf } from './look.ts';

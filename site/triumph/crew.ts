@@ -1,7 +1,7 @@
 // Shows whose parts run the cluster: a figure for each exercise, with a cap
 // where the learner has passed it.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { person } from '../art/people.ts';
 import type { Doing } from '../art/people.ts';
 import { EDGE, INK, path, YOURS } from '../art/svg.ts';

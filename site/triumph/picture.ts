@@ -2,8 +2,8 @@
 // run. Houses, counters and passengers are those of the home page; a kubelet in
 // each house, the office of the control plane and the ferry that leaves are
 // added here.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { Millis } from '../../engine/index.ts';
 import { tile } from '../art/containers.ts';
 import type { ContainerState } from '../art/containers.ts';

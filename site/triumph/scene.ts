@@ -1,7 +1,7 @@
 // Puts the learner's component on duty in the ferry shop, from edge to edge and
 // in the place of the workbench, until the learner goes back or on.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { Verdict } from '../../grader/verdict.ts';
 import { Reel } from '../board/reel.ts';
 import { inline } from '../inline.ts';

@@ -1,7 +1,7 @@
 // Draws a scheduler's decision as a table: a column for each node; rows for
 // filters, then for scores, then the total. Lessons and the figure share it.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { totalsWith } from '../weights/totals.ts';
 import type { Points } from '../weights/totals.ts';
 

@@ -4,8 +4,8 @@
 import type {
   ComparisonWords, SumWords, TableProgress, TableWords,
 } from '../../grader/decisions/index.ts';
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { capital } from '../capital.ts';
 import { glyph } from './glyph.ts';
 

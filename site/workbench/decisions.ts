@@ -1,7 +1,7 @@
 // Runs the part of a workbench that holds the learner's scheduler against the
 // decisions of a real one: its button, its progress and its result.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { isLoadFailure } from '../load-failure.ts';
 import type { Bench } from './bench.ts';
 import { headView, meterView, wordsView } from './decisions-view.ts';

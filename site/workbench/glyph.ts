@@ -1,6 +1,6 @@
 // Glyphs of state, by shape first.
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 
 export type Glyph = 'pass' | 'fail' | 'error' | 'not-run' | 'started' | 'none';
 

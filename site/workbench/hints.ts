@@ -3,8 +3,8 @@
 import { withIdeas } from '../ideas.ts';
 import type { NamedLessons } from '../ideas.ts';
 import { inline } from '../inline.ts';
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 
 const NAMES = ['A question', 'Where to look', 'Almost the code'] as const;
 

@@ -2,8 +2,8 @@
 // and as a table in which equal events are folded.
 import { whenText } from '../../grader/paired-words.ts';
 import type { PairedStep } from '../../grader/verdict.ts';
-import { canvas, html, timeText } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { canvas, html, timeText } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { laneName, objectOf, sideLanes, textOf } from './paired-lanes.ts';
 import type { Side } from './paired-lanes.ts';
 

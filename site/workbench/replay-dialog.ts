@@ -2,8 +2,8 @@
 // paused before its first wrong step, or played up to it. Loaded when it is
 // asked for.
 import '../player/element.ts';
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { CheckResult, Lens } from '../../grader/verdict.ts';
 import type { PlayerData } from '../player/data.ts';
 import type { ReplayPoint } from './replay-point.ts';

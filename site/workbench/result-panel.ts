@@ -2,8 +2,8 @@
 // What the reader has opened stays open, and what has the focus keeps it.
 import type { CheckResult, Progress, Verdict } from '../../grader/verdict.ts';
 import { firstFailed } from '../../grader/verdict.ts';
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { Bench } from './bench.ts';
 
 type Views = typeof import('./verdict-view.ts');

@@ -3,8 +3,8 @@
 // only ever become text.
 import type { SideBySide } from '../../grader/side-by-side.ts';
 import type { PairedStep } from '../../grader/verdict.ts';
-import { html } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import { capital } from '../capital.ts';
 import { isLoadFailure } from '../load-failure.ts';
 import type { Bench } from './bench.ts';

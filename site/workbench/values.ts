@@ -3,7 +3,7 @@
 import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Text } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
-import { timeText } from '../../engine/drawing.ts';
+import { timeText } from '../../engine/entry/drawing.ts';
 import { valuesAt, wordsOf } from '../../grader/values.ts';
 import type { LineValues } from '../../grader/values.ts';
 import type { Bench } from './bench.ts';

@@ -12,8 +12,8 @@ import {
 } from '../../grader/verdict-words.ts';
 import { inline } from '../inline.ts';
 import { link } from '../link.ts';
-import { html, timeText } from '../../engine/drawing.ts';
-import type { Html } from '../../engine/drawing.ts';
+import { html, timeText } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
 import type { WorkbenchData } from '../exercise-page.ts';
 import { glyph } from './glyph.ts';
 import { pairedView } from './paired-view.ts';

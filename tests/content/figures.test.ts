@@ -2,7 +2,7 @@
 // agree, and what the picture says is what was written and what ran then.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { stopsOf } from '../../engine/drawing.ts';
+import { stopsOf } from '../../engine/entry/drawing.ts';
 import { playLesson } from '../../site/lesson-run.ts';
 import { cardOf } from '../../site/figure/cards.ts';
 import { pictureView } from '../../site/figure/picture.ts';

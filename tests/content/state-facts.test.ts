@@ -3,7 +3,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import type { v1 } from '@clusterwright/engine';
-import type { RangeResult } from '../../engine/store.ts';
+import type { RangeResult } from '../../engine/entry/store.ts';
 import { MANIFESTS, SENDERS } from '../../site/door/requests.ts';
 import { refuserOf } from '../../site/door/telling.ts';
 import { visit, visitsOf } from '../../site/door/visits.ts';

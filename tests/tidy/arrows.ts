@@ -43,8 +43,8 @@ const LATER = 'engine/kubectl/verbs/index.ts';
 /** What hosts see of the engine, and of the grader: what stands directly in
  *  its folder, and each room's own door. */
 const HOSTS_SEE = [
-  ...DOORS, LATER, 'engine/client.ts', 'engine/drawing.ts',
-  'engine/machine.ts', 'engine/serving.ts', 'engine/store.ts', 'engine/wire.ts',
+  ...DOORS, LATER, 'engine/entry/client.ts', 'engine/entry/drawing.ts',
+  'engine/entry/machine.ts', 'engine/entry/serving.ts', 'engine/entry/store.ts', 'engine/entry/wire.ts',
   /^grader\/([^/]+|[^/]+\/index)\.ts$/,
 ];
 

@@ -1,7 +1,7 @@
 // The headers by which a user acts as another one.
 // Upstream: client-go/transport/round_trippers.go.
 
-import { fieldsOf } from '../../../engine/client.ts';
+import { fieldsOf } from '../../../engine/entry/client.ts';
 import { Unable } from '../unable.ts';
 import { textIn, textsIn } from './entries.ts';
 import type { Entry } from './entries.ts';

@@ -1,7 +1,7 @@
 // Keeps a kernel's time at the clock of this machine: what is due runs when it
 // is due, and what comes from outside is let in between two entries.
 
-import type { Kernel, Step } from '../../../engine/machine.ts';
+import type { Kernel, Step } from '../../../engine/entry/machine.ts';
 import type { HostClock } from '../wall-clock.ts';
 
 export interface FollowerOptions {

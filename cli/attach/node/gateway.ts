@@ -2,7 +2,7 @@
 // request on to the real one. To the kernel it is a component like any other.
 
 import type { Effect, RealmEnd, Turn } from '@clusterwright/engine';
-import type { Input, Outcome } from '../../../engine/client.ts';
+import type { Input, Outcome } from '../../../engine/entry/client.ts';
 import type { Wire } from '../wall-host.ts';
 
 type Served = Extract<Input, { readonly kind: 'serve' }>;

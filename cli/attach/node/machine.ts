@@ -5,8 +5,8 @@
 
 import type { Effect, JournalEntry, RealmEnd, Turn }
   from '@clusterwright/engine';
-import { Builder, busybox, worldParts } from '../../../engine/machine.ts';
-import type { Kernel, NodeSpec } from '../../../engine/machine.ts';
+import { Builder, busybox, worldParts } from '../../../engine/entry/machine.ts';
+import type { Kernel, NodeSpec } from '../../../engine/entry/machine.ts';
 import type { HostClock } from '../wall-clock.ts';
 import {
   faultText, TIMERS_MAX, TOO_MANY_REQUESTS, TOO_MANY_TIMERS, UNDER_WAY_MAX,

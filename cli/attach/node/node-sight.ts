@@ -2,8 +2,8 @@
 // which one it is. Somebody may delete it at any time.
 
 import type { ApiObject, WatchEvent } from '@clusterwright/engine';
-import { fieldsOf } from '../../../engine/client.ts';
-import type { ApiRequest } from '../../../engine/client.ts';
+import { fieldsOf } from '../../../engine/entry/client.ts';
+import type { ApiRequest } from '../../../engine/entry/client.ts';
 
 export class NodeSight {
   readonly #name: string;

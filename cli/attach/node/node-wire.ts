@@ -1,8 +1,8 @@
 // The wire of an attached kubelet. It says some things otherwise than the
 // kubelet does, because its machine is simulated and the cluster is not.
 
-import { fieldsOf } from '../../../engine/client.ts';
-import type { ApiRequest, Outcome } from '../../../engine/client.ts';
+import { fieldsOf } from '../../../engine/entry/client.ts';
+import type { ApiRequest, Outcome } from '../../../engine/entry/client.ts';
 import type { WatchListener } from '../api-wire.ts';
 import { readAsked } from '../asked.ts';
 import type { Patience } from '../connection.ts';

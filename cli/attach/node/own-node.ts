@@ -4,8 +4,8 @@
 // certificate. Here whoever runs the file has rights of its own.
 
 import type { v1 } from '@clusterwright/engine';
-import { fieldsOf, textOf } from '../../../engine/client.ts';
-import type { ApiRequest } from '../../../engine/client.ts';
+import { fieldsOf, textOf } from '../../../engine/entry/client.ts';
+import type { ApiRequest } from '../../../engine/entry/client.ts';
 import type { Net } from '../last-net.ts';
 import { hasAddress, isVirtual, without } from './node-object.ts';
 

@@ -1,8 +1,8 @@
 // Takes a virtual node back: its Lease, the node, and the Pods that were bound
 // to it, which nobody runs any more.
 
-import { fieldsOf, textOf } from '../../../engine/client.ts';
-import type { ApiRequest, Outcome } from '../../../engine/client.ts';
+import { fieldsOf, textOf } from '../../../engine/entry/client.ts';
+import type { ApiRequest, Outcome } from '../../../engine/entry/client.ts';
 import type { Patience } from '../connection.ts';
 import type { LeaseName } from '../rights.ts';
 import type { Wire } from '../wall-host.ts';

@@ -5,7 +5,7 @@
 
 import type { IncomingMessage } from 'node:http';
 import type { TLSSocket } from 'node:tls';
-import type { Credentials } from '../../../engine/serving.ts';
+import type { Credentials } from '../../../engine/entry/serving.ts';
 import { Refusal, unauthorized } from '../refusal.ts';
 import { ADMIN, isSameSecret, MASTERS } from './secrets.ts';
 

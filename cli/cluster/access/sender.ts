@@ -3,8 +3,9 @@
 
 import type {
   ApiRequest, HttpRequest, Millis, Outcome,
-} from '../../../engine/client.ts';
-import type { Credentials, HttpResponse } from '../../../engine/serving.ts';
+} from '../../../engine/entry/client.ts';
+import type { Credentials, HttpResponse }
+  from '../../../engine/entry/serving.ts';
 import type { Gateway, Listener } from '../gateway.ts';
 import { responseTo } from '../refusal.ts';
 

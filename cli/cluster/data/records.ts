@@ -3,7 +3,7 @@
 // line is one commit.
 
 import { crc32 } from 'node:zlib';
-import type { KeyValue, Revision } from '../../../engine/serving.ts';
+import type { KeyValue, Revision } from '../../../engine/entry/serving.ts';
 import { UsageError } from '../../terminal/arguments.ts';
 
 /** Version of everything in a data folder. */

@@ -3,7 +3,7 @@
 import { STATUS_CODES } from 'node:http';
 import type { ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { HttpResponse } from '../../../engine/serving.ts';
+import type { HttpResponse } from '../../../engine/entry/serving.ts';
 import type { Encoder } from '../plugs.ts';
 
 /** Writes the answer, unless the response has begun, as after a time-out. */

@@ -4,9 +4,9 @@
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { parseUrl, requestInfo } from '../../../engine/client.ts';
-import type { ApiRequest, HttpRequest } from '../../../engine/client.ts';
-import type { HttpResponse } from '../../../engine/serving.ts';
+import { parseUrl, requestInfo } from '../../../engine/entry/client.ts';
+import type { ApiRequest, HttpRequest } from '../../../engine/entry/client.ts';
+import type { HttpResponse } from '../../../engine/entry/serving.ts';
 import { authenticate, isMaster } from '../access/authentication.ts';
 import { whyForeign } from '../access/origin.ts';
 import { Sender } from '../access/sender.ts';

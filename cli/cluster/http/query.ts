@@ -1,7 +1,7 @@
 // Changes a request's query where the engine cannot know what a client means.
 
 import type { IncomingMessage } from 'node:http';
-import type { ApiRequest } from '../../../engine/client.ts';
+import type { ApiRequest } from '../../../engine/entry/client.ts';
 
 const MANAGER_LENGTH_MAX = 128;
 

@@ -3,7 +3,7 @@
 // handlers/watch.go and storage/cacher/cache_watcher.go.
 
 import type { ServerResponse } from 'node:http';
-import type { Outcome } from '../../../engine/client.ts';
+import type { Outcome } from '../../../engine/entry/client.ts';
 import { responseOf } from '../access/sender.ts';
 import type { Listener } from '../gateway.ts';
 import type { Encoder } from '../plugs.ts';

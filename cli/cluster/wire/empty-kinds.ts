@@ -4,7 +4,7 @@
 // and every other request for them finds no such resource.
 
 import { once } from 'node:events';
-import type { ApiRequest } from '../../../engine/client.ts';
+import type { ApiRequest } from '../../../engine/entry/client.ts';
 import { headersOf, writeAnswer } from '../http/answer.ts';
 import type { Route } from '../plugs.ts';
 import { JSON_TYPE } from '../refusal.ts';

@@ -2,7 +2,7 @@
 // loaded by the first request for it, and so does not delay the server's start.
 
 import type { IncomingMessage } from 'node:http';
-import { parseUrl, requestInfo } from '../../../engine/client.ts';
+import { parseUrl, requestInfo } from '../../../engine/entry/client.ts';
 import type { Plugs } from '../plugs.ts';
 import { emptyKindRoute } from './empty-kinds.ts';
 import { followLog } from './streams/log.ts';

@@ -1,7 +1,7 @@
 // Draws the API server with its Pods and its row of recent changes, the line,
 // and the controller with its cache and the calls of its handlers.
-import { html } from '../../../engine/drawing.ts';
-import type { Html } from '../../../engine/drawing.ts';
+import { html } from '../../../engine/entry/drawing.ts';
+import type { Html } from '../../../engine/entry/drawing.ts';
 import { card, counter } from '../../art/counter.ts';
 import { person } from '../../art/people.ts';
 import {

@@ -1,7 +1,7 @@
 // Draws two shops, each with its provider, what is written and its machines,
 // and below them their waits as bars on one scale of time.
-import { html } from '../../../engine/drawing.ts';
-import type { Html } from '../../../engine/drawing.ts';
+import { html } from '../../../engine/entry/drawing.ts';
+import type { Html } from '../../../engine/entry/drawing.ts';
 import { cloud, lot, shutter, soldSign } from '../../art/cloud.ts';
 import { card, counter } from '../../art/counter.ts';
 import { booth, house } from '../../art/harbour.ts';

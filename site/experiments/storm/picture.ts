@@ -1,7 +1,7 @@
 // Draws a sheet for each change that comes down the watch, and beside them the
 // queue, its two workers, and a mark for each pass.
-import { html } from '../../../engine/drawing.ts';
-import type { Html } from '../../../engine/drawing.ts';
+import { html } from '../../../engine/entry/drawing.ts';
+import type { Html } from '../../../engine/entry/drawing.ts';
 import { card, counter } from '../../art/counter.ts';
 import { sheet } from '../../art/lines.ts';
 import { person } from '../../art/people.ts';

@@ -1,7 +1,7 @@
 // Draws the turnstiles at the counter, with what is written, and beside them
 // the ferry with those who really are on board.
-import { html } from '../../../engine/drawing.ts';
-import type { Html } from '../../../engine/drawing.ts';
+import { html } from '../../../engine/entry/drawing.ts';
+import type { Html } from '../../../engine/entry/drawing.ts';
 import { card, counter } from '../../art/counter.ts';
 import { hears, isLost, sheet, writes } from '../../art/lines.ts';
 import { passenger } from '../../art/passengers.ts';

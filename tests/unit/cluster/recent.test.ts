@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Recent } from '../../../engine/cluster/recent.ts';
+import { Recent } from '../../../engine/cluster/journal/recent.ts';
 
 test('knows what was said of the last few, and forgets the rest', () => {
   const recent = new Recent<object, number>();

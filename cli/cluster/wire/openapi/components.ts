@@ -2,8 +2,8 @@
 // are those of the .proto files. The engine's structs say how a patch merges,
 // and its own document which fields are required and what a definition holds.
 
-import { rootOf, structOf, valuesOf } from '../../../../engine/wire.ts';
-import type { Struct } from '../../../../engine/wire.ts';
+import { rootOf, structOf, valuesOf } from '../../../../engine/entry/wire.ts';
+import type { Struct } from '../../../../engine/entry/wire.ts';
 import { layoutOf } from '../protobuf/layout.ts';
 import type { Slot } from '../protobuf/layout.ts';
 import { messageIn, messageOf, META } from '../protobuf/messages.ts';

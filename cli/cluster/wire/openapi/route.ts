@@ -4,7 +4,7 @@
 
 import { createHash } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
-import type { HttpResponse } from '../../../../engine/serving.ts';
+import type { HttpResponse } from '../../../../engine/entry/serving.ts';
 import type { Sender } from '../../access/sender.ts';
 import { headersOf, writeAnswer } from '../../http/answer.ts';
 import { JSON_TYPE } from '../../refusal.ts';

@@ -1,6 +1,6 @@
 // Turns a decoded message into the JSON that Go would write for it, and back.
 
-import type { Struct } from '../../../../engine/wire.ts';
+import type { Struct } from '../../../../engine/entry/wire.ts';
 import { FORMS } from './forms.ts';
 import type { Fields } from './forms.ts';
 import { layoutOf } from './layout.ts';

@@ -3,8 +3,8 @@
 // a field's name in JSON, whether its zero is written, and what is inlined.
 
 import type protobuf from 'protobufjs';
-import { structOf } from '../../../../engine/wire.ts';
-import type { Field, Struct, Type } from '../../../../engine/wire.ts';
+import { structOf } from '../../../../engine/entry/wire.ts';
+import type { Field, Struct, Type } from '../../../../engine/entry/wire.ts';
 import { messageAt } from './messages.ts';
 import type { Message } from './messages.ts';
 

@@ -1,7 +1,7 @@
 // Protobuf as the body of a request or of an answer.
 // Upstream: apiserver/pkg/endpoints/handlers/negotiation.
 
-import type { ApiRequest } from '../../../../engine/client.ts';
+import type { ApiRequest } from '../../../../engine/entry/client.ts';
 import type { Decoded, Encoder } from '../../plugs.ts';
 import { JSON_TYPE, Refusal } from '../../refusal.ts';
 import { decodeObject, encodeEvent, encodeObject } from './codec.ts';

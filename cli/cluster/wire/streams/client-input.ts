@@ -2,8 +2,8 @@
 // so that a shell gets its next line after a pipeline. At a terminal, Ctrl-D
 // ends it for the program that reads at that moment, and the next reads on.
 
-import { Pipe } from '../../../../engine/wire.ts';
-import type { Process, Task } from '../../../../engine/wire.ts';
+import { Pipe } from '../../../../engine/entry/wire.ts';
+import type { Process, Task } from '../../../../engine/entry/wire.ts';
 
 export class ClientInput extends Pipe {
   /** Pipes for what was typed between two Ctrl-D, oldest first. Only the last

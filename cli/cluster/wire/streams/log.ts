@@ -5,9 +5,9 @@
 
 import type { ServerResponse } from 'node:http';
 import { pipeline } from 'node:stream/promises';
-import type { ApiRequest, parseUrl } from '../../../../engine/client.ts';
-import { logOptionsOf } from '../../../../engine/wire.ts';
-import type { LogOptions, LogOutcome } from '../../../../engine/wire.ts';
+import type { ApiRequest, parseUrl } from '../../../../engine/entry/client.ts';
+import { logOptionsOf } from '../../../../engine/entry/wire.ts';
+import type { LogOptions, LogOutcome } from '../../../../engine/entry/wire.ts';
 import type { Sender } from '../../access/sender.ts';
 import { headersOf } from '../../http/answer.ts';
 import { Refusal } from '../../refusal.ts';

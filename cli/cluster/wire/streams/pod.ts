@@ -1,6 +1,6 @@
 // Requests to the subresources of one Pod.
 
-import type { ApiRequest, Millis } from '../../../../engine/client.ts';
+import type { ApiRequest, Millis } from '../../../../engine/entry/client.ts';
 import { MASTERS } from '../../access/secrets.ts';
 import type { Sender } from '../../access/sender.ts';
 

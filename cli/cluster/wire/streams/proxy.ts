@@ -5,7 +5,7 @@
 // are not rewritten.
 
 import type { IncomingMessage } from 'node:http';
-import type { HttpRequest } from '../../../../engine/client.ts';
+import type { HttpRequest } from '../../../../engine/entry/client.ts';
 import type { EndpointSlice, List, v1 } from '../../../../engine/index.ts';
 import type { Sender } from '../../access/sender.ts';
 import { writeAnswer } from '../../http/answer.ts';

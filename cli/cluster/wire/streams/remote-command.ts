@@ -3,8 +3,8 @@
 // into a shell alone; of other programs it shows what they print.
 
 import type { Readable } from 'node:stream';
-import { ENDLESS_MS } from '../../../../engine/wire.ts';
-import type { ExecOutcome, LogOutcome } from '../../../../engine/wire.ts';
+import { ENDLESS_MS } from '../../../../engine/entry/wire.ts';
+import type { ExecOutcome, LogOutcome } from '../../../../engine/entry/wire.ts';
 import { Refusal } from '../../refusal.ts';
 import { bytesOf, textOf, TextReader } from './byte-text.ts';
 import { Keyboard } from './keyboard.ts';

@@ -6,10 +6,11 @@
 // since a program may be woken only within a turn of its machine.
 
 import { randomUUID } from 'node:crypto';
-import { busybox, execute, InteractiveShell } from '../../../../engine/wire.ts';
+import { busybox, execute, InteractiveShell }
+  from '../../../../engine/entry/wire.ts';
 import type {
   Command, Commands, Place, Process, Streams,
-} from '../../../../engine/wire.ts';
+} from '../../../../engine/entry/wire.ts';
 import { ClientInput } from './client-input.ts';
 import { tar } from './tar.ts';
 

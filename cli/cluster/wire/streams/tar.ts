@@ -4,10 +4,10 @@
 
 import { posix } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { FileProblem, normal } from '../../../../engine/wire.ts';
+import { FileProblem, normal } from '../../../../engine/entry/wire.ts';
 import type {
   FileTree, Place, Process, Streams,
-} from '../../../../engine/wire.ts';
+} from '../../../../engine/entry/wire.ts';
 import { bytesOf, textOf } from './byte-text.ts';
 import {
   BLOCK, padded, readExtension, readHeader, TYPES, writeEntry,

@@ -5,7 +5,7 @@
 import { createServer } from 'node:http';
 import type { ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { Delivery, Packet } from '../../../../engine/wire.ts';
+import type { Delivery, Packet } from '../../../../engine/entry/wire.ts';
 import { Refusal } from '../../refusal.ts';
 import { bytesOf } from './byte-text.ts';
 import { messageOf } from './pod.ts';

@@ -6,7 +6,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { createWebSocketStream, WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
-import { parseUrl, requestInfo } from '../../../../engine/client.ts';
+import { parseUrl, requestInfo } from '../../../../engine/entry/client.ts';
 import type { Sender } from '../../access/sender.ts';
 import { refuseUpgrade } from '../../http/answer.ts';
 import { Refusal } from '../../refusal.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { html } from '../../../../engine/drawing.ts';
+import { html } from '../../../../engine/entry/drawing.ts';
 import { shopAt } from '../../../../site/harbour/shop.ts';
 import { stretchesOf } from '../../../../site/home/chapters.ts';
 import { lastSentence, sentence } from '../../../../site/home/sentences.ts';

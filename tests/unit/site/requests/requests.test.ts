@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import type { JournalEntry, TraceStep } from '../../../../engine/index.ts';
-import { stopsOf } from '../../../../engine/drawing.ts';
+import { stopsOf } from '../../../../engine/entry/drawing.ts';
 import { Playing } from '../../../../site/cluster/playing.ts';
 import { QUESTIONS } from '../../../../site/cluster/questions.ts';
 import { Sight } from '../../../../site/cluster/sight.ts';

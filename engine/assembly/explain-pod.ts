@@ -3,17 +3,17 @@
 
 import {
   explainDecisions as explainAll, explainPod as explainOne,
-} from './control-plane/scheduler/recall/explain-pod.ts';
+} from '../control-plane/scheduler/recall/explain-pod.ts';
 import type {
   PodExplanation, WhichAttempt,
-} from './control-plane/scheduler/recall/explain-pod.ts';
-import { furtherOptions } from './control-plane/scheduler/further.ts';
-import { documentsIn } from './kubectl/index.ts';
-import type { Key } from './machinery/api/meta.ts';
-import type { JournalEntry } from './machinery/journal.ts';
+} from '../control-plane/scheduler/recall/explain-pod.ts';
+import { furtherOptions } from '../control-plane/scheduler/further.ts';
+import { documentsIn } from '../kubectl/index.ts';
+import type { Key } from '../machinery/api/meta.ts';
+import type { JournalEntry } from '../machinery/journal.ts';
 
 export { annotationsOf as schedulingAnnotations }
-  from './control-plane/scheduler/recall/annotations.ts';
+  from '../control-plane/scheduler/recall/annotations.ts';
 
 export interface ExplainOptions {
   /** Attempt that is explained; by default the last one. */

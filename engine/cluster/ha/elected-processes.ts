@@ -4,13 +4,13 @@
 // Different: there is no mirror Pod, and each controller has informers of its
 // own.
 
-import type { LocalCapability } from '../kernel/instance.ts';
-import { inOrder } from '../kernel/sequence.ts';
-import type { Step } from '../kernel/sequence.ts';
-import { MICROS_PER_SECOND } from '../kernel/time.ts';
-import type { Micros } from '../kernel/time.ts';
-import type { Builder } from './create-cluster.ts';
-import { fieldsOf } from './untrusted.ts';
+import type { LocalCapability } from '../../kernel/instance.ts';
+import { inOrder } from '../../kernel/sequence.ts';
+import type { Step } from '../../kernel/sequence.ts';
+import { MICROS_PER_SECOND } from '../../kernel/time.ts';
+import type { Micros } from '../../kernel/time.ts';
+import type { Builder } from '../create-cluster.ts';
+import { fieldsOf } from '../untrusted.ts';
 
 /** Time in which a kubelet notices that a container has ended. */
 const RELIST_MICROS: Micros = MICROS_PER_SECOND;

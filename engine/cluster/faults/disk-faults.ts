@@ -1,9 +1,9 @@
 // Faults of the disks below etcd's members. Upstream: nothing; etcd's own
 // robustness tests use a file system that loses writes.
 
-import type { Micros } from '../kernel/time.ts';
-import type { Builder } from './create-cluster.ts';
-import type { MemoryDisk } from './memory-disk.ts';
+import type { Micros } from '../../kernel/time.ts';
+import type { Builder } from '../create-cluster.ts';
+import type { MemoryDisk } from '../memory-disk.ts';
 
 const LOG = 'wal';
 

@@ -2,36 +2,36 @@
 // speaks, server-side apply, kinds that only manifests bring, and commands in
 // its images. Only here do they meet, because a cluster needs none of them.
 
-import { INGRESS_MANIFEST } from './addons/ingress/index.ts';
+import { INGRESS_MANIFEST } from '../addons/ingress/index.ts';
 import { localPathProvisioner } from
-  './addons/local-path-provisioner/index.ts';
-import { metricsServer } from './addons/metrics-server/index.ts';
-import { Cloud } from './cluster/cloud.ts';
-import { ControlPlane } from './cluster/control-plane.ts';
-import { buildCluster } from './cluster/create-cluster.ts';
-import type { Cluster, ClusterOptions } from './cluster/options.ts';
-import { CONTROLLER_MANAGER } from './cluster/slots.ts';
-import type { Guests } from './cluster/slots.ts';
-import { readHttp } from './control-plane/apiserver/doors/request-info.ts';
-import { httpDoorWith } from './control-plane/apiserver/doors/yaml.ts';
+  '../addons/local-path-provisioner/index.ts';
+import { metricsServer } from '../addons/metrics-server/index.ts';
+import { Cloud } from '../cluster/cloud.ts';
+import { ControlPlane } from '../cluster/ha/control-plane.ts';
+import { buildCluster } from '../cluster/create-cluster.ts';
+import type { Cluster, ClusterOptions } from '../cluster/options.ts';
+import { CONTROLLER_MANAGER } from '../cluster/slots.ts';
+import type { Guests } from '../cluster/slots.ts';
+import { readHttp } from '../control-plane/apiserver/doors/request-info.ts';
+import { httpDoorWith } from '../control-plane/apiserver/doors/yaml.ts';
 import { further, furtherWithStorage } from
-  './control-plane/apiserver/further.ts';
+  '../control-plane/apiserver/further.ts';
 import { fieldManager } from
-  './control-plane/apiserver/managed-fields/field-manager.ts';
+  '../control-plane/apiserver/managed-fields/field-manager.ts';
 import { furtherControllers, lateControllers } from
-  './control-plane/controller-manager/further.ts';
-import { furtherScheduler } from './control-plane/scheduler/further.ts';
+  '../control-plane/controller-manager/further.ts';
+import { furtherScheduler } from '../control-plane/scheduler/further.ts';
 import {
   jsonPatch, mergePatch, strategicMergePatch,
-} from './control-plane/apiserver/patch/index.ts';
-import { rootOf, structOf } from './control-plane/apiserver/schema/index.ts';
-import { dnsWorld, nameServerPart } from './dns-parts.ts';
+} from '../control-plane/apiserver/patch/index.ts';
+import { rootOf, structOf } from '../control-plane/apiserver/schema/index.ts';
+import { dnsWorld, nameServerPart } from './dns.ts';
 import { documentsIn, kubectlRunner, readObjects, yamlText }
-  from './kubectl/index.ts';
-import type { Verbs } from './kubectl/index.ts';
-import { networkParts } from './network-parts.ts';
-import { terminal } from './terminal.ts';
-import { busybox } from './world/programs/shell/index.ts';
+  from '../kubectl/index.ts';
+import type { Verbs } from '../kubectl/index.ts';
+import { networkParts } from './network.ts';
+import { terminal } from '../terminal/terminal.ts';
+import { busybox } from '../world/programs/shell/index.ts';
 
 /** Manifests of the addons, by the names that minikube has for them. */
 export const ADDONS = { ingress: INGRESS_MANIFEST } as const;

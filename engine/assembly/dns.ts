@@ -1,12 +1,12 @@
 // Parts of a cluster whose names are answered by Pods (`dns: 'pods'`).
 
-import { kubeadm, nameServer } from './addons/dns/index.ts';
-import type { LatePart, Part } from './cluster/slots.ts';
-import { imageName } from './machinery/api/image-name.ts';
-import type * as v1 from './machinery/api/v1.ts';
-import { NODE_DNS } from './machinery/dns/message.ts';
-import { routeTo } from './machinery/packets/addresses.ts';
-import { internet, INTERNET_ROUTES } from './world/internet/index.ts';
+import { kubeadm, nameServer } from '../addons/dns/index.ts';
+import type { LatePart, Part } from '../cluster/slots.ts';
+import { imageName } from '../machinery/api/image-name.ts';
+import type * as v1 from '../machinery/api/v1.ts';
+import { NODE_DNS } from '../machinery/dns/message.ts';
+import { routeTo } from '../machinery/packets/addresses.ts';
+import { internet, INTERNET_ROUTES } from '../world/internet/index.ts';
 
 /** Starts on each node that gets a container of CoreDNS. */
 export const nameServerPart: LatePart = {

@@ -3,24 +3,24 @@
 // Upstream: bash on the machine of whoever uses the cluster. Simpler: busybox's
 // shell and programs. Files that a line writes stay for the next one.
 
-import type { Call } from './kernel/call.ts';
-import type { Process } from './kernel/process.ts';
-import type { ServerContext } from './machinery/component.ts';
-import { Signal } from './machinery/signal.ts';
-import type { Outcome } from './kubectl/invocation.ts';
-import type { LocalPorts } from './kubectl/local-ports.ts';
+import type { Call } from '../kernel/call.ts';
+import type { Process } from '../kernel/process.ts';
+import type { ServerContext } from '../machinery/component.ts';
+import { Signal } from '../machinery/signal.ts';
+import type { Outcome } from '../kubectl/invocation.ts';
+import type { LocalPorts } from '../kubectl/local-ports.ts';
 import type {
   LineRunner, TypedKubectl, TypedLine,
-} from './kubectl/typed-line.ts';
-import type { TaskSpec } from './node/container-runtime/shim.ts';
-import { reachFromTerminal } from './terminal-network.ts';
-import { Container } from './world/programs/container.ts';
-import { FileSystem } from './world/programs/file-system.ts';
-import type { FileTree } from './world/programs/files.ts';
-import { Pipe } from './world/programs/pipe.ts';
-import type { Command } from './world/programs/program.ts';
-import { typedShell } from './world/programs/shell/index.ts';
-import { ExitRequest } from './world/programs/task.ts';
+} from '../kubectl/typed-line.ts';
+import type { TaskSpec } from '../node/container-runtime/shim.ts';
+import { reachFromTerminal } from './network.ts';
+import { Container } from '../world/programs/container.ts';
+import { FileSystem } from '../world/programs/file-system.ts';
+import type { FileTree } from '../world/programs/files.ts';
+import { Pipe } from '../world/programs/pipe.ts';
+import type { Command } from '../world/programs/program.ts';
+import { typedShell } from '../world/programs/shell/index.ts';
+import { ExitRequest } from '../world/programs/task.ts';
 
 type TerminalContext = ServerContext & {
   readonly memory: { arrives(): Call<unknown> };

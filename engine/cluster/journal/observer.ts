@@ -1,24 +1,24 @@
 // What of a run enters the journal: requests when answered, what watches
 // delivered, what components recorded and said.
 
-import type { HostCall, Outcome } from '../kernel/host-call.ts';
-import type { Instance } from '../kernel/instance.ts';
-import type { Observer } from '../kernel/kernel.ts';
-import { defined } from '../machinery/api/defined.ts';
-import type { WatchEvent } from '../machinery/api/meta.ts';
+import type { HostCall, Outcome } from '../../kernel/host-call.ts';
+import type { Instance } from '../../kernel/instance.ts';
+import type { Observer } from '../../kernel/kernel.ts';
+import { defined } from '../../machinery/api/defined.ts';
+import type { WatchEvent } from '../../machinery/api/meta.ts';
 import type {
   ApiObject, Key, ResourceVersion,
-} from '../machinery/api/meta.ts';
-import { keyOf } from '../machinery/api/key.ts';
+} from '../../machinery/api/meta.ts';
+import { keyOf } from '../../machinery/api/key.ts';
 import type {
   EntryBody, RecordedBody, SawEntry,
-} from '../machinery/journal.ts';
-import type { HttpResponse } from '../machinery/component.ts';
-import type { ApiRequest } from '../machinery/request.ts';
+} from '../../machinery/journal.ts';
+import type { HttpResponse } from '../../machinery/component.ts';
+import type { ApiRequest } from '../../machinery/request.ts';
 import { Recent } from './recent.ts';
 import { anyHttpRequestOf, apiRequestOf, fieldsOf, textOf }
-  from './untrusted.ts';
-import type { ReadHttp } from './untrusted.ts';
+  from '../untrusted.ts';
+import type { ReadHttp } from '../untrusted.ts';
 
 const BAD_REQUEST = 400;
 

@@ -2,12 +2,12 @@
 // 'pods/status.patch', '*'; or 'cri.pullImage' of a runtime.
 
 import { CLOUD_METHODS }
-  from '../control-plane/cloud-controller-manager/cloud.ts';
-import type { HostCall } from '../kernel/host-call.ts';
-import { RESOURCES } from '../machinery/api/resource.ts';
-import type { CallFault } from './options.ts';
-import { apiRequestOf, fieldsOf, httpRequestOf, textOf } from './untrusted.ts';
-import type { ReadHttp } from './untrusted.ts';
+  from '../../control-plane/cloud-controller-manager/cloud.ts';
+import type { HostCall } from '../../kernel/host-call.ts';
+import { RESOURCES } from '../../machinery/api/resource.ts';
+import type { CallFault } from '../options.ts';
+import { apiRequestOf, fieldsOf, httpRequestOf, textOf } from '../untrusted.ts';
+import type { ReadHttp } from '../untrusted.ts';
 
 const METHOD = /^(\*|[a-z]+(\/[a-z]+)?\.([a-zA-Z]+|\*))$/;
 

@@ -1,6 +1,6 @@
 // Faults of a node's network plugin, by their names in the journal.
 
-import { fieldsOf } from './untrusted.ts';
+import { fieldsOf } from '../untrusted.ts';
 
 const NAMES = new Map<unknown, string>([
   ['gone', 'remove-plugin'], ['wrong', 'misconfigure-plugin'],

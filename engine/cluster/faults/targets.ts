@@ -1,9 +1,9 @@
 // Finds the components that a name in a fault stands for: one of them, a slot's
 // replicas, a group, all on a machine, or whoever leads or follows.
 
-import type { Endpoint } from '../kernel/network.ts';
-import type { Builder } from './create-cluster.ts';
-import type { Part } from './slots.ts';
+import type { Endpoint } from '../../kernel/network.ts';
+import type { Builder } from '../create-cluster.ts';
+import type { Part } from '../slots.ts';
 
 const ELECTED = [
   'etcd', 'kube-scheduler', 'kube-controller-manager',

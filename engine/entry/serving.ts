@@ -1,28 +1,28 @@
 // Door for hosts that serve a cluster to real clients: its tokens are
 // signed with the host's secret, and the host sees what its store commits.
 
-import { guestsOf } from './cluster-with-verbs.ts';
-import { buildCluster } from './cluster/create-cluster.ts';
-import type { Cluster, ClusterOptions } from './cluster/options.ts';
-import { CONTROLLER_MANAGER, controlPlaneParts } from './cluster/slots.ts';
-import type { Guests } from './cluster/slots.ts';
+import { guestsOf } from '../assembly/full-cluster.ts';
+import { buildCluster } from '../cluster/create-cluster.ts';
+import type { Cluster, ClusterOptions } from '../cluster/options.ts';
+import { CONTROLLER_MANAGER, controlPlaneParts } from '../cluster/slots.ts';
+import type { Guests } from '../cluster/slots.ts';
 import { managerWithUnownedNote }
-  from './control-plane/apiserver/managed-fields/unowned-note.ts';
-import type { TokenSigner } from './control-plane/apiserver/verbs/registry.ts';
-import type { EtcdContext } from './control-plane/etcd/index.ts';
-import { VERBS } from './kubectl/verbs/index.ts';
-import type { EntryBody } from './machinery/journal.ts';
-import type { Commands } from './world/programs/program.ts';
+  from '../control-plane/apiserver/managed-fields/unowned-note.ts';
+import type { TokenSigner } from '../control-plane/apiserver/verbs/registry.ts';
+import type { EtcdContext } from '../control-plane/etcd/index.ts';
+import { VERBS } from '../kubectl/verbs/index.ts';
+import type { EntryBody } from '../machinery/journal.ts';
+import type { Commands } from '../world/programs/program.ts';
 
-export { weigh } from './control-plane/apiserver/verbs/size.ts';
-export { createEtcd, createStore } from './control-plane/etcd/index.ts';
+export { weigh } from '../control-plane/apiserver/verbs/size.ts';
+export { createEtcd, createStore } from '../control-plane/etcd/index.ts';
 export type {
   Change, EtcdContext, KeyValue, MvccStore, Revision,
-} from './control-plane/etcd/index.ts';
-export type { Kernel } from './kernel/kernel.ts';
-export { deepFreeze } from './kernel/freeze.ts';
-export type { HttpResponse } from './machinery/component.ts';
-export type { ApiMessage, Credentials } from './machinery/request.ts';
+} from '../control-plane/etcd/index.ts';
+export type { Kernel } from '../kernel/kernel.ts';
+export { deepFreeze } from '../kernel/freeze.ts';
+export type { HttpResponse } from '../machinery/component.ts';
+export type { ApiMessage, Credentials } from '../machinery/request.ts';
 export type { TokenSigner };
 
 export interface Host {

@@ -2,13 +2,13 @@
 // server had met somebody else's write, a limit or a trouble of its own.
 // Different from the real one: it refuses any method with any of these codes.
 
-import type { HostCall, Outcome } from '../kernel/host-call.ts';
+import type { HostCall, Outcome } from '../../kernel/host-call.ts';
 import {
   ApiError, conflict, internalError, serviceUnavailable, tooManyRequests,
   toStatus,
-} from '../machinery/api/errors.ts';
-import { apiRequestOf, fieldsOf, httpRequestOf, textOf } from './untrusted.ts';
-import type { ReadHttp } from './untrusted.ts';
+} from '../../machinery/api/errors.ts';
+import { apiRequestOf, fieldsOf, httpRequestOf, textOf } from '../untrusted.ts';
+import type { ReadHttp } from '../untrusted.ts';
 
 export const REFUSAL_CODES = [409, 429, 500, 503] as const;
 export type RefusalCode = (typeof REFUSAL_CODES)[number];

@@ -3,24 +3,24 @@
 // Upstream: kubeadm's stacked topology behind a balancer.
 
 import { apiServer, kindsWith, replicaOf, storageOverMembers }
-  from '../control-plane/apiserver/index.ts';
-import type { ApiServerContext } from '../control-plane/apiserver/index.ts';
-import { etcdMember } from '../control-plane/etcd/index.ts';
-import type { InstanceSpec } from '../kernel/instance.ts';
-import type * as coordinationv1 from '../machinery/api/coordinationv1.ts';
-import type { Component } from '../machinery/component.ts';
-import { elected } from '../machinery/elected.ts';
-import type { RecordedBody } from '../machinery/journal.ts';
-import { nodeAddress } from '../machinery/packets/addresses.ts';
-import { Balancer } from './balancer.ts';
+  from '../../control-plane/apiserver/index.ts';
+import type { ApiServerContext } from '../../control-plane/apiserver/index.ts';
+import { etcdMember } from '../../control-plane/etcd/index.ts';
+import type { InstanceSpec } from '../../kernel/instance.ts';
+import type * as coordinationv1 from '../../machinery/api/coordinationv1.ts';
+import type { Component } from '../../machinery/component.ts';
+import { elected } from '../../machinery/elected.ts';
+import type { RecordedBody } from '../../machinery/journal.ts';
+import { nodeAddress } from '../../machinery/packets/addresses.ts';
+import { Balancer } from './apiserver-balancer.ts';
 import { completed, controlPlaneNode, machineNames }
   from './control-plane-spec.ts';
 import type { ControlPlaneSpec } from './control-plane-spec.ts';
-import type { Builder } from './create-cluster.ts';
-import type { NodeSpec } from './options.ts';
-import { Processes } from './processes.ts';
-import { CLOUD_MANAGER, CONTROLLER_MANAGER } from './slots.ts';
-import type { AnyComponent, Guests, Part } from './slots.ts';
+import type { Builder } from '../create-cluster.ts';
+import type { NodeSpec } from '../options.ts';
+import { Processes } from './elected-processes.ts';
+import { CLOUD_MANAGER, CONTROLLER_MANAGER } from '../slots.ts';
+import type { AnyComponent, Guests, Part } from '../slots.ts';
 
 const SCHEDULER = 'kube-scheduler';
 const SERVER = 'kube-apiserver';

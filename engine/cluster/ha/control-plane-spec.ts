@@ -1,8 +1,8 @@
 // Shape of a control plane on several machines, as a host asks for it.
 // Upstream: kubeadm's stacked topology.
 
-import { NO_BALANCERS } from '../machinery/api/well-known.ts';
-import type { NodeSpec } from './options.ts';
+import { NO_BALANCERS } from '../../machinery/api/well-known.ts';
+import type { NodeSpec } from '../options.ts';
 
 export interface ControlPlaneSpec {
   /** Number of machines, cp-1 … cp-n, each with a member of etcd: 1 to 7. */

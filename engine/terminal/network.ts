@@ -4,18 +4,18 @@
 // Upstream: the network of whoever uses the cluster. Simpler: it has no names
 // but those of a cloud's load balancers.
 
-import type { Process } from './kernel/process.ts';
-import type { LocalPorts } from './kubectl/local-ports.ts';
-import { isApiError } from './machinery/api/errors.ts';
-import type { ServerContext } from './machinery/component.ts';
-import { isAddress, isInRange } from './machinery/packets/address-range.ts';
-import { BRIDGE_CIDR, isPodAddress } from './machinery/packets/addresses.ts';
+import type { Process } from '../kernel/process.ts';
+import type { LocalPorts } from '../kubectl/local-ports.ts';
+import { isApiError } from '../machinery/api/errors.ts';
+import type { ServerContext } from '../machinery/component.ts';
+import { isAddress, isInRange } from '../machinery/packets/address-range.ts';
+import { BRIDGE_CIDR, isPodAddress } from '../machinery/packets/addresses.ts';
 import type { Delivery, Packet, PacketMessage }
-  from './machinery/packets/packet.ts';
-import { LOOPBACK } from './world/programs/network/reach.ts';
-import type { Reached, ReachRequest } from './world/programs/network/reach.ts';
-import { FRONT } from './world/traffic/index.ts';
-import type { DoorResult } from './world/traffic/front.ts';
+  from '../machinery/packets/packet.ts';
+import { LOOPBACK } from '../world/programs/network/reach.ts';
+import type { Reached, ReachRequest } from '../world/programs/network/reach.ts';
+import { FRONT } from '../world/traffic/index.ts';
+import type { DoorResult } from '../world/traffic/front.ts';
 
 /** Address of the terminal's machine, from a range that is for examples. */
 const OWN_IP = '192.0.2.1';

@@ -1,14 +1,15 @@
 // Faults that lie in wait for calls: they delay, lose or refuse them, or crash
 // whoever makes one.
 
-import type { Interceptor, Interference, Phase } from '../kernel/exchange.ts';
-import type { HostCall } from '../kernel/host-call.ts';
-import { microsOf } from '../kernel/time.ts';
-import type { Builder } from './create-cluster.ts';
+import type { Interceptor, Interference, Phase }
+  from '../../kernel/exchange.ts';
+import type { HostCall } from '../../kernel/host-call.ts';
+import { microsOf } from '../../kernel/time.ts';
+import type { Builder } from '../create-cluster.ts';
 import { checkMethod, matchesFault } from './faults.ts';
-import { partsNamed } from './named-parts.ts';
-import type { CallFault } from './options.ts';
-import { refusalOf } from './refusal.ts';
+import { partsNamed } from './targets.ts';
+import type { CallFault } from '../options.ts';
+import { refusalOf } from './injected-errors.ts';
 
 interface Ambush {
   readonly name: string;

@@ -5,14 +5,14 @@
 // fails itself, adds no latency, and passes connections on to servers that are
 // not ready while none is, as the balancers of clouds do.
 
-import type { Outcome } from '../kernel/host-call.ts';
-import type { Instance, Switch } from '../kernel/instance.ts';
-import type { Kernel } from '../kernel/kernel.ts';
-import { KEEPALIVE_MICROS } from '../kernel/network.ts';
-import { MICROS_PER_SECOND } from '../kernel/time.ts';
-import type { Micros } from '../kernel/time.ts';
-import type { HttpResponse } from '../machinery/component.ts';
-import type { EntryBody } from '../machinery/journal.ts';
+import type { Outcome } from '../../kernel/host-call.ts';
+import type { Instance, Switch } from '../../kernel/instance.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import { KEEPALIVE_MICROS } from '../../kernel/network.ts';
+import { MICROS_PER_SECOND } from '../../kernel/time.ts';
+import type { Micros } from '../../kernel/time.ts';
+import type { HttpResponse } from '../../machinery/component.ts';
+import type { EntryBody } from '../../machinery/journal.ts';
 
 const CHECK_MICROS: Micros = 2 * MICROS_PER_SECOND;
 /** Number of checks in a row that a server fails before it is taken out. */

@@ -1,0 +1,26 @@
+// Door for hosts that speak protobuf, OpenAPI and streams: the API's types
+// as data, and what a program needs to run in a container on a client's
+// streams. Pages do not import it, and so pay nothing for it.
+
+export { logOptionsOf } from '../control-plane/apiserver/doors/log-text.ts';
+export { rootOf, structOf } from '../control-plane/apiserver/schema/index.ts';
+export type {
+  Field, Struct, Type,
+} from '../control-plane/apiserver/schema/index.ts';
+export type { Process } from '../kernel/process.ts';
+export { valuesOf } from '../kubectl/explain/values.ts';
+export type {
+  ExecOutcome, LogOptions, LogOutcome,
+} from '../machinery/component.ts';
+export { ENDLESS_MS } from '../machinery/timeouts.ts';
+export type { Delivery, Packet } from '../machinery/packets/packet.ts';
+export { FileProblem, normal } from '../world/programs/files.ts';
+export type { FileTree } from '../world/programs/files.ts';
+export { Pipe } from '../world/programs/pipe.ts';
+export { execute } from '../world/programs/program.ts';
+export type {
+  Command, Commands, Place, Streams,
+} from '../world/programs/program.ts';
+export { busybox } from '../world/programs/shell/index.ts';
+export { InteractiveShell } from '../world/programs/shell/interactive.ts';
+export type { Task } from '../world/programs/task.ts';
