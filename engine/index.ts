@@ -35,14 +35,15 @@ export type {
 } from './machinery/api/meta.ts';
 export type * as v1 from './machinery/api/v1.ts';
 export type * as appsv1 from './machinery/api/appsv1.ts';
-export { behaviourOf } from './machinery/image-behaviour.ts';
-export type { ImageDescription } from './machinery/image-behaviour.ts';
-export type { Component, ComponentContext } from './machinery/component.ts';
+export { behaviourOf } from './machinery/formats/image-behavior.ts';
+export type { ImageDescription } from './machinery/formats/image-behavior.ts';
+export type { Component, ComponentContext }
+  from './machinery/contract/component.ts';
 export type {
   EntryBody, EntryOf, JournalEntry,
-} from './machinery/journal.ts';
+} from './machinery/contract/journal.ts';
 export type { NetworkHop } from './machinery/packets/hops.ts';
-export type { ApiRequest } from './machinery/request.ts';
+export type { ApiRequest } from './machinery/contract/request.ts';
 export {
   conditionOf, isPodReady, readyStatus,
 } from './machinery/api/conditions.ts';
@@ -65,8 +66,8 @@ export {
 } from './machinery/api/duration.ts';
 export {
   machineOfReplica, SAID, withoutMachine,
-} from './machinery/replicas.ts';
-export { StoredState } from './machinery/stored-state.ts';
+} from './machinery/contract/replica-names.ts';
+export { StoredState } from './machinery/contract/stored-state.ts';
 export type { Memory } from './world/programs/disk/memory.ts';
 
 // Which filter said what of which node, for a picture of it.

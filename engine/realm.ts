@@ -2,15 +2,15 @@
 // pure helpers. A learner's file, an exercise's harness and a sandbox import
 // this and nothing else of the engine.
 
-export type * from './machinery/component.ts';
-export type { Reconcile } from './machinery/component.ts';
+export type * from './machinery/contract/component.ts';
+export type { Reconcile } from './machinery/contract/component.ts';
 export type { Call } from './kernel/call.ts';
 export { all, first } from './kernel/call.ts';
 export type { Process } from './kernel/process.ts';
 export type { Random } from './kernel/random.ts';
-export type { Informer, Lister } from './machinery/informer.ts';
-export type { Workqueue } from './machinery/workqueue.ts';
-export type { EventRecorder } from './machinery/recorder.ts';
+export type { Informer, Lister } from './machinery/cache/informer.ts';
+export type { Workqueue } from './machinery/workqueue/workqueue.ts';
+export type { EventRecorder } from './machinery/events/recorder.ts';
 
 export type {
   ApiObject, Key, List, Millis, New, NodeName, ObjectMeta, ResourceVersion,

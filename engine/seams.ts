@@ -4,14 +4,14 @@
 
 import type { Work } from './kernel/realm.ts';
 import type { Component, ComponentContext, Reconcile }
-  from './machinery/component.ts';
+  from './machinery/contract/component.ts';
 import { ReplicaSetController, replicaSetController }
   from './control-plane/controller-manager/replicaset/replicaset.ts';
 import { defined } from './machinery/api/defined.ts';
-import { elected } from './machinery/elected.ts';
-import type { Elect } from './machinery/elected.ts';
-import { withGivenQueues } from './machinery/given-queue.ts';
-import type { MakeQueue } from './machinery/given-queue.ts';
+import { elected } from './machinery/leader-election/run-when-leading.ts';
+import type { Elect } from './machinery/leader-election/run-when-leading.ts';
+import { withGivenQueues } from './machinery/context/custom-queue.ts';
+import type { MakeQueue } from './machinery/context/custom-queue.ts';
 import { deploymentController, deploymentControllerBy }
   from './control-plane/controller-manager/deployment/deployment.ts';
 import { givenStep }
@@ -40,12 +40,13 @@ export type { SetNow }
   from './control-plane/controller-manager/deployment/rolling.ts';
 export type { GivenDecisions, GivenNode, Victims }
   from './control-plane/scheduler/given.ts';
-export type { Candidacy, Elect } from './machinery/elected.ts';
-export { Backoff } from './machinery/backoff.ts';
-export { withGivenInformers } from './machinery/given-informer.ts';
-export type { KeptInformer } from './machinery/given-informer.ts';
-export { REFLECTOR_BACKOFF } from './machinery/reflector.ts';
-export type { GivenQueue } from './machinery/given-queue.ts';
+export type { Candidacy, Elect }
+  from './machinery/leader-election/run-when-leading.ts';
+export { Backoff } from './machinery/base/backoff.ts';
+export { withGivenInformers } from './machinery/context/custom-informer.ts';
+export type { KeptInformer } from './machinery/context/custom-informer.ts';
+export { REFLECTOR_BACKOFF } from './machinery/cache/reflector.ts';
+export type { GivenQueue } from './machinery/context/custom-queue.ts';
 export type { Action, ServiceRules, Target }
   from './machinery/packets/rules.ts';
 export { compile as compileRules, kubeProxyBy }

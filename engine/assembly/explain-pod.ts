@@ -10,7 +10,7 @@ import type {
 import { furtherOptions } from '../control-plane/scheduler/further.ts';
 import { documentsIn } from '../kubectl/index.ts';
 import type { Key } from '../machinery/api/meta.ts';
-import type { JournalEntry } from '../machinery/journal.ts';
+import type { JournalEntry } from '../machinery/contract/journal.ts';
 
 export { annotationsOf as schedulingAnnotations }
   from '../control-plane/scheduler/recall/annotations.ts';

@@ -7,7 +7,7 @@ import type { LatePart } from '../cluster/slots.ts';
 import { nodeIpamController }
   from '../control-plane/controller-manager/node/node-ipam.ts';
 import { keyOf } from '../machinery/api/key.ts';
-import { INGRESS_CONTROLLER } from '../machinery/ingress-names.ts';
+import { INGRESS_CONTROLLER } from '../machinery/contract/ingress-names.ts';
 import { kubeProxy } from '../node/kube-proxy/index.ts';
 import { networkPolicyAgent } from '../node/network-policy/index.ts';
 

@@ -1,7 +1,7 @@
 // Makes a kube-scheduler that knows plugins of a user's own. Only here does it
 // meet the reader of its configuration.
 
-import type { Component } from '../machinery/component.ts';
+import type { Component } from '../machinery/contract/component.ts';
 import type { SchedulerPlugin }
   from '../control-plane/scheduler/config/user-plugin.ts';
 import { furtherScheduler } from '../control-plane/scheduler/further.ts';

@@ -7,7 +7,8 @@ import type { Interference, Phase } from '../kernel/exchange.ts';
 import type { HostCall } from '../kernel/host-call.ts';
 import { serviceUnavailable, toStatus } from '../machinery/api/errors.ts';
 import { ZONE } from '../machinery/api/well-known.ts';
-import type { Recording, ServerContext } from '../machinery/component.ts';
+import type { Recording, ServerContext }
+  from '../machinery/contract/component.ts';
 import { isPodAddress, nodeAddress, ROUTE }
   from '../machinery/packets/addresses.ts';
 import { Account, cloudApi, healthChecks, nodesInUse, PROVIDERS }

@@ -2,7 +2,7 @@
 
 import { assert } from '../kernel/assert.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import type { EntryBody } from '../machinery/journal.ts';
+import type { EntryBody } from '../machinery/contract/journal.ts';
 import { sentence } from './journal/observer.ts';
 import type { KubectlInput, KubectlResult, KubectlRun } from './options.ts';
 

@@ -6,8 +6,8 @@ import { deepFreeze } from '../kernel/freeze.ts';
 import type { ErrorCodec, Turn } from '../kernel/protocol.ts';
 import { Realm } from '../kernel/realm.ts';
 import { said } from '../kernel/sayable.ts';
-import type { Component } from '../machinery/component.ts';
-import { apiErrors } from '../machinery/realm-errors.ts';
+import type { Component } from '../machinery/contract/component.ts';
+import { apiErrors } from '../machinery/client/realm-errors.ts';
 import { contextFor } from './contexts.ts';
 
 export interface ComponentRealm {

@@ -6,15 +6,16 @@ import type { Realm } from '../kernel/realm.ts';
 import { storageOver } from '../control-plane/apiserver/store/storage.ts';
 import { CLOUD_LOOPS, cloudOver }
   from '../control-plane/cloud-controller-manager/cloud.ts';
-import type { ComponentContext } from '../machinery/component.ts';
+import type { ComponentContext } from '../machinery/contract/component.ts';
 import { createAwaiting, createContext, createRecording }
-  from '../machinery/context.ts';
-import type { ContextOptions } from '../machinery/context.ts';
-import { createDisk } from '../machinery/disk-client.ts';
-import type { OwnProcess } from '../machinery/elected.ts';
-import { createNetwork } from '../machinery/network.ts';
-import { REQUEST_TIMEOUT_MS } from '../machinery/timeouts.ts';
-import type { RequestLimit } from '../machinery/transport.ts';
+  from '../machinery/context/context.ts';
+import type { ContextOptions } from '../machinery/context/context.ts';
+import { createDisk } from '../machinery/client/disk-client.ts';
+import type { OwnProcess }
+  from '../machinery/leader-election/run-when-leading.ts';
+import { createNetwork } from '../machinery/client/network.ts';
+import { REQUEST_TIMEOUT_MS } from '../machinery/base/timeouts.ts';
+import type { RequestLimit } from '../machinery/client/transport.ts';
 import { productOf } from '../node/container-runtime/index.ts';
 import type { RuntimeChoice } from '../node/container-runtime/index.ts';
 import { netfilterOver } from '../node/kube-proxy/netfilter.ts';

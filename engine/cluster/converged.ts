@@ -15,8 +15,8 @@ import { groupResource, resourceOfKind, WORKLOADS }
   from '../machinery/api/resource.ts';
 import type { Resource } from '../machinery/api/resource.ts';
 import type * as v1 from '../machinery/api/v1.ts';
-import type { EntryBody } from '../machinery/journal.ts';
-import type { StoredState } from '../machinery/stored-state.ts';
+import type { EntryBody } from '../machinery/contract/journal.ts';
+import type { StoredState } from '../machinery/contract/stored-state.ts';
 import type { Command } from './commands.ts';
 import { apiRequestOf } from './untrusted.ts';
 

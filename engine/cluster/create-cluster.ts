@@ -15,9 +15,9 @@ import { MICROS_PER_SECOND, microsOf } from '../kernel/time.ts';
 import type { Micros } from '../kernel/time.ts';
 import { defined } from '../machinery/api/defined.ts';
 import { parseTime } from '../machinery/api/time.ts';
-import { apiErrors } from '../machinery/realm-errors.ts';
-import { StoredState } from '../machinery/stored-state.ts';
-import type { EntryBody, RecordedBody } from '../machinery/journal.ts';
+import { apiErrors } from '../machinery/client/realm-errors.ts';
+import { StoredState } from '../machinery/contract/stored-state.ts';
+import type { EntryBody, RecordedBody } from '../machinery/contract/journal.ts';
 import { Front, FRONT } from '../world/traffic/index.ts';
 import { addonManifests } from './addons.ts';
 import {

@@ -1,7 +1,7 @@
 // Flags: upstream's names, and 1.36's defaults where nothing else is said.
 
 import { parseDuration } from '../machinery/api/duration.ts';
-import type { Flags } from '../machinery/flags.ts';
+import type { Flags } from '../machinery/contract/flags.ts';
 import { PROXY_MODES } from '../machinery/packets/rules.ts';
 import type { Part } from './slots.ts';
 

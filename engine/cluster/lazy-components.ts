@@ -3,7 +3,7 @@
 
 import type { ApiObject } from '../machinery/api/meta.ts';
 import type * as v1 from '../machinery/api/v1.ts';
-import type { StoredEntry } from '../machinery/journal.ts';
+import type { StoredEntry } from '../machinery/contract/journal.ts';
 import { latePart } from './slots.ts';
 import type { LatePart, Part } from './slots.ts';
 

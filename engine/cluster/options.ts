@@ -7,10 +7,11 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { Limits } from '../kernel/budget.ts';
 import type { RealmEnd } from '../kernel/protocol.ts';
 import type { Millis } from '../kernel/time.ts';
-import type { Component, ComponentName } from '../machinery/component.ts';
-import type { EntryBody, JournalEntry } from '../machinery/journal.ts';
+import type { Component, ComponentName }
+  from '../machinery/contract/component.ts';
+import type { EntryBody, JournalEntry } from '../machinery/contract/journal.ts';
 import type { ApiObject, Key } from '../machinery/api/meta.ts';
-import type { ImageDescription } from '../machinery/image-behaviour.ts';
+import type { ImageDescription } from '../machinery/formats/image-behavior.ts';
 import type * as v1 from '../machinery/api/v1.ts';
 import type { RuntimeChoice } from '../node/container-runtime/index.ts';
 import type { ProviderName } from '../world/cloud/index.ts';

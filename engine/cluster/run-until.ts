@@ -4,7 +4,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import { microsOf } from '../kernel/time.ts';
 import type { Micros, Millis } from '../kernel/time.ts';
 import { parseDuration } from '../machinery/api/duration.ts';
-import type { EntryBody } from '../machinery/journal.ts';
+import type { EntryBody } from '../machinery/contract/journal.ts';
 import type { Duration } from './options.ts';
 
 const LIMIT_MS: Millis = 600_000;

@@ -6,7 +6,8 @@ import { inOrder } from '../kernel/sequence.ts';
 import type { Step } from '../kernel/sequence.ts';
 import { microsOf, type Micros, type Millis } from '../kernel/time.ts';
 import type { ApiObject, Key } from '../machinery/api/meta.ts';
-import type { EntryBody, EntryOf, JournalEntry } from '../machinery/journal.ts';
+import type { EntryBody, EntryOf, JournalEntry }
+  from '../machinery/contract/journal.ts';
 import { checkKey, checkResource } from './validate-names.ts';
 import { crashAtCall, interfere } from './faults/call-faults.ts';
 import { checkNode } from './check-options.ts';

@@ -4,7 +4,7 @@
 import type { Kernel } from '../kernel/kernel.ts';
 import { MICROS_PER_SECOND } from '../kernel/time.ts';
 import type { Micros } from '../kernel/time.ts';
-import type { EntryBody } from '../machinery/journal.ts';
+import type { EntryBody } from '../machinery/contract/journal.ts';
 
 /** As long as the slowest loop that notices something: a relist of the
  *  kubelet's, a probe without settings of its own is slower but is not

@@ -22,8 +22,9 @@ import { traffic } from '../world/traffic/index.ts';
 import type { TrafficContext } from '../world/traffic/index.ts';
 import type { ApiObject } from '../machinery/api/meta.ts';
 import type { Resource } from '../machinery/api/resource.ts';
-import type { Component, ComponentName } from '../machinery/component.ts';
-import type { EntryBody } from '../machinery/journal.ts';
+import type { Component, ComponentName }
+  from '../machinery/contract/component.ts';
+import type { EntryBody } from '../machinery/contract/journal.ts';
 import { ROUTE } from '../machinery/packets/addresses.ts';
 import type { Cloud } from './cloud.ts';
 import type { ControlPlane } from './ha/control-plane.ts';

@@ -4,7 +4,7 @@
 
 import { createEtcd, createStore } from '../control-plane/etcd/index.ts';
 import type { EtcdContext, MvccStore } from '../control-plane/etcd/index.ts';
-import type { Component } from '../machinery/component.ts';
+import type { Component } from '../machinery/contract/component.ts';
 
 export const STORE_SLOT = 'etcd/store';
 

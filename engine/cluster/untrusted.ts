@@ -3,8 +3,8 @@
 // break who only looks on.
 
 import type { HostCall } from '../kernel/host-call.ts';
-import type { HttpRequest } from '../machinery/component.ts';
-import type { ApiRequest } from '../machinery/request.ts';
+import type { HttpRequest } from '../machinery/contract/component.ts';
+import type { ApiRequest } from '../machinery/contract/request.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -31,12 +31,13 @@ export type { Status } from '../machinery/api/meta.ts';
 export { dnsLabel, qualifiedName } from '../machinery/api/names.ts';
 export { groupResource } from '../machinery/api/resource.ts';
 export { toleratedSeconds } from '../machinery/api/tolerations.ts';
-export { Backoff } from '../machinery/backoff.ts';
-export type { ComponentContext, HttpRequest } from '../machinery/component.ts';
-export { createContext } from '../machinery/context.ts';
-export { LeaderElector } from '../machinery/leader-election.ts';
-export { apiErrors } from '../machinery/realm-errors.ts';
+export { Backoff } from '../machinery/base/backoff.ts';
+export type { ComponentContext, HttpRequest }
+  from '../machinery/contract/component.ts';
+export { createContext } from '../machinery/context/context.ts';
+export { LeaderElector } from '../machinery/leader-election/leader-election.ts';
+export { apiErrors } from '../machinery/client/realm-errors.ts';
 export type {
   ApiRequest, PatchType, RequestOptions, Verb,
-} from '../machinery/request.ts';
-export { TokenBucket } from '../machinery/token-bucket.ts';
+} from '../machinery/contract/request.ts';
+export { TokenBucket } from '../machinery/base/token-bucket.ts';

@@ -11,7 +11,7 @@ import { managerWithUnownedNote }
 import type { TokenSigner } from '../control-plane/apiserver/verbs/registry.ts';
 import type { EtcdContext } from '../control-plane/etcd/index.ts';
 import { VERBS } from '../kubectl/verbs/index.ts';
-import type { EntryBody } from '../machinery/journal.ts';
+import type { EntryBody } from '../machinery/contract/journal.ts';
 import type { Commands } from '../world/programs/program.ts';
 
 export { weigh } from '../control-plane/apiserver/verbs/size.ts';
@@ -21,8 +21,8 @@ export type {
 } from '../control-plane/etcd/index.ts';
 export type { Kernel } from '../kernel/kernel.ts';
 export { deepFreeze } from '../kernel/freeze.ts';
-export type { HttpResponse } from '../machinery/component.ts';
-export type { ApiMessage, Credentials } from '../machinery/request.ts';
+export type { HttpResponse } from '../machinery/contract/component.ts';
+export type { ApiMessage, Credentials } from '../machinery/contract/request.ts';
 export type { TokenSigner };
 
 export interface Host {

@@ -11,8 +11,8 @@ export type { Process } from '../kernel/process.ts';
 export { valuesOf } from '../kubectl/explain/values.ts';
 export type {
   ExecOutcome, LogOptions, LogOutcome,
-} from '../machinery/component.ts';
-export { ENDLESS_MS } from '../machinery/timeouts.ts';
+} from '../machinery/contract/component.ts';
+export { ENDLESS_MS } from '../machinery/base/timeouts.ts';
 export type { Delivery, Packet } from '../machinery/packets/packet.ts';
 export { FileProblem, normal } from '../world/programs/files.ts';
 export type { FileTree } from '../world/programs/files.ts';

@@ -6,11 +6,12 @@
 
 import type { Stream } from '../kernel/realm.ts';
 import { ApiError } from '../machinery/api/errors.ts';
-import { clientOver } from '../machinery/client.ts';
-import type { Client, Network, ServerContext } from '../machinery/component.ts';
-import type { ApiMessage, Credentials } from '../machinery/request.ts';
-import { API } from '../machinery/transport.ts';
-import type { Carrier } from '../machinery/transport.ts';
+import { clientOver } from '../machinery/client/client.ts';
+import type { Client, Network, ServerContext }
+  from '../machinery/contract/component.ts';
+import type { ApiMessage, Credentials } from '../machinery/contract/request.ts';
+import { API } from '../machinery/client/transport.ts';
+import type { Carrier } from '../machinery/client/transport.ts';
 import { flagOf } from './arguments.ts';
 import type { Arguments } from './arguments.ts';
 import { UsageError } from './errors.ts';

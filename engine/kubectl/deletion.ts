@@ -4,7 +4,7 @@
 
 import type { Process } from '../kernel/process.ts';
 import type { ApiObject, Millis } from '../machinery/api/meta.ts';
-import { Signal } from '../machinery/signal.ts';
+import { Signal } from '../machinery/base/signal.ts';
 import { flagOf } from './arguments.ts';
 import type { Arguments } from './arguments.ts';
 import { dryRunIn } from './dry-run.ts';

@@ -2,7 +2,7 @@
 // Upstream: kubectl/pkg/cmd/util/helpers.go. Same words.
 
 import { ApiError, isApiError } from '../machinery/api/errors.ts';
-import { UsageError } from '../machinery/usage-error.ts';
+import { UsageError } from '../machinery/base/usage-error.ts';
 
 export { UsageError };
 

@@ -1,7 +1,8 @@
 // What a verb is, what it is given, and what a command line ends in.
 
 import type { Process } from '../kernel/process.ts';
-import type { Client, Clock, Network } from '../machinery/component.ts';
+import type { Client, Clock, Network }
+  from '../machinery/contract/component.ts';
 import type { Arguments } from './arguments.ts';
 import type { LocalPorts } from './local-ports.ts';
 import type { Files } from './manifests/sources.ts';

@@ -5,7 +5,7 @@
 
 import type { Process } from '../kernel/process.ts';
 import type { Delivery, Packet } from '../machinery/packets/packet.ts';
-import { Signal } from '../machinery/signal.ts';
+import { Signal } from '../machinery/base/signal.ts';
 
 export type Listener = (packet: Packet) => Process<Delivery>;
 

@@ -2,7 +2,7 @@
 // Upstream: pflag's deprecation, GetDryRunStrategy of pkg/cmd/util and
 // parseCascadingFlag of pkg/cmd/delete. Same words.
 
-import type { Clock } from '../machinery/component.ts';
+import type { Clock } from '../machinery/contract/component.ts';
 import type { Arguments } from './arguments.ts';
 import type { Verb } from './invocation.ts';
 import { klogHead } from './request-log.ts';

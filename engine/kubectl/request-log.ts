@@ -5,8 +5,9 @@
 
 import type { Call } from '../kernel/call.ts';
 import { isApiError } from '../machinery/api/errors.ts';
-import type { Clock, HttpResponse } from '../machinery/component.ts';
-import type { ApiMessage, ApiRequest, Verb } from '../machinery/request.ts';
+import type { Clock, HttpResponse } from '../machinery/contract/component.ts';
+import type { ApiMessage, ApiRequest, Verb }
+  from '../machinery/contract/request.ts';
 import { SERVER } from './settings.ts';
 
 /** The lowest -v that tells of requests. */

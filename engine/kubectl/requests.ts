@@ -8,7 +8,7 @@ import { ApiError, fromStatus } from '../machinery/api/errors.ts';
 import type { ApiObject, Status } from '../machinery/api/meta.ts';
 import { apiVersionOf } from '../machinery/api/resource.ts';
 import type { Resource } from '../machinery/api/resource.ts';
-import type { HttpRequest } from '../machinery/component.ts';
+import type { HttpRequest } from '../machinery/contract/component.ts';
 import { UsageError } from './errors.ts';
 import type { Invocation } from './invocation.ts';
 import { sorted } from './sorted.ts';

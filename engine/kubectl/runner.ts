@@ -4,7 +4,7 @@
 
 import type { Process } from '../kernel/process.ts';
 import { isApiError } from '../machinery/api/errors.ts';
-import type { ServerContext } from '../machinery/component.ts';
+import type { ServerContext } from '../machinery/contract/component.ts';
 import { flagOf, isOn, readArguments } from './arguments.ts';
 import type { Arguments, CommandLine as CommandRead } from './arguments.ts';
 import { connectionFor } from './connection.ts';

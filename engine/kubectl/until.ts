@@ -3,7 +3,7 @@
 
 import type { Process } from '../kernel/process.ts';
 import type { ApiObject, Millis } from '../machinery/api/meta.ts';
-import { Signal } from '../machinery/signal.ts';
+import { Signal } from '../machinery/base/signal.ts';
 import { UsageError } from './errors.ts';
 import type { Invocation } from './invocation.ts';
 import type { Target } from './targets.ts';

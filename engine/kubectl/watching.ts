@@ -4,8 +4,8 @@
 import type { Process } from '../kernel/process.ts';
 import { fromStatus } from '../machinery/api/errors.ts';
 import type { Millis, Status } from '../machinery/api/meta.ts';
-import type { HttpResponse } from '../machinery/component.ts';
-import { Signal } from '../machinery/signal.ts';
+import type { HttpResponse } from '../machinery/contract/component.ts';
+import { Signal } from '../machinery/base/signal.ts';
 import type { Invocation } from './invocation.ts';
 import { requestTimeout } from './objects.ts';
 

@@ -7,7 +7,7 @@
 import type { Process } from '../kernel/process.ts';
 import type { LocalPorts } from '../kubectl/local-ports.ts';
 import { isApiError } from '../machinery/api/errors.ts';
-import type { ServerContext } from '../machinery/component.ts';
+import type { ServerContext } from '../machinery/contract/component.ts';
 import { isAddress, isInRange } from '../machinery/packets/address-range.ts';
 import { BRIDGE_CIDR, isPodAddress } from '../machinery/packets/addresses.ts';
 import type { Delivery, Packet, PacketMessage }

@@ -5,8 +5,8 @@
 
 import type { Call } from '../kernel/call.ts';
 import type { Process } from '../kernel/process.ts';
-import type { ServerContext } from '../machinery/component.ts';
-import { Signal } from '../machinery/signal.ts';
+import type { ServerContext } from '../machinery/contract/component.ts';
+import { Signal } from '../machinery/base/signal.ts';
 import type { Outcome } from '../kubectl/invocation.ts';
 import type { LocalPorts } from '../kubectl/local-ports.ts';
 import type {

@@ -1,7 +1,7 @@
 // Objects under the lanes: what each was, from when to when, as a fill and a
 // word. State is fill, not hue.
 
-import type { EntryOf, JournalEntry } from '../machinery/journal.ts';
+import type { EntryOf, JournalEntry } from '../machinery/contract/journal.ts';
 import type { ApiObject } from '../machinery/api/meta.ts';
 import type { Millis } from '../kernel/time.ts';
 import { isPodReady, readyStatus } from '../machinery/api/conditions.ts';

@@ -1,7 +1,7 @@
 // Two writes that a timeline words alike may still ask for other things: a Pod
 // with another image is "created pod/web", too.
 
-import type { EntryOf, JournalEntry } from '../machinery/journal.ts';
+import type { EntryOf, JournalEntry } from '../machinery/contract/journal.ts';
 import { changesOf } from './change.ts';
 
 /** The first field that differs, with each value; '' where none does. */

@@ -1,7 +1,7 @@
 // Every entry as one line: who, what, which object, in which way. Logs,
 // goldens, pages and messages print this and nothing else.
 
-import type { EntryOf, JournalEntry } from '../machinery/journal.ts';
+import type { EntryOf, JournalEntry } from '../machinery/contract/journal.ts';
 import type { ApiObject, Key } from '../machinery/api/meta.ts';
 import { ruleName } from '../machinery/packets/rules.ts';
 import type { Action } from '../machinery/packets/rules.ts';

@@ -1,8 +1,8 @@
 // From a journal to lanes: which actor did what when, what travelled between
 // them, and how the objects looked meanwhile.
 
-import type { EntryOf, JournalEntry } from '../machinery/journal.ts';
-import { withoutMachine } from '../machinery/replicas.ts';
+import type { EntryOf, JournalEntry } from '../machinery/contract/journal.ts';
+import { withoutMachine } from '../machinery/contract/replica-names.ts';
 import type { Millis } from '../kernel/time.ts';
 import { barsOf } from './bars.ts';
 import { columnsOf } from './describe.ts';

@@ -1,9 +1,9 @@
 // Reads from a journal who leads and who follows on the machines of a control
 // plane. It tells what each replica believes, so two may lead at one time.
 
-import type { EntryOf, JournalEntry } from '../machinery/journal.ts';
+import type { EntryOf, JournalEntry } from '../machinery/contract/journal.ts';
 import { machineOfReplica, SAID, withoutMachine }
-  from '../machinery/replicas.ts';
+  from '../machinery/contract/replica-names.ts';
 import { standingAfter } from './downtime.ts';
 
 /** Slots that have a replica on such a machine, in the order of pictures. */

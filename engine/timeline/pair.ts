@@ -2,7 +2,7 @@
 // only one of them has. Equal is what says the same, did the same, and came at
 // about the same time.
 
-import type { JournalEntry } from '../machinery/journal.ts';
+import type { JournalEntry } from '../machinery/contract/journal.ts';
 import { contentsOf } from './contents.ts';
 import { columnsOf, describeEntry } from './describe.ts';
 import { topicsOf } from './text.ts';

@@ -1,9 +1,9 @@
 // A run in the recordings' format: one JSON line a write, as an auditing API
 // server would leave them. `recordings/README.md` describes the format.
 
-import type { EntryOf, JournalEntry } from '../machinery/journal.ts';
+import type { EntryOf, JournalEntry } from '../machinery/contract/journal.ts';
 import type { ApiObject } from '../machinery/api/meta.ts';
-import { withoutMachine } from '../machinery/replicas.ts';
+import { withoutMachine } from '../machinery/contract/replica-names.ts';
 import { changesOf } from './change.ts';
 
 export interface RecordOptions {

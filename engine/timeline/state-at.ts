@@ -1,8 +1,8 @@
 // Back to an instant: what the store held then.
 
 import type { Millis } from '../machinery/api/meta.ts';
-import type { JournalEntry } from '../machinery/journal.ts';
-import { StoredState } from '../machinery/stored-state.ts';
+import type { JournalEntry } from '../machinery/contract/journal.ts';
+import { StoredState } from '../machinery/contract/stored-state.ts';
 
 /**
  * What the store held at `at`, what was written in that instant included.

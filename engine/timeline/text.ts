@@ -1,6 +1,6 @@
 // The timeline as text: a line an entry, fixed columns. What a golden holds.
 
-import type { JournalEntry } from '../machinery/journal.ts';
+import type { JournalEntry } from '../machinery/contract/journal.ts';
 import { columnsOf } from './describe.ts';
 import type { Columns } from './describe.ts';
 

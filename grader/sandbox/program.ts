@@ -62,7 +62,7 @@ const CONSOLE = 'grader/sandbox/console.ts';
 const PROBES = 'grader/sandbox/probe.ts';
 const VALUE_PROBES = 'grader/sandbox/value-probe.ts';
 const REALM = 'engine/cluster/component-realm.ts';
-const ERRORS = 'engine/machinery/realm-errors.ts';
+const ERRORS = 'engine/machinery/client/realm-errors.ts';
 const CALL = 'engine/kernel/call.ts';
 const DOOR = ENGINE_ENTRY;
 /** All of ours, in one module. */

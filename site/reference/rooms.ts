@@ -16,7 +16,7 @@ export interface Room {
 }
 
 /** It declares what all other files need, so its names are told apart. */
-const CONTRACT = 'machinery/component.ts';
+const CONTRACT = 'machinery/contract/component.ts';
 /** It declares what a kind is. */
 const RESOURCE = 'machinery/api/kind.ts';
 
@@ -32,7 +32,7 @@ export const ROOMS: readonly Room[] = [
     slug: 'client',
     title: 'The client',
     about: 'Requests to the API server: read, watch, create, change, delete.',
-    files: [RESOURCE, 'machinery/recorder.ts'],
+    files: [RESOURCE, 'machinery/events/recorder.ts'],
     names: [
       'Client', 'ResourceClient', 'PodClient', 'CallOptions', 'ListOptions',
       'WatchOptions', 'PatchOptions', 'DeleteOptions', 'Patch', 'Watch',
@@ -46,7 +46,7 @@ export const ROOMS: readonly Room[] = [
     about: 'A local copy that keeps itself up to date, and the queue of keys '
       + 'that are to be looked at.',
     files: [
-      'machinery/informer.ts', 'machinery/cache.ts', 'machinery/workqueue.ts',
+      'machinery/cache/informer.ts', 'machinery/cache/cache.ts', 'machinery/workqueue/workqueue.ts',
     ],
   },
   {

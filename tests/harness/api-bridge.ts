@@ -5,7 +5,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
 import type { Cluster, Effect, RealmEnd, Turn } from '#cluster';
-import type { HttpResponse } from '../../engine/machinery/component.ts';
+import type { HttpResponse }
+  from '../../engine/machinery/contract/component.ts';
 import { LoopbackServer, loopback } from './loopback-server.ts';
 
 /** What one request from outside hears. */

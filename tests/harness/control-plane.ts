@@ -25,14 +25,14 @@ import type { ApiError } from '../../engine/machinery/api/errors.ts';
 import { parseTime } from '../../engine/machinery/api/time.ts';
 import type {
   HttpRequest, HttpResponse,
-} from '../../engine/machinery/component.ts';
+} from '../../engine/machinery/contract/component.ts';
 import { createContext, createRecording } from
-  '../../engine/machinery/context.ts';
-import { createDisk } from '../../engine/machinery/disk-client.ts';
-import { createNetwork } from '../../engine/machinery/network.ts';
-import { apiErrors } from '../../engine/machinery/realm-errors.ts';
-import type { StoredEntry } from '../../engine/machinery/journal.ts';
-import type { ApiRequest } from '../../engine/machinery/request.ts';
+  '../../engine/machinery/context/context.ts';
+import { createDisk } from '../../engine/machinery/client/disk-client.ts';
+import { createNetwork } from '../../engine/machinery/client/network.ts';
+import { apiErrors } from '../../engine/machinery/client/realm-errors.ts';
+import type { StoredEntry } from '../../engine/machinery/contract/journal.ts';
+import type { ApiRequest } from '../../engine/machinery/contract/request.ts';
 import { further } from '../../engine/control-plane/apiserver/further.ts';
 import { KINDS } from './kinds.ts';
 

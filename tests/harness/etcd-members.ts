@@ -16,14 +16,14 @@ import { localRealm } from '../../engine/kernel/local-realm.ts';
 import { createRandom } from '../../engine/kernel/random.ts';
 import { Realm } from '../../engine/kernel/realm.ts';
 import { microsOf } from '../../engine/kernel/time.ts';
-import type { Network } from '../../engine/machinery/component.ts';
+import type { Network } from '../../engine/machinery/contract/component.ts';
 import { createContext, createRecording } from
-  '../../engine/machinery/context.ts';
-import { createDisk } from '../../engine/machinery/disk-client.ts';
+  '../../engine/machinery/context/context.ts';
+import { createDisk } from '../../engine/machinery/client/disk-client.ts';
 import type { RaftEntry, RecordedBody } from
-  '../../engine/machinery/journal.ts';
-import { createNetwork } from '../../engine/machinery/network.ts';
-import { apiErrors } from '../../engine/machinery/realm-errors.ts';
+  '../../engine/machinery/contract/journal.ts';
+import { createNetwork } from '../../engine/machinery/client/network.ts';
+import { apiErrors } from '../../engine/machinery/client/realm-errors.ts';
 
 interface Options {
   readonly size?: number;

@@ -8,7 +8,7 @@ import type { CallEffect, Effect, Input }
 import { Realm } from '../../engine/kernel/realm.ts';
 import { microsOf } from '../../engine/kernel/time.ts';
 import type { Millis } from '../../engine/kernel/time.ts';
-import { apiErrors } from '../../engine/machinery/realm-errors.ts';
+import { apiErrors } from '../../engine/machinery/client/realm-errors.ts';
 
 /** What an answer is when none comes. */
 export const SILENCE = Symbol('silence');

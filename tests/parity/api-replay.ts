@@ -5,7 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { ControlPlane } from '../harness/control-plane.ts';
-import type { HttpRequest } from '../../engine/machinery/component.ts';
+import type { HttpRequest } from '../../engine/machinery/contract/component.ts';
 
 export interface Exchange {
   readonly n: number;

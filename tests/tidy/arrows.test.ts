@@ -7,7 +7,7 @@ import { assertTidy, file, wholeTree } from './tree.ts';
 /** [importing file, what it imports] */
 const WRONG = [
   ['engine/kernel/clock.ts', '../machinery/journal.ts'],
-  ['engine/machinery/client.ts', '../control-plane/apiserver/index.ts'],
+  ['engine/machinery/client/client.ts', '../control-plane/apiserver/index.ts'],
   ['engine/node/kubelet/a.ts', '../container-runtime/index.ts'],
   ['engine/node/container-runtime/a.ts', '../kubelet/pleg.ts'],
   ['engine/control-plane/etcd/a.ts', '../apiserver/index.ts'],
@@ -35,7 +35,7 @@ const WRONG = [
 ] as const;
 
 const RIGHT = [
-  ['engine/machinery/client.ts', '../kernel/call.ts'],
+  ['engine/machinery/client/client.ts', '../kernel/call.ts'],
   ['engine/node/container-runtime/a.ts', '../kubelet/cri.ts'],
   ['engine/control-plane/etcd/a.ts', '../apiserver/store/storage.ts'],
   ['engine/control-plane/apiserver/verbs/a.ts', '../kinds/kind.ts'],

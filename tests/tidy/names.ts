@@ -58,7 +58,7 @@ const PROMISES = 'the engine is synchronous: write a generator process and '
 /** Where promises meet processes: the doors for asynchronous components. */
 const MAY_PROMISE = [
   'engine/kernel/',
-  'engine/machinery/component.ts',
+  'engine/machinery/contract/component.ts',
   'engine/cluster/',
 ];
 const FOLDERS = ['engine/', 'grader/', 'exercises/', 'examples/'];

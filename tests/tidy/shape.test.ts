@@ -8,7 +8,7 @@ test('finds names that say nothing and names in camel case', () => {
     file('engine/machinery/utils.ts'),
     file('grader/helpers/a.ts'),
     file('cli/runAll.ts'),
-    file('engine/machinery/leader-election.ts'),
+    file('engine/machinery/leader-election/leader-election.ts'),
     file('site/env.d.ts'),
     file('site/pages/[slug].ts'),
   ]);

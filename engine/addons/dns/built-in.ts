@@ -3,7 +3,7 @@
 // Upstream: nothing; a real cluster without CoreDNS has no names.
 
 import type { Process } from '../../kernel/process.ts';
-import type { ComponentContext } from '../../machinery/component.ts';
+import type { ComponentContext } from '../../machinery/contract/component.ts';
 import { SERVFAIL } from '../../machinery/dns/message.ts';
 import type { Question, Reply } from '../../machinery/dns/message.ts';
 import type { LookUpRequest, LookUpResult }

@@ -11,7 +11,7 @@ import {
   serviceaccounts, services,
 } from '../../machinery/api/resource.ts';
 import type { Resource } from '../../machinery/api/resource.ts';
-import type { ComponentContext } from '../../machinery/component.ts';
+import type { ComponentContext } from '../../machinery/contract/component.ts';
 import { CLUSTER_DNS, DNS_PORT } from '../../machinery/dns/message.ts';
 import { COREFILE } from './corefile.ts';
 

@@ -8,7 +8,8 @@ import { isApiError } from '../../machinery/api/errors.ts';
 import type { Key, Millis } from '../../machinery/api/meta.ts';
 import { configmaps } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Component, ServerContext } from '../../machinery/component.ts';
+import type { Component, ServerContext }
+  from '../../machinery/contract/component.ts';
 import { CLUSTER_DOMAIN, DNS_PORT, isWithin, NODE_DNS, SERVFAIL }
   from '../../machinery/dns/message.ts';
 import type { Query, Question, Reply, Response }

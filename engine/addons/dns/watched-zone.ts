@@ -10,10 +10,11 @@ import { endpointslices, namespaces, services }
   from '../../machinery/api/resource.ts';
 import { parseTime } from '../../machinery/api/time.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Index } from '../../machinery/cache.ts';
-import type { Clock, ComponentContext } from '../../machinery/component.ts';
+import type { Index } from '../../machinery/cache/cache.ts';
+import type { Clock, ComponentContext }
+  from '../../machinery/contract/component.ts';
 import type { Reply } from '../../machinery/dns/message.ts';
-import type { Informer } from '../../machinery/informer.ts';
+import type { Informer } from '../../machinery/cache/informer.ts';
 import { labelsOf } from './answer.ts';
 import type { Zone } from './answer.ts';
 

@@ -6,8 +6,8 @@
 import { fromBase64 } from '../../machinery/api/base64.ts';
 import type { Ingress } from '../../machinery/api/ingress.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Lister } from '../../machinery/informer.ts';
-import { coversHost } from '../../machinery/ingress-names.ts';
+import type { Lister } from '../../machinery/cache/informer.ts';
+import { coversHost } from '../../machinery/contract/ingress-names.ts';
 import type { IngressStep } from '../../machinery/packets/ingress-hop.ts';
 import type { Server } from './routes.ts';
 import { namesIn } from './x509.ts';

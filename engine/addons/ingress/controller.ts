@@ -9,7 +9,7 @@ import type { Key } from '../../machinery/api/meta.ts';
 import {
   endpointslices, ingressclasses, ingresses, pods, secrets, services,
 } from '../../machinery/api/resource.ts';
-import type { ServerContext } from '../../machinery/component.ts';
+import type { ServerContext } from '../../machinery/contract/component.ts';
 import type { Delivery, ServedMessage }
   from '../../machinery/packets/packet.ts';
 import { Certificates } from './certificates.ts';

@@ -8,7 +8,7 @@ import { defined } from '../../machinery/api/defined.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
 import type { Ingress } from '../../machinery/api/ingress.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
-import type { ServerContext } from '../../machinery/component.ts';
+import type { ServerContext } from '../../machinery/contract/component.ts';
 import type { NetworkHop } from '../../machinery/packets/hops.ts';
 import { after } from '../../machinery/packets/packet.ts';
 import type { Delivery, Packet } from '../../machinery/packets/packet.ts';

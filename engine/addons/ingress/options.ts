@@ -5,10 +5,11 @@
 import type { ApiObject, Key } from '../../machinery/api/meta.ts';
 import type { Ingress, IngressClass } from '../../machinery/api/ingress.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Lister } from '../../machinery/informer.ts';
+import type { Lister } from '../../machinery/cache/informer.ts';
 import { isIngressImage, NGINX_PREFIX, OLD_CLASS }
-  from '../../machinery/ingress-names.ts';
-import type { NGINX_ANNOTATIONS } from '../../machinery/ingress-names.ts';
+  from '../../machinery/contract/ingress-names.ts';
+import type { NGINX_ANNOTATIONS }
+  from '../../machinery/contract/ingress-names.ts';
 
 export interface ControllerOptions {
   /** Value of `spec.controller` in the classes that it serves. */

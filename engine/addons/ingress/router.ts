@@ -8,7 +8,7 @@ import type { Process } from '../../kernel/process.ts';
 import { defined } from '../../machinery/api/defined.ts';
 import type { Ingress } from '../../machinery/api/ingress.ts';
 import { keyOf } from '../../machinery/api/key.ts';
-import { coversHost } from '../../machinery/ingress-names.ts';
+import { coversHost } from '../../machinery/contract/ingress-names.ts';
 import type { IngressHop, IngressStep }
   from '../../machinery/packets/ingress-hop.ts';
 import { after } from '../../machinery/packets/packet.ts';

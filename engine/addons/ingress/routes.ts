@@ -7,7 +7,7 @@
 import type { HTTPIngressPath, Ingress, IngressBackend }
   from '../../machinery/api/ingress.ts';
 import { keyOf } from '../../machinery/api/key.ts';
-import { wildcardOf } from '../../machinery/ingress-names.ts';
+import { wildcardOf } from '../../machinery/contract/ingress-names.ts';
 import type { IngressMatch } from '../../machinery/packets/ingress-hop.ts';
 import { annotationOf, byAge } from './options.ts';
 

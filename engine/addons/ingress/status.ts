@@ -13,8 +13,8 @@ import type { ApiObject, Key } from '../../machinery/api/meta.ts';
 import { ingressclasses, ingresses, pods, services }
   from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { ComponentContext } from '../../machinery/component.ts';
-import type { Informer } from '../../machinery/informer.ts';
+import type { ComponentContext } from '../../machinery/contract/component.ts';
+import type { Informer } from '../../machinery/cache/informer.ts';
 import { byAge, isControllerPod, optionsOf, serves } from './options.ts';
 
 export function publishAddresses(ctx: ComponentContext, node: string): void {

@@ -7,9 +7,9 @@ import { isEndpointReady, serviceOf }
 import type { EndpointSlice } from '../../machinery/api/endpoint-slice.ts';
 import { endpointslices, services } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Index } from '../../machinery/cache.ts';
-import type { ComponentContext } from '../../machinery/component.ts';
-import type { Lister } from '../../machinery/informer.ts';
+import type { Index } from '../../machinery/cache/cache.ts';
+import type { ComponentContext } from '../../machinery/contract/component.ts';
+import type { Lister } from '../../machinery/cache/informer.ts';
 import type { IngressMatch } from '../../machinery/packets/ingress-hop.ts';
 
 export interface Upstream {

@@ -16,14 +16,14 @@ import {
 } from '../../machinery/api/resource.ts';
 import type { StorageClass } from '../../machinery/api/storagev1.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { doubled } from '../../machinery/backoff.ts';
+import { doubled } from '../../machinery/base/backoff.ts';
 import type { Component, ComponentContext, ReconcileResult }
-  from '../../machinery/component.ts';
-import { referenceTo } from '../../machinery/event-reference.ts';
-import type { Informer } from '../../machinery/informer.ts';
+  from '../../machinery/contract/component.ts';
+import { referenceTo } from '../../machinery/events/event-reference.ts';
+import type { Informer } from '../../machinery/cache/informer.ts';
 import {
   ASKED_OF, classNameOf, LOCAL_PATH, PROVISIONED_BY, SELECTED_NODE, storageOf,
-} from '../../machinery/volume-claims.ts';
+} from '../../machinery/volumes/claim-matching.ts';
 
 const FOLDER = '/var/local-path-provisioner';
 const HOSTNAME = 'kubernetes.io/hostname';

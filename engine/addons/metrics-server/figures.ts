@@ -9,8 +9,9 @@ import { bytesText, milliValue, wholeValue }
   from '../../machinery/api/quantity.ts';
 import { formatTime } from '../../machinery/api/time.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { CPU_WINDOW_MS } from '../../machinery/container-stats.ts';
-import type { ContainerStats } from '../../machinery/container-stats.ts';
+import { CPU_WINDOW_MS } from '../../machinery/contract/container-stats.ts';
+import type { ContainerStats }
+  from '../../machinery/contract/container-stats.ts';
 
 /** Least time that a container must have been measured for. */
 const LEAST_MS: Millis = 10_000;

@@ -12,9 +12,11 @@ import { keyOf } from '../../machinery/api/key.ts';
 import type { Key, List, Millis, NodeName } from '../../machinery/api/meta.ts';
 import { parseTime } from '../../machinery/api/time.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Message, ServerContext } from '../../machinery/component.ts';
-import { CPU_WINDOW_MS } from '../../machinery/container-stats.ts';
-import type { ContainerStats } from '../../machinery/container-stats.ts';
+import type { Message, ServerContext }
+  from '../../machinery/contract/component.ts';
+import { CPU_WINDOW_MS } from '../../machinery/contract/container-stats.ts';
+import type { ContainerStats }
+  from '../../machinery/contract/container-stats.ts';
 import { chosenUsage, measuredUsage, nodeMetrics } from './figures.ts';
 import type { Metrics, Moment } from './figures.ts';
 

@@ -11,8 +11,8 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import { KEEPALIVE_MICROS } from '../../kernel/network.ts';
 import { MICROS_PER_SECOND } from '../../kernel/time.ts';
 import type { Micros } from '../../kernel/time.ts';
-import type { HttpResponse } from '../../machinery/component.ts';
-import type { EntryBody } from '../../machinery/journal.ts';
+import type { HttpResponse } from '../../machinery/contract/component.ts';
+import type { EntryBody } from '../../machinery/contract/journal.ts';
 
 const CHECK_MICROS: Micros = 2 * MICROS_PER_SECOND;
 /** Number of checks in a row that a server fails before it is taken out. */

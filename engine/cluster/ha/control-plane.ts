@@ -8,9 +8,9 @@ import type { ApiServerContext } from '../../control-plane/apiserver/index.ts';
 import { etcdMember } from '../../control-plane/etcd/index.ts';
 import type { InstanceSpec } from '../../kernel/instance.ts';
 import type * as coordinationv1 from '../../machinery/api/coordinationv1.ts';
-import type { Component } from '../../machinery/component.ts';
-import { elected } from '../../machinery/elected.ts';
-import type { RecordedBody } from '../../machinery/journal.ts';
+import type { Component } from '../../machinery/contract/component.ts';
+import { elected } from '../../machinery/leader-election/run-when-leading.ts';
+import type { RecordedBody } from '../../machinery/contract/journal.ts';
 import { nodeAddress } from '../../machinery/packets/addresses.ts';
 import { Balancer } from './apiserver-balancer.ts';
 import { completed, controlPlaneNode, machineNames }

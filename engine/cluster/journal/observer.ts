@@ -12,9 +12,9 @@ import type {
 import { keyOf } from '../../machinery/api/key.ts';
 import type {
   EntryBody, RecordedBody, SawEntry,
-} from '../../machinery/journal.ts';
-import type { HttpResponse } from '../../machinery/component.ts';
-import type { ApiRequest } from '../../machinery/request.ts';
+} from '../../machinery/contract/journal.ts';
+import type { HttpResponse } from '../../machinery/contract/component.ts';
+import type { ApiRequest } from '../../machinery/contract/request.ts';
 import { Recent } from './recent.ts';
 import { anyHttpRequestOf, apiRequestOf, fieldsOf, textOf }
   from '../untrusted.ts';

@@ -7,12 +7,13 @@
 import type { Process } from '../../kernel/process.ts';
 import type {
   HttpRequest, HttpResponse, Peer, ServerContext,
-} from '../../machinery/component.ts';
+} from '../../machinery/contract/component.ts';
 import { ApiError } from '../../machinery/api/errors.ts';
 import { randomSuffix } from '../../machinery/api/names.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { textOf } from '../../machinery/flags.ts';
-import type { ApiMessage, ApiRequest } from '../../machinery/request.ts';
+import { textOf } from '../../machinery/contract/flags.ts';
+import type { ApiMessage, ApiRequest }
+  from '../../machinery/contract/request.ts';
 import { cachedReads } from './verbs/admission-reads.ts';
 import { Births } from './verbs/births.ts';
 import { Bookmarks } from './cache/bookmarks.ts';

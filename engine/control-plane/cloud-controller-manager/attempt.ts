@@ -3,7 +3,7 @@
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
-import type { ComponentContext } from '../../machinery/component.ts';
+import type { ComponentContext } from '../../machinery/contract/component.ts';
 
 /** Logs a failed request as "error DOING: …", and goes on. */
 export function* attempt(

@@ -6,7 +6,8 @@ import type { Call } from '../../kernel/call.ts';
 import { keyOf } from '../../machinery/api/key.ts';
 import type { Millis, NodeName } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { ComponentContext, Network } from '../../machinery/component.ts';
+import type { ComponentContext, Network }
+  from '../../machinery/contract/component.ts';
 
 /** Names of the loops, as `--controllers` has them upstream. */
 export const CLOUD_LOOPS = [

@@ -10,7 +10,7 @@ import { isApiError } from '../../machinery/api/errors.ts';
 import { nodes } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { SHUTDOWN } from '../../machinery/api/well-known.ts';
-import { durationOf } from '../../machinery/flags.ts';
+import { durationOf } from '../../machinery/contract/flags.ts';
 import { attempt } from './attempt.ts';
 import type { CloudContext } from './cloud.ts';
 

@@ -10,7 +10,7 @@ import { nodes } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { REGION, UNINITIALIZED, ZONE }
   from '../../machinery/api/well-known.ts';
-import type { Informer } from '../../machinery/informer.ts';
+import type { Informer } from '../../machinery/cache/informer.ts';
 import { attempt } from './attempt.ts';
 import type { CloudContext, InstanceMetadata } from './cloud.ts';
 

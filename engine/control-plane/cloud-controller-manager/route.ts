@@ -9,9 +9,9 @@ import { conditionOf } from '../../machinery/api/conditions.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
 import { nodes } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { durationOf } from '../../machinery/flags.ts';
-import type { Lister } from '../../machinery/informer.ts';
-import { parallelize } from '../../machinery/parallelize.ts';
+import { durationOf } from '../../machinery/contract/flags.ts';
+import type { Lister } from '../../machinery/cache/informer.ts';
+import { parallelize } from '../../machinery/workqueue/parallelize.ts';
 import { attempt } from './attempt.ts';
 import type { CloudContext, Route } from './cloud.ts';
 

@@ -14,10 +14,10 @@ import { keyOf } from '../../machinery/api/key.ts';
 import type { Key, Millis } from '../../machinery/api/meta.ts';
 import { nodes, services } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { doubled } from '../../machinery/backoff.ts';
-import type { ReconcileResult } from '../../machinery/component.ts';
-import type { Informer } from '../../machinery/informer.ts';
-import type { Workqueue } from '../../machinery/workqueue.ts';
+import { doubled } from '../../machinery/base/backoff.ts';
+import type { ReconcileResult } from '../../machinery/contract/component.ts';
+import type { Informer } from '../../machinery/cache/informer.ts';
+import type { Workqueue } from '../../machinery/workqueue/workqueue.ts';
 import type { CloudContext } from './cloud.ts';
 import {
   FINALIZER, hasFinalizer, isIncluded, isTarget, needsCleanup, needsUpdate,

@@ -3,7 +3,7 @@
 // each has informers and a process of its own, so that each can be replaced.
 
 import type { Resource } from '../../machinery/api/resource.ts';
-import type { Component } from '../../machinery/component.ts';
+import type { Component } from '../../machinery/contract/component.ts';
 import { deploymentController } from './deployment/deployment.ts';
 import { endpointSliceController } from './endpoints/endpoint-slice.ts';
 import { endpointsController } from './endpoints/endpoints.ts';

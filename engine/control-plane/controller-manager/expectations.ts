@@ -2,7 +2,7 @@
 // own writes have come back, what it sees is older than what it did.
 // Upstream: pkg/controller/controller_utils.go ControllerExpectations. Same.
 
-import type { Clock } from '../../machinery/component.ts';
+import type { Clock } from '../../machinery/contract/component.ts';
 import type { Key, Millis } from '../../machinery/api/meta.ts';
 
 /** After so long a lost event is likelier than a late one. */

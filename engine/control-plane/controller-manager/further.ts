@@ -4,7 +4,7 @@
 import { groupResource, horizontalpodautoscalers }
   from '../../machinery/api/resource.ts';
 import type { Resource } from '../../machinery/api/resource.ts';
-import type { Component } from '../../machinery/component.ts';
+import type { Component } from '../../machinery/contract/component.ts';
 import { cronJobController } from './cronjob/cronjob.ts';
 import { daemonSetController } from './daemonset/daemonset.ts';
 import { disruptionController } from './disruption/disruption.ts';

@@ -6,7 +6,7 @@
 
 import { keyOf } from '../../machinery/api/key.ts';
 import type { ApiObject, Key } from '../../machinery/api/meta.ts';
-import type { Lister } from '../../machinery/informer.ts';
+import type { Lister } from '../../machinery/cache/informer.ts';
 
 type Cache = Pick<Lister<ApiObject>, 'get'>;
 type Write = readonly [written: ApiObject, cache: Cache];

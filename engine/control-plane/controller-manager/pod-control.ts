@@ -13,7 +13,7 @@ import { keyOf } from '../../machinery/api/key.ts';
 import type { ApiObject, New } from '../../machinery/api/meta.ts';
 import { ownerReferenceTo } from '../../machinery/api/owners.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Client } from '../../machinery/component.ts';
+import type { Client } from '../../machinery/contract/component.ts';
 import type { Expectations } from './expectations.ts';
 
 /** The outcome of one request: its error, or undefined if it succeeded. */

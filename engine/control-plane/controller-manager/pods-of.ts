@@ -11,10 +11,10 @@ import { controllerOf } from '../../machinery/api/owners.ts';
 import { pods } from '../../machinery/api/resource.ts';
 import { matches } from '../../machinery/api/selectors.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Index } from '../../machinery/cache.ts';
+import type { Index } from '../../machinery/cache/cache.ts';
 import type { ComponentContext, PodClient }
-  from '../../machinery/component.ts';
-import type { Informer } from '../../machinery/informer.ts';
+  from '../../machinery/contract/component.ts';
+import type { Informer } from '../../machinery/cache/informer.ts';
 
 /** Callbacks for changes of Pods; each gets the key of the Pod's owner. */
 export interface PodNews {

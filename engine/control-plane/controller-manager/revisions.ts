@@ -11,8 +11,8 @@ import { templateHash } from '../../machinery/api/hash.ts';
 import { keyOf } from '../../machinery/api/key.ts';
 import { controllerOf, ownerReferenceTo } from '../../machinery/api/owners.ts';
 import { controllerrevisions } from '../../machinery/api/resource.ts';
-import type { ComponentContext } from '../../machinery/component.ts';
-import type { Informer } from '../../machinery/informer.ts';
+import type { ComponentContext } from '../../machinery/contract/component.ts';
+import type { Informer } from '../../machinery/cache/informer.ts';
 
 /** The label by which a Pod says of which revision it is. */
 export const POD_HASH = 'controller-revision-hash';

@@ -3,8 +3,8 @@
 
 import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../../kernel/time.ts';
-import type { Clock } from '../../machinery/component.ts';
-import { Signal } from '../../machinery/signal.ts';
+import type { Clock } from '../../machinery/contract/component.ts';
+import { Signal } from '../../machinery/base/signal.ts';
 
 interface Waiting<T> {
   readonly over: Signal;

@@ -8,7 +8,7 @@
 import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../../kernel/time.ts';
 import { ApiError } from '../../machinery/api/errors.ts';
-import type { ServerStream } from '../../machinery/component.ts';
+import type { ServerStream } from '../../machinery/contract/component.ts';
 import type {
   LeaseId, StorageAnswer, WatchRequest,
 } from '../apiserver/store/storage.ts';

@@ -5,8 +5,8 @@
 import type { Process } from '../../kernel/process.ts';
 import type {
   Peer, Recording, ServerContext, Timer,
-} from '../../machinery/component.ts';
-import type { Disk } from '../../machinery/disk.ts';
+} from '../../machinery/contract/component.ts';
+import type { Disk } from '../../machinery/contract/disk.ts';
 import type {
   LeaseId, StorageAnswer, StorageRequest, TxnRequest,
 } from '../apiserver/store/storage.ts';

@@ -3,7 +3,7 @@
 // use one address.
 
 import type { Process } from '../../kernel/process.ts';
-import type { Peer } from '../../machinery/component.ts';
+import type { Peer } from '../../machinery/contract/component.ts';
 import type {
   StorageAnswer, StorageRequest,
 } from '../apiserver/store/storage.ts';

@@ -5,10 +5,11 @@
 import { assert } from '../../kernel/assert.ts';
 import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../../kernel/time.ts';
-import type { ComponentContext, Recording } from '../../machinery/component.ts';
-import type { Disk } from '../../machinery/disk.ts';
-import type { SendingNetwork } from '../../machinery/network.ts';
-import { Signal } from '../../machinery/signal.ts';
+import type { ComponentContext, Recording }
+  from '../../machinery/contract/component.ts';
+import type { Disk } from '../../machinery/contract/disk.ts';
+import type { SendingNetwork } from '../../machinery/client/network.ts';
+import { Signal } from '../../machinery/base/signal.ts';
 import { Raft } from './raft/index.ts';
 import type { Entry, Read, Snapshot, Status, Stored } from './raft/index.ts';
 import { save } from './raft-storage.ts';

@@ -3,7 +3,7 @@
 // the file's first record, so that one replacement changes both.
 
 import type { Call } from '../../kernel/call.ts';
-import type { Disk } from '../../machinery/disk.ts';
+import type { Disk } from '../../machinery/contract/disk.ts';
 import type {
   Ballot, Entry, Index, Membership, Ready, Snapshot, Stored,
 } from './raft/index.ts';

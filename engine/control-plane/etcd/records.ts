@@ -3,7 +3,7 @@
 // repair.go). Same CRC-32C and the same two verdicts; different: a sum covers
 // its own record alone, and is worked out when the record becomes text.
 
-import type { Disk } from '../../machinery/disk.ts';
+import type { Disk } from '../../machinery/contract/disk.ts';
 
 /** Record as its writer hands it to the disk. It stays a frozen value there,
  *  which nothing can damage, until a fault or a port makes text of it. */

@@ -7,9 +7,9 @@ import { copyOf } from '../../kernel/copy.ts';
 import type { Mutable } from '../../kernel/copy.ts';
 import type {
   ComponentContext, Recording, ServerStream,
-} from '../../machinery/component.ts';
+} from '../../machinery/contract/component.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
-import type { StoredEntry } from '../../machinery/journal.ts';
+import type { StoredEntry } from '../../machinery/contract/journal.ts';
 import type {
   LeaseId, Origin, RangeRequest, StorageAnswer, StoreStatus, TxnRequest,
   WatchRequest,

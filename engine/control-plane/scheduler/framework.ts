@@ -7,7 +7,7 @@
 
 import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../../kernel/time.ts';
-import type { ComponentContext } from '../../machinery/component.ts';
+import type { ComponentContext } from '../../machinery/contract/component.ts';
 import type { Change } from './changes.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { Nominations } from './nominations.ts';

@@ -4,7 +4,7 @@
 // Upstream: the same scheduler; DefaultSelector of
 // pkg/scheduler/framework/plugins/helper/spread.go names these kinds.
 
-import type { CheckedComponent } from '../../machinery/flags.ts';
+import type { CheckedComponent } from '../../machinery/contract/flags.ts';
 import {
   poddisruptionbudgets, WORKLOADS,
 } from '../../machinery/api/resource.ts';

@@ -10,8 +10,8 @@ import { poddisruptionbudgets, pods } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type {
   Component, ComponentContext,
-} from '../../machinery/component.ts';
-import type { Informer } from '../../machinery/informer.ts';
+} from '../../machinery/contract/component.ts';
+import type { Informer } from '../../machinery/cache/informer.ts';
 import type {
   FilterPlugin, NodeFilter, PluginHost, Profile, Rejection, ScorePlugin,
   Snapshot,

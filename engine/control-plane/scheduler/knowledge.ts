@@ -7,8 +7,8 @@ import { controllerOf } from '../../machinery/api/owners.ts';
 import * as resources from '../../machinery/api/resource.ts';
 import type { Resource } from '../../machinery/api/resource.ts';
 import { matchesLabels, podSelectorOf } from '../../machinery/api/selectors.ts';
-import type { ComponentContext } from '../../machinery/component.ts';
-import type { Informer } from '../../machinery/informer.ts';
+import type { ComponentContext } from '../../machinery/contract/component.ts';
+import type { Informer } from '../../machinery/cache/informer.ts';
 import type { Knowledge } from './profile.ts';
 
 export interface Known extends Knowledge {

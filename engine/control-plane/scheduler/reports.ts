@@ -6,7 +6,7 @@
 import { conditionOf } from '../../machinery/api/conditions.ts';
 import { keyOf } from '../../machinery/api/key.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { ComponentContext } from '../../machinery/component.ts';
+import type { ComponentContext } from '../../machinery/contract/component.ts';
 
 export interface Report {
   /** Unschedulable: no node will do. SchedulerError: something went wrong. */

@@ -11,9 +11,9 @@ import type { Resource } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type {
   Component, ComponentContext, ListOptions,
-} from '../../machinery/component.ts';
-import type { Informer } from '../../machinery/informer.ts';
-import type { Workqueue } from '../../machinery/workqueue.ts';
+} from '../../machinery/contract/component.ts';
+import type { Informer } from '../../machinery/cache/informer.ts';
+import type { Workqueue } from '../../machinery/workqueue/workqueue.ts';
 import { Binder, schedulerError } from './binding.ts';
 import type { Unbound } from './binding.ts';
 import { Cache } from './cache.ts';

@@ -5,8 +5,9 @@
 import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../../kernel/time.ts';
 import { formatDuration } from '../../machinery/api/duration.ts';
-import type { ComponentContext, Timer } from '../../machinery/component.ts';
-import type { Workqueue } from '../../machinery/workqueue.ts';
+import type { ComponentContext, Timer }
+  from '../../machinery/contract/component.ts';
+import type { Workqueue } from '../../machinery/workqueue/workqueue.ts';
 import type { Rejection } from './framework.ts';
 import type { PodInfo } from './pod-info.ts';
 

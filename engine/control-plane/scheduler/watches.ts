@@ -5,7 +5,7 @@
 import { keyOf } from '../../machinery/api/key.ts';
 import { isFinished, isTerminating } from '../../machinery/api/pods.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Informer } from '../../machinery/informer.ts';
+import type { Informer } from '../../machinery/cache/informer.ts';
 import type { Cache } from './cache.ts';
 import { nodeChange, podAspects } from './changes.ts';
 import type { Change } from './changes.ts';

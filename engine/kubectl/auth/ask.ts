@@ -5,7 +5,7 @@ import type { Call } from '../../kernel/call.ts';
 import type { ApiObject, New } from '../../machinery/api/meta.ts';
 import { apiVersionOf } from '../../machinery/api/resource.ts';
 import type { Resource } from '../../machinery/api/resource.ts';
-import type { Client } from '../../machinery/component.ts';
+import type { Client } from '../../machinery/contract/component.ts';
 
 export function ask<T extends ApiObject>(
   client: Client,

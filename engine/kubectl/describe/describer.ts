@@ -2,7 +2,7 @@
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
-import type { Client } from '../../machinery/component.ts';
+import type { Client } from '../../machinery/contract/component.ts';
 import type { Sheet } from './sheet.ts';
 
 /** What a describer may read beside the object itself. */

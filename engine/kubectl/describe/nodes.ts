@@ -9,7 +9,7 @@ import { leases, pods } from '../../machinery/api/resource.ts';
 import { amountText, podLimits } from '../../machinery/api/usage.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { LEASE_NAMESPACE } from '../../machinery/api/well-known.ts';
-import type { Client } from '../../machinery/component.ts';
+import type { Client } from '../../machinery/contract/component.ts';
 import type { Describer } from './describer.ts';
 import {
   longTime, NONE, since, UNSET, writeAmounts, writeLabels,

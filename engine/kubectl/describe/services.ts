@@ -9,7 +9,7 @@ import type * as networkingv1 from '../../machinery/api/networkingv1.ts';
 import { endpointslices, services } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { SERVICE_NAME } from '../../machinery/api/well-known.ts';
-import type { Client } from '../../machinery/component.ts';
+import type { Client } from '../../machinery/contract/component.ts';
 import type { Describer } from './describer.ts';
 import {
   annotationLines, NONE, pairs, pairsText, UNSET, writeLabels, writeName,

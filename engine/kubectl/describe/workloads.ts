@@ -13,7 +13,7 @@ import { pods, replicasets } from '../../machinery/api/resource.ts';
 import { selectorText } from '../../machinery/api/selectors.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { HASH_LABEL } from '../../machinery/api/well-known.ts';
-import type { Client } from '../../machinery/component.ts';
+import type { Client } from '../../machinery/contract/component.ts';
 import type { Describer } from './describer.ts';
 import {
   annotationLines, bracketed, longTime, NONE, pairs, pairsText,

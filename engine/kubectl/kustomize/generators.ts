@@ -11,7 +11,7 @@ import { itemOf, kindOf, textAt } from './item.ts';
 import type { Item } from './item.ts';
 import { listAt, textsAt } from './kustomization.ts';
 import type { Place } from './kustomization.ts';
-import { sha256 } from '../../machinery/sha256.ts';
+import { sha256 } from '../../machinery/formats/sha256.ts';
 
 export function generated(
   place: Place,

@@ -5,8 +5,8 @@
 import { Composer, LineCounter, Parser } from 'yaml';
 import type { CST } from 'yaml';
 import { deepFreeze } from '../../kernel/freeze.ts';
-import { remembering } from '../../machinery/memo.ts';
-import { wellFormed } from '../../machinery/well-formed.ts';
+import { remembering } from '../../machinery/base/memo.ts';
+import { wellFormed } from '../../machinery/base/well-formed-string.ts';
 import { splitJson } from './json-stream.ts';
 import { tokensOf } from './quoted-lines.ts';
 import { YamlProblem, YamlReader } from './yaml-reader.ts';

@@ -1,7 +1,7 @@
 // JSON values that stand one after another, as jq prints them.
 // Upstream: encoding/json Decoder. Same values.
 
-import { wellFormed } from '../../machinery/well-formed.ts';
+import { wellFormed } from '../../machinery/base/well-formed-string.ts';
 import { YamlProblem } from './yaml-reader.ts';
 
 /** Matches an escape for half a surrogate pair, which may lack the other. */

@@ -5,7 +5,7 @@
 
 import { isAlias, isMap, isScalar, isSeq, Scalar } from 'yaml';
 import type { Alias, YAMLMap, YAMLSeq } from 'yaml';
-import { wellFormed } from '../../machinery/well-formed.ts';
+import { wellFormed } from '../../machinery/base/well-formed-string.ts';
 import { plainValue } from './plain-scalar.ts';
 
 /** An unreadable document; the message is kubectl's. */

@@ -5,7 +5,7 @@ import type { Process } from '../../kernel/process.ts';
 import { parseDuration } from '../../machinery/api/duration.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
 import { REVISION } from '../../machinery/api/well-known.ts';
-import { Signal } from '../../machinery/signal.ts';
+import { Signal } from '../../machinery/base/signal.ts';
 import { flagOf, isOn } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
 import { wholeNumber } from '../flag-values.ts';

@@ -3,9 +3,9 @@
 // what is equal stays in the server's order.
 
 import { isQuantity, milliValue } from '../../machinery/api/quantity.ts';
-import { findAll } from '../../machinery/json-path-values.ts';
-import { parseTemplate } from '../../machinery/json-path.ts';
-import type { Part } from '../../machinery/json-path.ts';
+import { findAll } from '../../machinery/formats/json-path-values.ts';
+import { parseTemplate } from '../../machinery/formats/json-path.ts';
+import type { Part } from '../../machinery/formats/json-path.ts';
 import { UsageError } from '../errors.ts';
 import { goText } from '../go-text.ts';
 

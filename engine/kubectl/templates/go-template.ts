@@ -2,7 +2,7 @@
 // and a few functions. Upstream: text/template and cli-runtime's functions.
 // Fewer functions; complaints name what is not there.
 
-import { unquoted } from '../../machinery/json-path.ts';
+import { unquoted } from '../../machinery/formats/json-path.ts';
 import { FUNCTIONS, problem } from './functions.ts';
 
 export type Operand =

@@ -1,7 +1,7 @@
 // What `-o` can be told to print of objects: paths and templates.
 
 export { relaxedPath, sortedBy } from './columns.ts';
-export { findAll } from '../../machinery/json-path-values.ts';
-export type { Part } from '../../machinery/json-path.ts';
+export { findAll } from '../../machinery/formats/json-path-values.ts';
+export type { Part } from '../../machinery/formats/json-path.ts';
 export { outputOf } from './printers.ts';
 export type { Output } from './printers.ts';

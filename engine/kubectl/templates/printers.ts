@@ -4,8 +4,8 @@
 // command line, because there are no files, and what went wrong with one is
 // told without the whole object.
 
-import { findAll } from '../../machinery/json-path-values.ts';
-import { parseTemplate } from '../../machinery/json-path.ts';
+import { findAll } from '../../machinery/formats/json-path-values.ts';
+import { parseTemplate } from '../../machinery/formats/json-path.ts';
 import { flagOf, isOn } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';
 import { UsageError } from '../errors.ts';

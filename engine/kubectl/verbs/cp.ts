@@ -4,7 +4,7 @@
 
 import type { Process } from '../../kernel/process.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { ExecOutcome } from '../../machinery/component.ts';
+import type { ExecOutcome } from '../../machinery/contract/component.ts';
 import { flagOf } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
 import type { Invocation, Verb } from '../invocation.ts';

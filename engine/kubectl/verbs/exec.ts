@@ -6,7 +6,7 @@ import { isApiError } from '../../machinery/api/errors.ts';
 import { keyOf } from '../../machinery/api/key.ts';
 import { isFinished } from '../../machinery/api/pods.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { ExecOutcome } from '../../machinery/component.ts';
+import type { ExecOutcome } from '../../machinery/contract/component.ts';
 import { flagOf, isOn } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
 import type { Invocation, Verb } from '../invocation.ts';

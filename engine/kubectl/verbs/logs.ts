@@ -12,7 +12,8 @@ import type { ApiError } from '../../machinery/api/errors.ts';
 import { keyOf } from '../../machinery/api/key.ts';
 import type { Key } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { LogOptions, LogOutcome } from '../../machinery/component.ts';
+import type { LogOptions, LogOutcome }
+  from '../../machinery/contract/component.ts';
 import { parseTime } from '../../machinery/api/time.ts';
 import { flagOf, isOn } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';

@@ -14,9 +14,9 @@ import type { Delivery, Packet } from '../../machinery/packets/packet.ts';
 import { sandboxIsGone } from '../../machinery/packets/port-forward.ts';
 import type { PortForwardOptions }
   from '../../machinery/packets/port-forward.ts';
-import type { ApiMessage } from '../../machinery/request.ts';
-import { Signal } from '../../machinery/signal.ts';
-import { API } from '../../machinery/transport.ts';
+import type { ApiMessage } from '../../machinery/contract/request.ts';
+import { Signal } from '../../machinery/base/signal.ts';
+import { API } from '../../machinery/client/transport.ts';
 import { flagOf } from '../arguments.ts';
 import { UsageError, misuse } from '../errors.ts';
 import { forwardedPort } from '../forwarded-ports.ts';

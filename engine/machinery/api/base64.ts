@@ -1,7 +1,7 @@
 // Base64 of texts. Upstream: encoding/base64. Different: UTF-8 is decoded, so
 // that a Secret's value can be printed.
 
-import { wellFormed } from '../well-formed.ts';
+import { wellFormed } from '../base/well-formed-string.ts';
 
 const DIGITS
   = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';

@@ -1,7 +1,7 @@
 // What an image's name means in full.
 // Upstream: distribution/reference ParseDockerRef. Same.
 
-import { remembering } from '../memo.ts';
+import { remembering } from '../base/memo.ts';
 
 const LIBRARY = 'docker.io/library/';
 

@@ -5,7 +5,7 @@
 // finer than a thousandth. Upstream knows billionths, but the API server
 // rounds every amount of a resource up to thousandths, as is done here.
 
-import { remembering } from '../memo.ts';
+import { remembering } from '../base/memo.ts';
 
 type Family = 'decimal' | 'binary' | 'exponent';
 

@@ -4,7 +4,7 @@
 
 import { badRequest } from './errors.ts';
 import type { ApiObject, LabelSelector } from './meta.ts';
-import { remembering } from '../memo.ts';
+import { remembering } from '../base/memo.ts';
 import { parseRequirements, SelectorProblem } from './selector-parser.ts';
 import type { Requirement } from './selector-parser.ts';
 

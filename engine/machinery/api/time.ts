@@ -2,7 +2,7 @@
 // a realm. Upstream: apimachinery/pkg/apis/meta/v1 Time and MicroTime. Same
 // text; different: only UTC is written.
 
-import { remembering } from '../memo.ts';
+import { remembering } from '../base/memo.ts';
 
 const MS_PER_DAY = 86_400_000;
 const PATTERN = new RegExp('^(\\d{4})-(\\d\\d)-(\\d\\d)[Tt](\\d\\d):(\\d\\d)'

@@ -3,7 +3,7 @@
 // with its request, and the reply for all that the client learns.
 
 import type { Key, Millis, Protocol } from '../api/meta.ts';
-import type { Message } from '../component.ts';
+import type { Message } from '../contract/component.ts';
 import type { NetworkHop } from './hops.ts';
 
 export interface Packet {

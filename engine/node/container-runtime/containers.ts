@@ -8,7 +8,7 @@ import type { Process } from '../../kernel/process.ts';
 import { defined } from '../../machinery/api/defined.ts';
 import { ApiError, isApiError } from '../../machinery/api/errors.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
-import type { ServerContext } from '../../machinery/component.ts';
+import type { ServerContext } from '../../machinery/contract/component.ts';
 import type {
   ContainerConfig, ContainerId, ContainerStatus, ExecCommand, ExecResult,
   Image, LogPart, LogQuery, Sandbox, SandboxId,

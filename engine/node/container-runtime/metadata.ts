@@ -3,7 +3,7 @@
 // CRI plugin's checkpoints. Different: a log of records, of which the last
 // for an id counts; and it is made durable a little later, in one go.
 
-import type { Disk } from '../../machinery/disk.ts';
+import type { Disk } from '../../machinery/contract/disk.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
 import type { ContainerStatus, Image, Sandbox } from '../kubelet/cri.ts';
 import type { TaskSpec } from './shim.ts';

@@ -9,12 +9,12 @@ import type { Process } from '../../kernel/process.ts';
 import type { Random } from '../../kernel/random.ts';
 import { ApiError } from '../../machinery/api/errors.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
-import type { Clock } from '../../machinery/component.ts';
+import type { Clock } from '../../machinery/contract/component.ts';
 import { addressAt, addressRange, isRange, placeOf }
   from '../../machinery/packets/address-range.ts';
 import type { AddressRange } from '../../machinery/packets/address-range.ts';
 import { BRIDGE_CIDR } from '../../machinery/packets/addresses.ts';
-import { Signal } from '../../machinery/signal.ts';
+import { Signal } from '../../machinery/base/signal.ts';
 import type { PluginConfig } from './metadata.ts';
 import type { RuntimeState } from './state.ts';
 

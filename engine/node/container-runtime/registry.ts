@@ -1,7 +1,7 @@
 // What the runtime needs of a registry. Upstream: the OCI distribution
 // specification. Different: a pull is one request and one answer.
 
-import type { ImageBehaviour } from '../../machinery/image-behaviour.ts';
+import type { ImageBehaviour } from '../../machinery/formats/image-behavior.ts';
 
 /** The capability that leads to the registry. */
 export const REGISTRY = 'registry';

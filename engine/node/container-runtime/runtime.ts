@@ -8,8 +8,8 @@ import type { Process } from '../../kernel/process.ts';
 import { ApiError, isApiError } from '../../machinery/api/errors.ts';
 import type {
   Message, Peer, ServerContext,
-} from '../../machinery/component.ts';
-import type { Disk } from '../../machinery/disk.ts';
+} from '../../machinery/contract/component.ts';
+import type { Disk } from '../../machinery/contract/disk.ts';
 import { wholeName } from '../../machinery/api/image-name.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
 import { podPrefix } from '../../machinery/packets/addresses.ts';

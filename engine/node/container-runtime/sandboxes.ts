@@ -6,7 +6,7 @@ import type { Process } from '../../kernel/process.ts';
 import type { Random } from '../../kernel/random.ts';
 import { defined } from '../../machinery/api/defined.ts';
 import { ApiError, isApiError } from '../../machinery/api/errors.ts';
-import type { ServerContext } from '../../machinery/component.ts';
+import type { ServerContext } from '../../machinery/contract/component.ts';
 import type { PodMetadata, SandboxConfig, SandboxId }
   from '../kubelet/cri.ts';
 import type { Containers } from './containers.ts';

@@ -4,9 +4,9 @@
 
 import type { Call } from '../../kernel/call.ts';
 import type { Process } from '../../kernel/process.ts';
-import type { ServerContext } from '../../machinery/component.ts';
+import type { ServerContext } from '../../machinery/contract/component.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
-import { Signal } from '../../machinery/signal.ts';
+import { Signal } from '../../machinery/base/signal.ts';
 import { SHIM } from './shim.ts';
 import type { ShimRequest, TaskExit, TaskList } from './shim.ts';
 

@@ -4,7 +4,7 @@
 // travel with the request, because nobody here shares a file system.
 
 import type { Key, Millis } from '../../machinery/api/meta.ts';
-import type { ImageBehaviour } from '../../machinery/image-behaviour.ts';
+import type { ImageBehaviour } from '../../machinery/formats/image-behavior.ts';
 import type { Packet } from '../../machinery/packets/packet.ts';
 import type { LogQuery, PortMapping } from '../kubelet/cri.ts';
 

@@ -2,7 +2,7 @@
 // on disk, a new revision of the sandbox, and an event for whoever watches.
 // Upstream: containerd, internal/cri/store.
 
-import type { ServerStream } from '../../machinery/component.ts';
+import type { ServerStream } from '../../machinery/contract/component.ts';
 import { ApiError } from '../../machinery/api/errors.ts';
 import type {
   ContainerEvent, ContainerId, ContainerStatus, Sandbox, SandboxId,

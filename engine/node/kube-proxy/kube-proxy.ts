@@ -18,11 +18,13 @@ import { endpointslices, nodes, services }
   from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { ZONE } from '../../machinery/api/well-known.ts';
-import { BoundedFrequencyRunner } from '../../machinery/bounded-runner.ts';
-import type { Index } from '../../machinery/cache.ts';
-import type { Component, ComponentContext } from '../../machinery/component.ts';
-import { durationOf, textOf } from '../../machinery/flags.ts';
-import type { Informer } from '../../machinery/informer.ts';
+import { BoundedFrequencyRunner }
+  from '../../machinery/workqueue/bounded-runner.ts';
+import type { Index } from '../../machinery/cache/cache.ts';
+import type { Component, ComponentContext }
+  from '../../machinery/contract/component.ts';
+import { durationOf, textOf } from '../../machinery/contract/flags.ts';
+import type { Informer } from '../../machinery/cache/informer.ts';
 import { ruleName } from '../../machinery/packets/rules.ts';
 import type { ProxyMode, RuleChange, ServiceRules }
   from '../../machinery/packets/rules.ts';

@@ -3,7 +3,7 @@
 // Upstream: pkg/util/iptables (iptables-restore) and sigs.k8s.io/knftables.
 
 import type { Call } from '../../kernel/call.ts';
-import type { Network } from '../../machinery/component.ts';
+import type { Network } from '../../machinery/contract/component.ts';
 import type { ProxyMode, RuleChange } from '../../machinery/packets/rules.ts';
 
 export interface Netfilter {

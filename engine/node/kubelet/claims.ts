@@ -7,7 +7,7 @@ import { isNotFound } from '../../machinery/api/errors.ts';
 import { persistentvolumeclaims, persistentvolumes }
   from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Client } from '../../machinery/component.ts';
+import type { Client } from '../../machinery/contract/component.ts';
 
 /** The machine's folder behind a Pod's claim, or why there is none. The
  *  scheduler waits for claims, but not everybody asks it for a node. */

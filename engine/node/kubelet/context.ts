@@ -2,8 +2,8 @@
 // Upstream: kubelet.Dependencies and cadvisor's MachineInfo.
 
 import type { Awaiting, Recording, ServerContext }
-  from '../../machinery/component.ts';
-import type { Disk } from '../../machinery/disk.ts';
+  from '../../machinery/contract/component.ts';
+import type { Disk } from '../../machinery/contract/disk.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { Cri, RuntimeVersion } from './cri.ts';
 import type { Host } from './host.ts';

@@ -4,7 +4,7 @@
 import type { Call } from '../../kernel/call.ts';
 import { ApiError } from '../../machinery/api/errors.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
-import type { Network } from '../../machinery/component.ts';
+import type { Network } from '../../machinery/contract/component.ts';
 import type { About, Cri, CriMessage, Image } from './cri.ts';
 
 /** Pulling and stopping take their time; the rest does not. */

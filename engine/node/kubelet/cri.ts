@@ -6,8 +6,8 @@
 // upstream's GetContainerEvents does.
 
 import type { Call } from '../../kernel/call.ts';
-import type { Stream } from '../../machinery/component.ts';
-import type { ImageBehaviour } from '../../machinery/image-behaviour.ts';
+import type { Stream } from '../../machinery/contract/component.ts';
+import type { ImageBehaviour } from '../../machinery/formats/image-behavior.ts';
 import type { Key, Millis, Protocol } from '../../machinery/api/meta.ts';
 import type { Delivery, Packet } from '../../machinery/packets/packet.ts';
 

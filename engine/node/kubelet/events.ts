@@ -1,7 +1,7 @@
 // Events about Pods and their containers, as the kubelet words them.
 // Upstream: pkg/kubelet/events/event.go and the places that use it.
 
-import { remembering } from '../../machinery/memo.ts';
+import { remembering } from '../../machinery/base/memo.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { KubeletContext } from './context.ts';
 import { named } from './runtime-pod.ts';

@@ -6,7 +6,7 @@ import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
 import { findUntolerated } from '../../machinery/api/tolerations.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { durationOf, textOf } from '../../machinery/flags.ts';
+import { durationOf, textOf } from '../../machinery/contract/flags.ts';
 import type { Rejection } from './admission.ts';
 import type { KubeletContext } from './context.ts';
 import type { Ending } from './endings.ts';

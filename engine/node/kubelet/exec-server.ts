@@ -4,7 +4,7 @@
 
 import type { Process } from '../../kernel/process.ts';
 import { ApiError } from '../../machinery/api/errors.ts';
-import { ENDLESS_MS } from '../../machinery/timeouts.ts';
+import { ENDLESS_MS } from '../../machinery/base/timeouts.ts';
 import type { ExecResult } from './cri.ts';
 import type { PodServices } from './pod-services.ts';
 import { isRunning, newestOf } from './runtime-pod.ts';

@@ -6,7 +6,7 @@ import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
 import { isFinished } from '../../machinery/api/pods.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Timer } from '../../machinery/component.ts';
+import type { Timer } from '../../machinery/contract/component.ts';
 import type { KubeletContext } from './context.ts';
 import { containerEvent } from './events.ts';
 import type { ProbePart, ProbeTarget } from './parts.ts';

@@ -4,9 +4,9 @@
 // cadvisor. Different: what is used is told when it changes.
 
 import type { Call } from '../../kernel/call.ts';
-import type { Network, Stream } from '../../machinery/component.ts';
+import type { Network, Stream } from '../../machinery/contract/component.ts';
 import type { ContainerStats, StatsRequest }
-  from '../../machinery/container-stats.ts';
+  from '../../machinery/contract/container-stats.ts';
 
 /** Text by path, each beginning with a slash. A file by itself has ''. */
 export type Files = Readonly<Record<string, string>>;

@@ -9,7 +9,7 @@ import { imageNameProblem } from '../../machinery/api/image-name.ts';
 import { keyOf } from '../../machinery/api/key.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { Signal } from '../../machinery/signal.ts';
+import { Signal } from '../../machinery/base/signal.ts';
 import { Backoffs } from './backoff.ts';
 import type { StartFailure } from './container-status.ts';
 import type { KubeletContext } from './context.ts';

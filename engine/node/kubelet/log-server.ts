@@ -7,7 +7,8 @@ import type { Process } from '../../kernel/process.ts';
 import { badRequest, isNotFound } from '../../machinery/api/errors.ts';
 import { formatMicroTime, parseTime } from '../../machinery/api/time.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { LogOptions, LogOutcome } from '../../machinery/component.ts';
+import type { LogOptions, LogOutcome }
+  from '../../machinery/contract/component.ts';
 import type { LogLine } from './cri.ts';
 import type { PodServices } from './pod-services.ts';
 import { statusNamed } from './runtime-pod.ts';

@@ -6,13 +6,13 @@
 // comes as a mount, too, and the node's own one is always the same.
 
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { ComponentContext } from '../../machinery/component.ts';
+import type { ComponentContext } from '../../machinery/contract/component.ts';
 import { CLUSTER_DOMAIN, NODE_DNS } from '../../machinery/dns/message.ts';
 import {
   clusterFirst, NAMESERVERS_MAX, resolvConfText, SEARCH_CHARS_MAX, SEARCHES_MAX,
 } from '../../machinery/dns/resolv-conf.ts';
 import type { ResolvConf } from '../../machinery/dns/resolv-conf.ts';
-import { hostsFile } from '../../machinery/hosts-file.ts';
+import { hostsFile } from '../../machinery/formats/hosts-file.ts';
 import type { Mount, SandboxConfig } from './cri.ts';
 import { portMappingsOf } from './port-mappings.ts';
 

@@ -6,8 +6,8 @@ import { canonicalQuantity, parseQuantity, wholeValue }
   from '../../machinery/api/quantity.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { HOSTNAME, UNINITIALIZED } from '../../machinery/api/well-known.ts';
-import { textOf } from '../../machinery/flags.ts';
-import { DISK_SIZE } from '../../machinery/disk.ts';
+import { textOf } from '../../machinery/contract/flags.ts';
+import { DISK_SIZE } from '../../machinery/contract/disk.ts';
 import { nodeAddress } from '../../machinery/packets/addresses.ts';
 import type { GivenContext, Machine } from './context.ts';
 import type { Image, RuntimeHandler } from './cri.ts';

@@ -3,7 +3,7 @@
 
 import type { Process } from '../../kernel/process.ts';
 import { wholeValue } from '../../machinery/api/quantity.ts';
-import { numberOf } from '../../machinery/flags.ts';
+import { numberOf } from '../../machinery/contract/flags.ts';
 import type { Evictions, EvictionHost } from './eviction.ts';
 import { removeUnused } from './garbage.ts';
 import { resourcesOf } from './node-object.ts';

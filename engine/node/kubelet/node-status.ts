@@ -9,7 +9,7 @@ import { isAlreadyExists, isApiError }
 import { readyStatus } from '../../machinery/api/conditions.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { durationOf } from '../../machinery/flags.ts';
+import { durationOf } from '../../machinery/contract/flags.ts';
 import { jitter } from './backoff.ts';
 import type { KubeletContext } from './context.ts';
 import type { Image } from './cri.ts';

@@ -10,7 +10,7 @@ import { keyParts } from '../../machinery/api/key.ts';
 import type { ApiObject, Key, Millis } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { Clock, ResourceClient, Watch }
-  from '../../machinery/component.ts';
+  from '../../machinery/contract/component.ts';
 
 /** What cannot be read, in the words that Events and statuses carry. */
 export class MissingObject extends Error {

@@ -8,7 +8,7 @@
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
-import { Signal } from '../../machinery/signal.ts';
+import { Signal } from '../../machinery/base/signal.ts';
 import type { ContainerStatus, Cri, Sandbox, SandboxId, SandboxStatus }
   from './cri.ts';
 import type { KubeletContext } from './context.ts';

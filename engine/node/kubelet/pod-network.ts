@@ -3,7 +3,7 @@
 // Upstream: pkg/probe/http and pkg/probe/tcp over the node's TCP stack.
 
 import type { Call } from '../../kernel/call.ts';
-import type { Network } from '../../machinery/component.ts';
+import type { Network } from '../../machinery/contract/component.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
 
 export interface ConnectRequest {

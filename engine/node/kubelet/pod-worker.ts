@@ -10,7 +10,7 @@ import { keyOf } from '../../machinery/api/key.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
 import { isFinished } from '../../machinery/api/pods.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Timer } from '../../machinery/component.ts';
+import type { Timer } from '../../machinery/contract/component.ts';
 import { jitter } from './backoff.ts';
 import type { StartFailure } from './container-status.ts';
 import { msToDeadline } from './endings.ts';

@@ -10,7 +10,7 @@ import type { Millis } from '../../machinery/api/meta.ts';
 import { parseTime } from '../../machinery/api/time.ts';
 import { isFinished } from '../../machinery/api/pods.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Timer } from '../../machinery/component.ts';
+import type { Timer } from '../../machinery/contract/component.ts';
 import type { KubeletContext } from './context.ts';
 import { containerEvent } from './events.ts';
 import { ProbeError, runProbe } from './probe.ts';

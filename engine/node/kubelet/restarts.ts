@@ -7,7 +7,7 @@ import type { Millis } from '../../machinery/api/meta.ts';
 import { isSidecar } from '../../machinery/api/pods.ts';
 import { parseTime } from '../../machinery/api/time.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Clock } from '../../machinery/component.ts';
+import type { Clock } from '../../machinery/contract/component.ts';
 import { afterStart, nextStart } from './backoff.ts';
 import type { Step } from './backoff.ts';
 import type { ContainerId, ContainerStatus } from './cri.ts';

@@ -6,7 +6,7 @@ import type { Process } from '../../kernel/process.ts';
 import { ApiError } from '../../machinery/api/errors.ts';
 import type { RuntimeClass } from '../../machinery/api/nodev1.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Client } from '../../machinery/component.ts';
+import type { Client } from '../../machinery/contract/component.ts';
 
 /** The runtime's own choice if it is empty, or why there is none to have. */
 export type FoundHandler =

@@ -8,8 +8,8 @@ import { isApiError } from '../../machinery/api/errors.ts';
 import { keyOf } from '../../machinery/api/key.ts';
 import { services } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { ComponentContext } from '../../machinery/component.ts';
-import type { Informer } from '../../machinery/informer.ts';
+import type { ComponentContext } from '../../machinery/contract/component.ts';
+import type { Informer } from '../../machinery/cache/informer.ts';
 import { MissingObject } from './object-cache.ts';
 
 type Variables = Record<string, string>;

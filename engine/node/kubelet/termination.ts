@@ -10,7 +10,7 @@ import { keyOf } from '../../machinery/api/key.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
 import { isSidecar } from '../../machinery/api/pods.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { Signal } from '../../machinery/signal.ts';
+import { Signal } from '../../machinery/base/signal.ts';
 import type { KubeletContext } from './context.ts';
 import type { ContainerStatus } from './cri.ts';
 import { containerEvent } from './events.ts';

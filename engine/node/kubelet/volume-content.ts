@@ -3,7 +3,7 @@
 // different: a service account's token is a text that nobody checks.
 
 import type { Process } from '../../kernel/process.ts';
-import { remembering } from '../../machinery/memo.ts';
+import { remembering } from '../../machinery/base/memo.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { fieldValue, resourceValue } from './downward.ts';
 import type { Files } from './host.ts';

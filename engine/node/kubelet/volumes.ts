@@ -8,7 +8,7 @@ import { isEqual } from '../../machinery/api/equal.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { Signal } from '../../machinery/signal.ts';
+import { Signal } from '../../machinery/base/signal.ts';
 import { folderOfClaim } from './claims.ts';
 import type { KubeletContext } from './context.ts';
 import type { Mount } from './cri.ts';

@@ -12,9 +12,10 @@ import { isFinished } from '../../machinery/api/pods.ts';
 import { namespaces, networkpolicies, pods }
   from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { BoundedFrequencyRunner } from '../../machinery/bounded-runner.ts';
-import type { ComponentContext } from '../../machinery/component.ts';
-import type { Informer } from '../../machinery/informer.ts';
+import { BoundedFrequencyRunner }
+  from '../../machinery/workqueue/bounded-runner.ts';
+import type { ComponentContext } from '../../machinery/contract/component.ts';
+import type { Informer } from '../../machinery/cache/informer.ts';
 import { filtersOf } from './filters.ts';
 import type { Firewall } from './firewall.ts';
 

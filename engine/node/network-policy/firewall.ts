@@ -3,7 +3,7 @@
 // Upstream: iptables-restore and ipset, or the maps of an eBPF program.
 
 import type { Call } from '../../kernel/call.ts';
-import type { Network } from '../../machinery/component.ts';
+import type { Network } from '../../machinery/contract/component.ts';
 import type { PodFilter } from '../../machinery/packets/filters.ts';
 
 export interface Firewall {

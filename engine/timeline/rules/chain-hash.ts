@@ -2,7 +2,7 @@
 // Upstream: portProtoHash of pkg/proxy/iptables and hashAndTruncate of
 // pkg/proxy/nftables. Same.
 
-import { sha256 } from '../../machinery/sha256.ts';
+import { sha256 } from '../../machinery/formats/sha256.ts';
 
 const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 

@@ -3,8 +3,9 @@
 
 import type * as discoveryv1 from '../../machinery/api/discoveryv1.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { CRASHES } from '../../machinery/journal.ts';
-import type { EntryOf, JournalEntry } from '../../machinery/journal.ts';
+import { CRASHES } from '../../machinery/contract/journal.ts';
+import type { EntryOf, JournalEntry }
+  from '../../machinery/contract/journal.ts';
 import { RuleTable } from '../../machinery/packets/rule-table.ts';
 import { timeText } from '../text.ts';
 import { iptablesSave } from './iptables-save.ts';

@@ -6,7 +6,8 @@ import type * as discoveryv1 from '../../machinery/api/discoveryv1.ts';
 import { serviceOf } from '../../machinery/api/endpoint-slice.ts';
 import type { Key } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { EntryOf, JournalEntry } from '../../machinery/journal.ts';
+import type { EntryOf, JournalEntry }
+  from '../../machinery/contract/journal.ts';
 import { standingAfter } from '../downtime.ts';
 
 /** Value with the time from which it holds. */

@@ -2,7 +2,8 @@
 // that a terminal can print it and a picture can read it aloud.
 
 import type { Key } from '../../machinery/api/meta.ts';
-import type { EntryOf, JournalEntry } from '../../machinery/journal.ts';
+import type { EntryOf, JournalEntry }
+  from '../../machinery/contract/journal.ts';
 import type {
   ArrivesHop, AsksHop, GivesUpHop, LostHop, NetworkHop, RuleHop,
 } from '../../machinery/packets/hops.ts';

@@ -10,9 +10,10 @@ import type { Process } from '../../kernel/process.ts';
 import { microsOf } from '../../kernel/time.ts';
 import { badRequest, tooManyRequests } from '../../machinery/api/errors.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
-import type { Message, ServerContext } from '../../machinery/component.ts';
-import { numberOf } from '../../machinery/flags.ts';
-import { TokenBucket } from '../../machinery/token-bucket.ts';
+import type { Message, ServerContext }
+  from '../../machinery/contract/component.ts';
+import { numberOf } from '../../machinery/contract/flags.ts';
+import { TokenBucket } from '../../machinery/base/token-bucket.ts';
 import type { Account } from './account.ts';
 import type { Instance } from './instances.ts';
 

@@ -5,7 +5,7 @@
 
 import type { Millis, NodeName } from '../../machinery/api/meta.ts';
 import type { ComponentContext, Recording }
-  from '../../machinery/component.ts';
+  from '../../machinery/contract/component.ts';
 import type { Balancer, Balancers, Health } from './balancers.ts';
 
 const CHECK_MS: Millis = 5_000;

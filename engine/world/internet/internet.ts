@@ -4,7 +4,7 @@
 // from the ranges that RFC 5737 and RFC 3849 keep for examples.
 
 import type { Process } from '../../kernel/process.ts';
-import type { ServerContext } from '../../machinery/component.ts';
+import type { ServerContext } from '../../machinery/contract/component.ts';
 import { DNS_PORT, isWithin, NODE_DNS, reverseName }
   from '../../machinery/dns/message.ts';
 import type { DnsRecord, Query, Question, Reply, Response }

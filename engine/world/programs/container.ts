@@ -5,9 +5,9 @@
 import type { Process } from '../../kernel/process.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
-import type { Clock } from '../../machinery/component.ts';
+import type { Clock } from '../../machinery/contract/component.ts';
 import type { Packet } from '../../machinery/packets/packet.ts';
-import { Signal } from '../../machinery/signal.ts';
+import { Signal } from '../../machinery/base/signal.ts';
 import type { TaskSpec } from '../../node/container-runtime/shim.ts';
 import { CpuMeter } from './cpu.ts';
 import type { FileTree } from './files.ts';

@@ -4,7 +4,7 @@
 // costs time, and only the last whole window is remembered.
 
 import type { Millis } from '../../machinery/api/meta.ts';
-import { CPU_WINDOW_MS } from '../../machinery/container-stats.ts';
+import { CPU_WINDOW_MS } from '../../machinery/contract/container-stats.ts';
 
 /** CPU time for each request where the image's description has none. */
 const REQUEST_MS: Millis = 5;

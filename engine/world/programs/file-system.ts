@@ -3,11 +3,11 @@
 // kubelet's volumes and the runtime's log files.
 
 import { fnv32a } from '../../machinery/api/hash.ts';
-import type { Clock } from '../../machinery/component.ts';
-import type { Disk } from '../../machinery/disk.ts';
+import type { Clock } from '../../machinery/contract/component.ts';
+import type { Disk } from '../../machinery/contract/disk.ts';
 import { clusterFirst, resolvConfText }
   from '../../machinery/dns/resolv-conf.ts';
-import { hostsFile } from '../../machinery/hosts-file.ts';
+import { hostsFile } from '../../machinery/formats/hosts-file.ts';
 import type { LogLine, TaskSpec }
   from '../../node/container-runtime/shim.ts';
 import type { Container } from './container.ts';

@@ -3,7 +3,7 @@
 // before there is a file system, so that a machine whose files nobody looks at
 // needs none.
 
-import type { ServerStream } from '../../machinery/component.ts';
+import type { ServerStream } from '../../machinery/contract/component.ts';
 import type { TaskMount } from '../../node/container-runtime/shim.ts';
 import { normal } from './disk/paths.ts';
 

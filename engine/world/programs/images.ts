@@ -3,10 +3,10 @@
 // image that nobody described runs for ever and answers on its ports.
 
 import { imageName } from '../../machinery/api/image-name.ts';
-import type { ImageBehaviour } from '../../machinery/image-behaviour.ts';
+import type { ImageBehaviour } from '../../machinery/formats/image-behavior.ts';
 import { INGRESS_CONTROLLER, isIngressImage }
-  from '../../machinery/ingress-names.ts';
-import { remembering } from '../../machinery/memo.ts';
+  from '../../machinery/contract/ingress-names.ts';
+import { remembering } from '../../machinery/base/memo.ts';
 import type { TaskSpec } from '../../node/container-runtime/shim.ts';
 import type { ServedBy } from './container.ts';
 import { responseFrom } from './network/coredns.ts';

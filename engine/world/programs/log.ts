@@ -3,7 +3,7 @@
 // of log files. Different: kept in memory, and never more than a few
 // thousand lines.
 
-import { Signal } from '../../machinery/signal.ts';
+import { Signal } from '../../machinery/base/signal.ts';
 import type {
   LogLine, LogPart, LogQuery,
 } from '../../node/container-runtime/shim.ts';

@@ -10,11 +10,12 @@ import { defined } from '../../machinery/api/defined.ts';
 import { formatDuration } from '../../machinery/api/duration.ts';
 import { ApiError } from '../../machinery/api/errors.ts';
 import { wholeValue } from '../../machinery/api/quantity.ts';
-import type { Message, Peer, ServerStream } from '../../machinery/component.ts';
-import type { Disk } from '../../machinery/disk.ts';
+import type { Message, Peer, ServerStream }
+  from '../../machinery/contract/component.ts';
+import type { Disk } from '../../machinery/contract/disk.ts';
 import type { PacketMessage } from '../../machinery/packets/packet.ts';
-import { Signal } from '../../machinery/signal.ts';
-import { ENDLESS_MS } from '../../machinery/timeouts.ts';
+import { Signal } from '../../machinery/base/signal.ts';
+import { ENDLESS_MS } from '../../machinery/base/timeouts.ts';
 import type {
   ExecResult, LogPart, LogQuery, ShimRequest, TaskExit, TaskList, TaskSpec,
 } from '../../node/container-runtime/shim.ts';

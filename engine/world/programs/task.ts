@@ -3,7 +3,7 @@
 // Different: no memory, no file descriptors, no groups.
 
 import type { Process, Wait } from '../../kernel/process.ts';
-import type { Clock, Timer } from '../../machinery/component.ts';
+import type { Clock, Timer } from '../../machinery/contract/component.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
 
 export type Signal =

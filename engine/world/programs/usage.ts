@@ -3,9 +3,10 @@
 // Upstream: cgroups and file systems, as cadvisor reads them. Different: only
 // what programs and scenarios say.
 
-import type { ServerStream } from '../../machinery/component.ts';
-import { CPU_WINDOW_MS } from '../../machinery/container-stats.ts';
-import type { ContainerStats } from '../../machinery/container-stats.ts';
+import type { ServerStream } from '../../machinery/contract/component.ts';
+import { CPU_WINDOW_MS } from '../../machinery/contract/container-stats.ts';
+import type { ContainerStats }
+  from '../../machinery/contract/container-stats.ts';
 import type { Amount, Usage } from '../../node/kubelet/host.ts';
 import type { Container } from './container.ts';
 import { usualMemory } from './usual-memory.ts';

@@ -8,8 +8,8 @@ import { hash32 } from '../../kernel/random.ts';
 import { defined } from '../../machinery/api/defined.ts';
 import { wholeName } from '../../machinery/api/image-name.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
-import type { ImageBehaviour } from '../../machinery/image-behaviour.ts';
-import { remembering } from '../../machinery/memo.ts';
+import type { ImageBehaviour } from '../../machinery/formats/image-behavior.ts';
+import { remembering } from '../../machinery/base/memo.ts';
 import type { PulledImage, PullRefusal }
   from '../../node/container-runtime/registry.ts';
 

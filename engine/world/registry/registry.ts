@@ -6,9 +6,11 @@ import type { Process } from '../../kernel/process.ts';
 import { defined } from '../../machinery/api/defined.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
 import { parseDuration } from '../../machinery/api/duration.ts';
-import { behaviourOf } from '../../machinery/image-behaviour.ts';
-import type { ImageDescription } from '../../machinery/image-behaviour.ts';
-import type { Message, ServerContext } from '../../machinery/component.ts';
+import { behaviourOf } from '../../machinery/formats/image-behavior.ts';
+import type { ImageDescription }
+  from '../../machinery/formats/image-behavior.ts';
+import type { Message, ServerContext }
+  from '../../machinery/contract/component.ts';
 import type {
   PulledImage, PullRefusal, PullRequest, RefusedPull,
 } from '../../node/container-runtime/registry.ts';

@@ -5,8 +5,8 @@
 
 import { withoutDot } from '../../machinery/dns/message.ts';
 import type { Ingress } from '../../machinery/api/ingress.ts';
-import { coversHost } from '../../machinery/ingress-names.ts';
-import type { StoredState } from '../../machinery/stored-state.ts';
+import { coversHost } from '../../machinery/contract/ingress-names.ts';
+import type { StoredState } from '../../machinery/contract/stored-state.ts';
 
 /** Takes the address of an Ingress that has a rule for the name; if none has
  *  one, that of any Ingress. */

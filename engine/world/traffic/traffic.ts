@@ -3,7 +3,7 @@
 // Upstream: nothing; a load generator such as fortio.
 
 import type { Process } from '../../kernel/process.ts';
-import type { Message } from '../../machinery/component.ts';
+import type { Message } from '../../machinery/contract/component.ts';
 import type { LookUpRequest, LookUpResult }
   from '../programs/network/names.ts';
 import type { TrafficRequest } from './request.ts';

@@ -7,8 +7,9 @@ import type { Random } from '../../kernel/random.ts';
 import { defined } from '../../machinery/api/defined.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
 import type { Key, Millis } from '../../machinery/api/meta.ts';
-import type { Recording, ServerContext } from '../../machinery/component.ts';
-import type { RoutedEntry } from '../../machinery/journal.ts';
+import type { Recording, ServerContext }
+  from '../../machinery/contract/component.ts';
+import type { RoutedEntry } from '../../machinery/contract/journal.ts';
 import type { GivesUpHop, NetworkHop } from '../../machinery/packets/hops.ts';
 import { after } from '../../machinery/packets/packet.ts';
 import type { PacketMessage, Standing }

@@ -8,7 +8,7 @@ import { hop } from '../../../cli/hop.ts';
 import { contextFor } from '../../../engine/cluster/contexts.ts';
 import { localRealm } from '../../../engine/kernel/local-realm.ts';
 import { Realm } from '../../../engine/kernel/realm.ts';
-import { apiErrors } from '../../../engine/machinery/realm-errors.ts';
+import { apiErrors } from '../../../engine/machinery/client/realm-errors.ts';
 import type { SandboxMaker } from '../../../grader/sandbox.ts';
 
 export function localSandboxes(component: Component): SandboxMaker {

@@ -8,7 +8,8 @@ import { hop } from '../../../cli/hop.ts';
 import type { SlotFill } from '../../../engine/index.ts';
 import { Pending } from '../../../engine/kernel/call.ts';
 import type { Realm } from '../../../engine/kernel/realm.ts';
-import { RateLimitedQueue } from '../../../engine/machinery/workqueue.ts';
+import { RateLimitedQueue }
+  from '../../../engine/machinery/workqueue/workqueue.ts';
 import { judgeAll } from '../../../exercises/01-state/workqueue/answers.ts';
 import { ask, RESTLESS } from '../../../exercises/01-state/workqueue/asking.ts';
 import type { Clock, Learner, Workqueue }

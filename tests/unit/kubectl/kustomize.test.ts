@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
-import { sha256 } from '../../../engine/machinery/sha256.ts';
+import { sha256 } from '../../../engine/machinery/formats/sha256.ts';
 import { Shell } from './run.ts';
 
 const FILES: Readonly<Record<string, string>> = {

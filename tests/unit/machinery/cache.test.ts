@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import type { ApiObject } from '../../../engine/machinery/api/meta.ts';
-import { Cache } from '../../../engine/machinery/cache.ts';
+import { Cache } from '../../../engine/machinery/cache/cache.ts';
 import { thing } from '../../harness/thing.ts';
 
 const names = (objects: readonly ApiObject[]): string[] =>

@@ -6,10 +6,11 @@ import { ApiError, notFound }
   from '../../../engine/machinery/api/errors.ts';
 import { pods } from '../../../engine/machinery/api/resource.ts';
 import type { Client, ComponentContext }
-  from '../../../engine/machinery/component.ts';
-import { createContext } from '../../../engine/machinery/context.ts';
-import type { ContextOptions } from '../../../engine/machinery/context.ts';
-import type { ApiRequest } from '../../../engine/machinery/request.ts';
+  from '../../../engine/machinery/contract/component.ts';
+import { createContext } from '../../../engine/machinery/context/context.ts';
+import type { ContextOptions }
+  from '../../../engine/machinery/context/context.ts';
+import type { ApiRequest } from '../../../engine/machinery/contract/request.ts';
 import { LoneRealm, SILENCE } from '../../harness/lone-realm.ts';
 import type { Answer } from '../../harness/lone-realm.ts';
 import { thing, things } from '../../harness/thing.ts';

@@ -3,9 +3,10 @@ import { test } from 'node:test';
 
 import { assert as kernelAssert } from '../../../engine/kernel/assert.ts';
 import type { ComponentContext }
-  from '../../../engine/machinery/component.ts';
-import { createContext } from '../../../engine/machinery/context.ts';
-import type { Workqueue } from '../../../engine/machinery/workqueue.ts';
+  from '../../../engine/machinery/contract/component.ts';
+import { createContext } from '../../../engine/machinery/context/context.ts';
+import type { Workqueue }
+  from '../../../engine/machinery/workqueue/workqueue.ts';
 import { LoneRealm } from '../../harness/lone-realm.ts';
 import type { LoneOptions } from '../../harness/lone-realm.ts';
 import { things } from '../../harness/thing.ts';

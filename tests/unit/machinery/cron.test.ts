@@ -3,8 +3,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nextTime, parseSchedule } from '../../../engine/machinery/cron.ts';
-import { timeZoneNamed } from '../../../engine/machinery/time-zone.ts';
+import { nextTime, parseSchedule }
+  from '../../../engine/machinery/formats/cron.ts';
+import { timeZoneNamed } from '../../../engine/machinery/formats/time-zone.ts';
 
 function next(
   schedule: string,

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { createDisk } from '../../../engine/machinery/disk-client.ts';
-import type { Disk } from '../../../engine/machinery/disk.ts';
+import { createDisk } from '../../../engine/machinery/client/disk-client.ts';
+import type { Disk } from '../../../engine/machinery/contract/disk.ts';
 import { LoneRealm } from '../../harness/lone-realm.ts';
 
 function bench(content: Record<string, unknown[]> = {}): {

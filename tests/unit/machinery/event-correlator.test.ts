@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { EventCorrelator }
-  from '../../../engine/machinery/event-correlator.ts';
+  from '../../../engine/machinery/events/event-correlator.ts';
 import type { Observed }
-  from '../../../engine/machinery/event-correlator.ts';
+  from '../../../engine/machinery/events/event-correlator.ts';
 
 const SECOND = 1_000_000;
 

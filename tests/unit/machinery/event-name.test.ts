@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { createRandom } from '../../../engine/kernel/random.ts';
-import { EventNames } from '../../../engine/machinery/event-name.ts';
+import { EventNames } from '../../../engine/machinery/events/event-name.ts';
 
 function nanosOf(name: string): bigint {
   return BigInt(`0x${name.slice(name.lastIndexOf('.') + 1)}`);

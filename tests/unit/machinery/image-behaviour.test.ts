@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { behaviourOf }
-  from '../../../engine/machinery/image-behaviour.ts';
+  from '../../../engine/machinery/formats/image-behavior.ts';
 
 test('a description becomes times and amounts', () => {
   assert.deepEqual(behaviourOf({

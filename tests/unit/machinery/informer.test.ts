@@ -7,10 +7,10 @@ import type { Realm } from '../../../engine/kernel/realm.ts';
 import { ApiError, expired, serviceUnavailable }
   from '../../../engine/machinery/api/errors.ts';
 import type { ApiObject } from '../../../engine/machinery/api/meta.ts';
-import { createContext } from '../../../engine/machinery/context.ts';
-import type { Informer } from '../../../engine/machinery/informer.ts';
+import { createContext } from '../../../engine/machinery/context/context.ts';
+import type { Informer } from '../../../engine/machinery/cache/informer.ts';
 import type { ApiMessage, ApiRequest }
-  from '../../../engine/machinery/request.ts';
+  from '../../../engine/machinery/contract/request.ts';
 import { LoneRealm } from '../../harness/lone-realm.ts';
 import { thing, things } from '../../harness/thing.ts';
 

@@ -6,10 +6,10 @@ import { alreadyExists, conflict, notFound }
 import type * as coordinationv1
   from '../../../engine/machinery/api/coordinationv1.ts';
 import { leases } from '../../../engine/machinery/api/resource.ts';
-import { createContext } from '../../../engine/machinery/context.ts';
+import { createContext } from '../../../engine/machinery/context/context.ts';
 import { LeaderElector }
-  from '../../../engine/machinery/leader-election.ts';
-import type { ApiRequest } from '../../../engine/machinery/request.ts';
+  from '../../../engine/machinery/leader-election/leader-election.ts';
+import type { ApiRequest } from '../../../engine/machinery/contract/request.ts';
 import { LoneRealm, SILENCE } from '../../harness/lone-realm.ts';
 
 type Lease = coordinationv1.Lease;

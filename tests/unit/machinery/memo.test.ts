@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { remembering } from '../../../engine/machinery/memo.ts';
+import { remembering } from '../../../engine/machinery/base/memo.ts';
 
 test('answers are kept by text, and made anew once there are too many', () => {
   const asked: string[] = [];

@@ -6,7 +6,7 @@ import { ApiError, conflict, timeout }
   from '../../../engine/machinery/api/errors.ts';
 import { pods } from '../../../engine/machinery/api/resource.ts';
 import { apiErrors, sentenceOf }
-  from '../../../engine/machinery/realm-errors.ts';
+  from '../../../engine/machinery/client/realm-errors.ts';
 
 /** As a port carries it. */
 function carried(error: unknown): ApiError {

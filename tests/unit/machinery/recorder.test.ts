@@ -4,10 +4,11 @@ import { test } from 'node:test';
 import { ApiError, notFound } from '../../../engine/machinery/api/errors.ts';
 import { events } from '../../../engine/machinery/api/resource.ts';
 import type { ComponentContext }
-  from '../../../engine/machinery/component.ts';
-import { createContext } from '../../../engine/machinery/context.ts';
-import type { ContextOptions } from '../../../engine/machinery/context.ts';
-import type { ApiRequest } from '../../../engine/machinery/request.ts';
+  from '../../../engine/machinery/contract/component.ts';
+import { createContext } from '../../../engine/machinery/context/context.ts';
+import type { ContextOptions }
+  from '../../../engine/machinery/context/context.ts';
+import type { ApiRequest } from '../../../engine/machinery/contract/request.ts';
 import { LoneRealm } from '../../harness/lone-realm.ts';
 import type { Answer } from '../../harness/lone-realm.ts';
 import { thing } from '../../harness/thing.ts';

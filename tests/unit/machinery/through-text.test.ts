@@ -10,9 +10,9 @@ import { Realm } from '../../../engine/kernel/realm.ts';
 import { conflict } from '../../../engine/machinery/api/errors.ts';
 import { keyParts } from '../../../engine/machinery/api/key.ts';
 import type { ApiObject } from '../../../engine/machinery/api/meta.ts';
-import { createContext } from '../../../engine/machinery/context.ts';
-import { apiErrors } from '../../../engine/machinery/realm-errors.ts';
-import type { ApiRequest } from '../../../engine/machinery/request.ts';
+import { createContext } from '../../../engine/machinery/context/context.ts';
+import { apiErrors } from '../../../engine/machinery/client/realm-errors.ts';
+import type { ApiRequest } from '../../../engine/machinery/contract/request.ts';
 import { thing, things } from '../../harness/thing.ts';
 
 type End = (realm: Realm) => RealmEnd;

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
   formatLocalTime, nextChange, offsetAt, readTable, timeZoneNamed,
-} from '../../../engine/machinery/time-zone.ts';
+} from '../../../engine/machinery/formats/time-zone.ts';
 
 const FIRST = Date.parse('2026-11-21T00:00:00Z');
 const LAST = Date.parse('2029-01-01T00:00:00Z');

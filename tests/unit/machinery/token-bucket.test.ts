@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { TokenBucket } from '../../../engine/machinery/token-bucket.ts';
+import { TokenBucket } from '../../../engine/machinery/base/token-bucket.ts';
 
 const SECOND = 1_000_000;
 

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import type { Realm } from '../../../engine/kernel/realm.ts';
-import { RateLimitedQueue } from '../../../engine/machinery/workqueue.ts';
+import { RateLimitedQueue }
+  from '../../../engine/machinery/workqueue/workqueue.ts';
 import { LoneRealm } from '../../harness/lone-realm.ts';
 
 interface Bench {

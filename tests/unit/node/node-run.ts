@@ -2,7 +2,8 @@
 
 import { createCluster } from '../../../engine/index.ts';
 import type { Cluster, ClusterOptions } from '../../../engine/index.ts';
-import type { JournalEntry } from '../../../engine/machinery/journal.ts';
+import type { JournalEntry }
+  from '../../../engine/machinery/contract/journal.ts';
 import type * as v1 from '../../../engine/machinery/api/v1.ts';
 
 export const POLITE

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { EntryBody } from '../../../engine/machinery/journal.ts';
+import type { EntryBody } from '../../../engine/machinery/contract/journal.ts';
 import { describeEntry, objectName }
   from '../../../engine/timeline/describe.ts';
 import { entry, object, pod, request, stored } from './entries.ts';

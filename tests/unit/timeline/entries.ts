@@ -1,9 +1,9 @@
 // Journal entries made by hand, in order: each is one later than the last.
 
 import type { EntryBody, JournalEntry, StoredEntry }
-  from '../../../engine/machinery/journal.ts';
+  from '../../../engine/machinery/contract/journal.ts';
 import type { ApiObject } from '../../../engine/machinery/api/meta.ts';
-import type { ApiRequest } from '../../../engine/machinery/request.ts';
+import type { ApiRequest } from '../../../engine/machinery/contract/request.ts';
 
 type Made = readonly [ms: number, actor: string, body: EntryBody];
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { JournalEntry } from '../../../engine/machinery/journal.ts';
+import type { JournalEntry }
+  from '../../../engine/machinery/contract/journal.ts';
 import { pairTimelines } from '../../../engine/timeline/pair.ts';
 import { journal, pod, request, stored } from './entries.ts';
 

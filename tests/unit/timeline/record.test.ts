@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { JournalEntry } from '../../../engine/machinery/journal.ts';
+import type { JournalEntry }
+  from '../../../engine/machinery/contract/journal.ts';
 import { recordLines } from '../../../engine/timeline/record.ts';
 import { journal, object, pod, request, stored } from './entries.ts';
 

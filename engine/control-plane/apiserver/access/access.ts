@@ -8,8 +8,9 @@ import type { UserInfo } from '../../../machinery/api/authenticationv1.ts';
 import { ApiError } from '../../../machinery/api/errors.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { parseTime } from '../../../machinery/api/time.ts';
-import type { Peer } from '../../../machinery/component.ts';
-import type { ApiMessage, Credentials } from '../../../machinery/request.ts';
+import type { Peer } from '../../../machinery/contract/component.ts';
+import type { ApiMessage, Credentials }
+  from '../../../machinery/contract/request.ts';
 import type { Access, Action } from '../kinds/access.ts';
 import {
   invalid, methodNotAllowed, untranslated,

@@ -3,8 +3,8 @@
 // handlers/responsewriters/errors.go. Same words.
 
 import { ApiError, forbidden } from '../../../machinery/api/errors.ts';
-import type { HttpRequest } from '../../../machinery/component.ts';
-import type { ApiRequest } from '../../../machinery/request.ts';
+import type { HttpRequest } from '../../../machinery/contract/component.ts';
+import type { ApiRequest } from '../../../machinery/contract/request.ts';
 import { readHttp } from '../doors/request-info.ts';
 import type { Action } from '../kinds/access.ts';
 

@@ -4,7 +4,7 @@
 
 import type { Process } from '../../../kernel/process.ts';
 import type { HttpRequest, HttpResponse, Peer }
-  from '../../../machinery/component.ts';
+  from '../../../machinery/contract/component.ts';
 import type { Followed, Passage } from '../verbs/guards.ts';
 import type { Asker, Registry } from '../verbs/registry.ts';
 import { letIn } from './access.ts';

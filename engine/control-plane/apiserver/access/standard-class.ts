@@ -7,9 +7,10 @@
 import type { Process } from '../../../kernel/process.ts';
 import { namespaces, persistentvolumeclaims, storageclasses }
   from '../../../machinery/api/resource.ts';
-import type { Peer } from '../../../machinery/component.ts';
-import type { ApiMessage } from '../../../machinery/request.ts';
-import { DEFAULT_CLASS, LOCAL_PATH } from '../../../machinery/volume-claims.ts';
+import type { Peer } from '../../../machinery/contract/component.ts';
+import type { ApiMessage } from '../../../machinery/contract/request.ts';
+import { DEFAULT_CLASS, LOCAL_PATH }
+  from '../../../machinery/volumes/claim-matching.ts';
 import { ensure } from '../bootstrap.ts';
 import type { Asker, Registry } from '../verbs/registry.ts';
 

@@ -4,8 +4,9 @@
 // and authentication/serviceaccount/util.go. Same names and groups.
 
 import type { UserInfo } from '../../../machinery/api/authenticationv1.ts';
-import type { HttpRequest } from '../../../machinery/component.ts';
-import type { ApiMessage, Credentials } from '../../../machinery/request.ts';
+import type { HttpRequest } from '../../../machinery/contract/component.ts';
+import type { ApiMessage, Credentials }
+  from '../../../machinery/contract/request.ts';
 import { MASTERS } from './authorizer.ts';
 
 const AUTHENTICATED = 'system:authenticated';

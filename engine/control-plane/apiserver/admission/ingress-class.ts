@@ -7,7 +7,7 @@ import type { Ingress } from '../../../machinery/api/ingress.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { ingressclasses, ingresses } from '../../../machinery/api/resource.ts';
 import { NGINX_ANNOTATIONS, NGINX_PREFIX, OLD_CLASS }
-  from '../../../machinery/ingress-names.ts';
+  from '../../../machinery/contract/ingress-names.ts';
 import { withSpec } from './request.ts';
 import type { Plugin } from './request.ts';
 

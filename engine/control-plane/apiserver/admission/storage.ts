@@ -13,7 +13,7 @@ import type { StorageClass } from '../../../machinery/api/storagev1.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import {
   classNameOf, defaultClassOf, namesClass, PROTECTION, storageOf,
-} from '../../../machinery/volume-claims.ts';
+} from '../../../machinery/volumes/claim-matching.ts';
 import { refuse, withSpec } from './request.ts';
 import type { AdmissionReads, AdmissionRequest, Plugin } from './request.ts';
 

@@ -5,7 +5,7 @@
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
-import type { Clock } from '../../../machinery/component.ts';
+import type { Clock } from '../../../machinery/contract/component.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { apiVersionOf } from '../../../machinery/api/resource.ts';
 import type { Caches } from './caches.ts';

@@ -5,7 +5,7 @@
 
 import type { Process, Wait } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
-import type { Clock } from '../../../machinery/component.ts';
+import type { Clock } from '../../../machinery/contract/component.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { fieldValue } from './fields.ts';
 import type { Kind } from '../kinds/kind.ts';

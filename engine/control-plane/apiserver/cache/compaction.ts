@@ -4,7 +4,7 @@
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
-import type { Clock } from '../../../machinery/component.ts';
+import type { Clock } from '../../../machinery/contract/component.ts';
 import type { Caches } from './caches.ts';
 import type { PatientStore } from '../store/patient-store.ts';
 import { StoreError } from '../store/storage.ts';

@@ -5,7 +5,7 @@ import type { ApiObject } from '../../../machinery/api/meta.ts';
 import {
   fits, parseLabelSelector,
 } from '../../../machinery/api/selectors.ts';
-import type { RequestOptions } from '../../../machinery/request.ts';
+import type { RequestOptions } from '../../../machinery/contract/request.ts';
 import { fieldRequirements, hasFields } from './fields.ts';
 import type { Kind } from '../kinds/kind.ts';
 

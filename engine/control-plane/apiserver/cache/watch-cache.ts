@@ -8,7 +8,7 @@ import type { Millis } from '../../../kernel/time.ts';
 import { expired } from '../../../machinery/api/errors.ts';
 import type { ApiError } from '../../../machinery/api/errors.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';
-import { Cache } from '../../../machinery/cache.ts';
+import { Cache } from '../../../machinery/cache/cache.ts';
 import type { Change, Revision } from '../store/storage.ts';
 
 /** One write of one object, as watchers need to know it. */

@@ -4,7 +4,7 @@
 // overflow, since the network takes whole batches.
 
 import type { Millis } from '../../../kernel/time.ts';
-import type { ServerStream } from '../../../machinery/component.ts';
+import type { ServerStream } from '../../../machinery/contract/component.ts';
 import type { ApiObject, WatchEvent } from '../../../machinery/api/meta.ts';
 import type { Revision } from '../store/storage.ts';
 import { withRevision } from './watch-cache.ts';

@@ -4,7 +4,7 @@
 // forms; only what is served is listed.
 
 import type { HttpRequest, HttpResponse }
-  from '../../../machinery/component.ts';
+  from '../../../machinery/contract/component.ts';
 import { versionRank } from '../../../machinery/api/custom-resources.ts';
 import { apiVersionOf } from '../../../machinery/api/resource.ts';
 import { SUBRESOURCE_VERBS } from './dispatch.ts';

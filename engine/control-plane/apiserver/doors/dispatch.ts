@@ -3,7 +3,8 @@
 // kind serves.
 
 import type { Process } from '../../../kernel/process.ts';
-import type { ApiRequest, RequestOptions } from '../../../machinery/request.ts';
+import type { ApiRequest, RequestOptions }
+  from '../../../machinery/contract/request.ts';
 import { apply } from '../verbs/apply.ts';
 import { bind } from '../verbs/binding.ts';
 import { create } from '../verbs/create.ts';

@@ -10,8 +10,9 @@ import { isApiError, toStatus } from '../../../machinery/api/errors.ts';
 import type { ApiError } from '../../../machinery/api/errors.ts';
 import type {
   HttpRequest, HttpResponse, Peer,
-} from '../../../machinery/component.ts';
-import type { ApiRequest, RequestOptions } from '../../../machinery/request.ts';
+} from '../../../machinery/contract/component.ts';
+import type { ApiRequest, RequestOptions }
+  from '../../../machinery/contract/request.ts';
 import { discover } from './discovery.ts';
 import { dispatch } from './dispatch.ts';
 import { JsonError, readJson } from './json-text.ts';

@@ -3,7 +3,7 @@
 // Upstream: encoding/json scanner.go and sigs.k8s.io/json. Same texts; the
 // host's own JSON.parse says something else on every host.
 
-import { wellFormed } from '../../../machinery/well-formed.ts';
+import { wellFormed } from '../../../machinery/base/well-formed-string.ts';
 
 /** What Go's decoder says of text that is no JSON. */
 export class JsonError extends Error {

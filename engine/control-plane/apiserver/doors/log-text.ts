@@ -5,8 +5,8 @@
 import type { Process } from '../../../kernel/process.ts';
 import type {
   HttpResponse, LogOptions, LogOutcome, Peer,
-} from '../../../machinery/component.ts';
-import type { ApiRequest } from '../../../machinery/request.ts';
+} from '../../../machinery/contract/component.ts';
+import type { ApiRequest } from '../../../machinery/contract/request.ts';
 import { badRequest } from '../refusals.ts';
 import type { Registry } from '../verbs/registry.ts';
 import { dispatch } from './dispatch.ts';

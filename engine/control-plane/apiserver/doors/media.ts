@@ -2,8 +2,8 @@
 // Upstream: apiserver/pkg/endpoints/handlers/negotiation. Different: JSON is
 // the only form that is known here; Tables and the like are views of it.
 
-import type { HttpRequest } from '../../../machinery/component.ts';
-import type { PatchType } from '../../../machinery/request.ts';
+import type { HttpRequest } from '../../../machinery/contract/component.ts';
+import type { PatchType } from '../../../machinery/contract/request.ts';
 import {
   notAcceptable, unknownPatchType, unsupportedMediaType,
 } from '../refusals.ts';

@@ -2,10 +2,10 @@
 // Upstream: apiserver/pkg/endpoints/request/requestinfo.go. Same grammar.
 
 import { badRequest } from '../../../machinery/api/errors.ts';
-import type { HttpRequest } from '../../../machinery/component.ts';
+import type { HttpRequest } from '../../../machinery/contract/component.ts';
 import type {
   ApiRequest, RequestOptions, Verb,
-} from '../../../machinery/request.ts';
+} from '../../../machinery/contract/request.ts';
 
 export interface Url {
   readonly path: string;

@@ -3,7 +3,7 @@
 
 import type { ApiObject, List } from '../../../machinery/api/meta.ts';
 import { parseTime } from '../../../machinery/api/time.ts';
-import type { Clock } from '../../../machinery/component.ts';
+import type { Clock } from '../../../machinery/contract/component.ts';
 import type { Kind } from '../kinds/kind.ts';
 import type { View } from './media.ts';
 import { partialOf, scalePrinter, tableOf } from '../printing/index.ts';

@@ -6,7 +6,7 @@
 import type { Process } from '../../../kernel/process.ts';
 import { badRequest, isApiError } from '../../../machinery/api/errors.ts';
 import type { HttpRequest, HttpResponse }
-  from '../../../machinery/component.ts';
+  from '../../../machinery/contract/component.ts';
 import { answerHttp, failure } from './http.ts';
 import { headerOf, JSON_TYPE, viewOf } from './media.ts';
 import { parseUrl, requestInfo } from './request-info.ts';

@@ -4,8 +4,8 @@
 
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';
 import { cronjobs } from '../../../machinery/api/resource.ts';
-import { parseSchedule } from '../../../machinery/cron.ts';
-import { timeZoneNamed } from '../../../machinery/time-zone.ts';
+import { parseSchedule } from '../../../machinery/formats/cron.ts';
+import { timeZoneNamed } from '../../../machinery/formats/time-zone.ts';
 import {
   age, columns, NONE, templateCells, TEMPLATE_COLUMNS,
 } from '../printing/index.ts';

@@ -4,10 +4,10 @@
 
 import type { CustomResourceColumnDefinition }
   from '../../../machinery/api/apiextensionsv1.ts';
-import { findAll } from '../../../machinery/json-path-values.ts';
-import { parseTemplate } from '../../../machinery/json-path.ts';
-import type { Part } from '../../../machinery/json-path.ts';
-import { UsageError } from '../../../machinery/usage-error.ts';
+import { findAll } from '../../../machinery/formats/json-path-values.ts';
+import { parseTemplate } from '../../../machinery/formats/json-path.ts';
+import type { Part } from '../../../machinery/formats/json-path.ts';
+import { UsageError } from '../../../machinery/base/usage-error.ts';
 import type { Millis } from '../../../kernel/time.ts';
 import { age, columns } from '../printing/index.ts';
 import type { Cell, Printer } from '../printing/index.ts';

@@ -8,7 +8,7 @@ import type {
   HTTPIngressPath, Ingress, IngressBackend, IngressRule,
 } from '../../../machinery/api/networkingv1.ts';
 import { ingresses } from '../../../machinery/api/resource.ts';
-import { OLD_CLASS } from '../../../machinery/ingress-names.ts';
+import { OLD_CLASS } from '../../../machinery/contract/ingress-names.ts';
 import { age, columns, few, NONE } from '../printing/index.ts';
 import type { Place } from '../validation/place.ts';
 import { defineKind } from './kind.ts';

@@ -4,7 +4,7 @@
 // pkg/apis/<group> adds to the scheme and pkg/printers prints.
 
 import type { ApiObject, Time } from '../../../machinery/api/meta.ts';
-import type { ComponentName } from '../../../machinery/component.ts';
+import type { ComponentName } from '../../../machinery/contract/component.ts';
 import type { Resource } from '../../../machinery/api/resource.ts';
 import { addDefaults } from '../defaulting/index.ts';
 import type { Defaulting } from '../defaulting/index.ts';

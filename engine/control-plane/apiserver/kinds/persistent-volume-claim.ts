@@ -9,7 +9,7 @@ import { persistentvolumeclaims } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import {
   classNameOf, namesClass, storageOf,
-} from '../../../machinery/volume-claims.ts';
+} from '../../../machinery/volumes/claim-matching.ts';
 import { age, columns } from '../printing/index.ts';
 import { checkSelector } from '../validation/meta.ts';
 import type { Place } from '../validation/place.ts';

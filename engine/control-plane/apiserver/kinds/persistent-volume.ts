@@ -6,7 +6,8 @@
 import { isEqual } from '../../../machinery/api/equal.ts';
 import { persistentvolumes } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import { classNameOf, storageOf } from '../../../machinery/volume-claims.ts';
+import { classNameOf, storageOf }
+  from '../../../machinery/volumes/claim-matching.ts';
 import { age, columns } from '../printing/index.ts';
 import type { Place } from '../validation/place.ts';
 import {

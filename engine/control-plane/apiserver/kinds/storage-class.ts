@@ -5,7 +5,7 @@
 import { qualifiedName } from '../../../machinery/api/names.ts';
 import { storageclasses } from '../../../machinery/api/resource.ts';
 import type { StorageClass } from '../../../machinery/api/storagev1.ts';
-import { isDefaultClass } from '../../../machinery/volume-claims.ts';
+import { isDefaultClass } from '../../../machinery/volumes/claim-matching.ts';
 import { age, columns } from '../printing/index.ts';
 import { immutable } from '../validation/checks.ts';
 import type { Place } from '../validation/place.ts';

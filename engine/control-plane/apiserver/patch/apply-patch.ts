@@ -4,7 +4,7 @@
 // none, it is refused as a media type would be.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
-import type { PatchType } from '../../../machinery/request.ts';
+import type { PatchType } from '../../../machinery/contract/request.ts';
 import type { Resource } from '../../../machinery/api/resource.ts';
 import type { ApiError } from '../../../machinery/api/errors.ts';
 import { rootOf } from '../schema/index.ts';

@@ -9,7 +9,7 @@ import type { Random } from '../../../kernel/random.ts';
 import type { Millis } from '../../../kernel/time.ts';
 import { services } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { Clock } from '../../../machinery/component.ts';
+import type { Clock } from '../../../machinery/contract/component.ts';
 import type { Caches } from '../cache/caches.ts';
 import { service } from '../kinds/service.ts';
 import { deadlineExceeded, invalid } from '../refusals.ts';

@@ -1,8 +1,8 @@
 // Duties of an API server that is one of several. It is a guest of the server,
 // so that a single one has none of them.
 
-import type { ServerContext } from '../../../machinery/component.ts';
-import { SAID } from '../../../machinery/replicas.ts';
+import type { ServerContext } from '../../../machinery/contract/component.ts';
+import { SAID } from '../../../machinery/contract/replica-names.ts';
 import type { Storage } from '../store/storage.ts';
 import type { Replica } from '../verbs/registry.ts';
 import { FencedStore } from './fenced-store.ts';

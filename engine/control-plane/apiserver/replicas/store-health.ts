@@ -6,8 +6,9 @@
 
 import type { Millis } from '../../../kernel/time.ts';
 import { tooManyRequests } from '../../../machinery/api/errors.ts';
-import type { Clock, HttpResponse } from '../../../machinery/component.ts';
-import type { ApiRequest } from '../../../machinery/request.ts';
+import type { Clock, HttpResponse }
+  from '../../../machinery/contract/component.ts';
+import type { ApiRequest } from '../../../machinery/contract/request.ts';
 import type { Caches } from '../cache/caches.ts';
 import type { Storage } from '../store/storage.ts';
 

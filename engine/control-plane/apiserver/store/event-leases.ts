@@ -5,7 +5,7 @@
 import type { Call } from '../../../kernel/call.ts';
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
-import type { Clock } from '../../../machinery/component.ts';
+import type { Clock } from '../../../machinery/contract/component.ts';
 import type { LeaseId, Storage } from './storage.ts';
 
 const REUSE_SECONDS_MAX = 60;

@@ -7,7 +7,7 @@ import type { Millis } from '../../../kernel/time.ts';
 import { ApiError } from '../../../machinery/api/errors.ts';
 import type {
   Address, Message, Network, Stream, StreamOptions,
-} from '../../../machinery/component.ts';
+} from '../../../machinery/contract/component.ts';
 import { storageOver } from './storage.ts';
 import type { Storage, StorageRequest } from './storage.ts';
 

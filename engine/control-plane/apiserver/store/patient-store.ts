@@ -9,7 +9,7 @@ import type { Call } from '../../../kernel/call.ts';
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
 import { ApiError } from '../../../machinery/api/errors.ts';
-import type { Clock } from '../../../machinery/component.ts';
+import type { Clock } from '../../../machinery/contract/component.ts';
 import { deadlineExceeded, timeIsUp } from '../refusals.ts';
 import { StoreError } from './storage.ts';
 import type {

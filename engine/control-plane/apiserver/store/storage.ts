@@ -9,7 +9,7 @@ import type { Process, Wait } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
 import type {
   Address, ComponentName, Network,
-} from '../../../machinery/component.ts';
+} from '../../../machinery/contract/component.ts';
 import type { Key, Revision } from '../../../machinery/api/meta.ts';
 
 /** '/registry/pods/default/web'. Keys are ordered by their UTF-16 units. */

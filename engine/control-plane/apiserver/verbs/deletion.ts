@@ -6,7 +6,7 @@ import { isEqual } from '../../../machinery/api/equal.ts';
 import { conflict } from '../../../machinery/api/errors.ts';
 import type { ApiObject, ObjectMeta } from '../../../machinery/api/meta.ts';
 import { formatTime, parseTime } from '../../../machinery/api/time.ts';
-import type { RequestOptions } from '../../../machinery/request.ts';
+import type { RequestOptions } from '../../../machinery/contract/request.ts';
 import type { Kind } from '../kinds/kind.ts';
 
 export type Deletion =

@@ -7,7 +7,7 @@ import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Status } from '../../../machinery/api/meta.ts';
 import { setCondition } from '../../../machinery/api/conditions.ts';
 import { isTerminating } from '../../../machinery/api/pods.ts';
-import type { RequestOptions } from '../../../machinery/request.ts';
+import type { RequestOptions } from '../../../machinery/contract/request.ts';
 import { deleteOne } from './delete.ts';
 import { isDryRun, readLatest } from './registry.ts';
 import type { Registry, Target } from './registry.ts';

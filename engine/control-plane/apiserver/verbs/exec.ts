@@ -7,8 +7,9 @@ import type { Process } from '../../../kernel/process.ts';
 import { ApiError, isApiError } from '../../../machinery/api/errors.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { ExecOptions, ExecOutcome } from '../../../machinery/component.ts';
-import { ENDLESS_MS } from '../../../machinery/timeouts.ts';
+import type { ExecOptions, ExecOutcome }
+  from '../../../machinery/contract/component.ts';
+import { ENDLESS_MS } from '../../../machinery/base/timeouts.ts';
 import { readLatest } from './registry.ts';
 import type { Registry, Target } from './registry.ts';
 import { badRequest, notFound } from '../refusals.ts';

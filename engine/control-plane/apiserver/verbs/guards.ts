@@ -5,7 +5,7 @@
 
 import type { UserInfo } from '../../../machinery/api/authenticationv1.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';
-import type { HttpResponse } from '../../../machinery/component.ts';
+import type { HttpResponse } from '../../../machinery/contract/component.ts';
 
 export type Guard =
   | 'authentication' | 'authorization' | 'defaulting' | 'mutating admission'

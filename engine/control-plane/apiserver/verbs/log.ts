@@ -4,7 +4,8 @@
 
 import type { Process } from '../../../kernel/process.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { LogOptions, LogOutcome } from '../../../machinery/component.ts';
+import type { LogOptions, LogOutcome }
+  from '../../../machinery/contract/component.ts';
 import { badRequest } from '../refusals.ts';
 import { askKubelet, podOf } from './exec.ts';
 import type { Registry, Target } from './registry.ts';

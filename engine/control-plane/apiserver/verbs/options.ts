@@ -2,7 +2,8 @@
 // Upstream: apimachinery/pkg/apis/meta/v1/validation. Same rules and texts.
 
 import type { StatusCause } from '../../../machinery/api/meta.ts';
-import type { PatchType, RequestOptions } from '../../../machinery/request.ts';
+import type { PatchType, RequestOptions }
+  from '../../../machinery/contract/request.ts';
 import { invalidOptions } from '../refusals.ts';
 import {
   forbiddenField, invalidValue, notSupported, required, tooLong,

@@ -5,7 +5,7 @@
 import type { Process } from '../../../kernel/process.ts';
 import type { PortForwardOptions }
   from '../../../machinery/packets/port-forward.ts';
-import { REQUEST_TIMEOUT_MS } from '../../../machinery/timeouts.ts';
+import { REQUEST_TIMEOUT_MS } from '../../../machinery/base/timeouts.ts';
 import { badRequest } from '../refusals.ts';
 import { askKubelet, podOf } from './exec.ts';
 import type { Registry, Target } from './registry.ts';

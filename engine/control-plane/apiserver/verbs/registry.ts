@@ -8,12 +8,12 @@ import type { Random } from '../../../kernel/random.ts';
 import type { UserInfo } from '../../../machinery/api/authenticationv1.ts';
 import type {
   Clock, ComponentName, HttpRequest, HttpResponse, Network, Peer,
-} from '../../../machinery/component.ts';
+} from '../../../machinery/contract/component.ts';
 import type { ApiObject, Key } from '../../../machinery/api/meta.ts';
 import { groupResource } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { ApiMessage, ApiRequest, RequestOptions }
-  from '../../../machinery/request.ts';
+  from '../../../machinery/contract/request.ts';
 import type { AdmissionReads, AdmissionRequest, Plugin }
   from '../admission/index.ts';
 import type { Births } from './births.ts';

@@ -7,7 +7,7 @@ import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import type { ApiObject, ObjectMeta } from '../../../machinery/api/meta.ts';
 import { podSelectorOf, selectorText }
   from '../../../machinery/api/selectors.ts';
-import type { PatchType } from '../../../machinery/request.ts';
+import type { PatchType } from '../../../machinery/contract/request.ts';
 import { applied, recorded } from './ownership.ts';
 import { get } from './read.ts';
 import type { Registry, Target } from './registry.ts';

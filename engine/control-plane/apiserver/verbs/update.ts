@@ -8,7 +8,7 @@ import type { Process } from '../../../kernel/process.ts';
 import { isEqual } from '../../../machinery/api/equal.ts';
 import type { ApiObject, ObjectMeta } from '../../../machinery/api/meta.ts';
 import { isTerminating } from '../../../machinery/api/pods.ts';
-import type { PatchType } from '../../../machinery/request.ts';
+import type { PatchType } from '../../../machinery/contract/request.ts';
 import { admit, mutate } from '../admission/index.ts';
 import { admissionOf, create, inNamespace, withAddresses } from './create.ts';
 import { applyDefaults } from '../defaulting/index.ts';

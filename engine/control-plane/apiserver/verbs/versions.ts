@@ -4,7 +4,7 @@
 
 import { ApiError, badRequest } from '../../../machinery/api/errors.ts';
 import type { StatusCause } from '../../../machinery/api/meta.ts';
-import type { RequestOptions } from '../../../machinery/request.ts';
+import type { RequestOptions } from '../../../machinery/contract/request.ts';
 import { invalidOptions } from '../refusals.ts';
 import type { Revision } from '../store/storage.ts';
 import { forbiddenField, notSupported } from '../validation/cause.ts';

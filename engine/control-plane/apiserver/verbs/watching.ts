@@ -6,8 +6,9 @@ import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
 import { isApiError, toStatus } from '../../../machinery/api/errors.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';
-import type { ServerStream, Timer } from '../../../machinery/component.ts';
-import type { RequestOptions } from '../../../machinery/request.ts';
+import type { ServerStream, Timer }
+  from '../../../machinery/contract/component.ts';
+import type { RequestOptions } from '../../../machinery/contract/request.ts';
 import { bookmark, lastOfInitial } from '../cache/bookmarks.ts';
 import type { Kind } from '../kinds/kind.ts';
 import type { Registry, Target } from './registry.ts';

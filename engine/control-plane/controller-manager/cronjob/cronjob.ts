@@ -19,11 +19,11 @@ import { isTerminating } from '../../../machinery/api/pods.ts';
 import { cronjobs, jobs } from '../../../machinery/api/resource.ts';
 import { formatTime, parseTime } from '../../../machinery/api/time.ts';
 import type { Component, ComponentContext, ReconcileResult }
-  from '../../../machinery/component.ts';
-import { parseSchedule } from '../../../machinery/cron.ts';
-import { referenceTo } from '../../../machinery/event-reference.ts';
+  from '../../../machinery/contract/component.ts';
+import { parseSchedule } from '../../../machinery/formats/cron.ts';
+import { referenceTo } from '../../../machinery/events/event-reference.ts';
 import { formatLocalTime, timeZoneNamed, UTC }
-  from '../../../machinery/time-zone.ts';
+  from '../../../machinery/formats/time-zone.ts';
 import { outcomeOf } from '../job/verdict.ts';
 import { missedTimes, untilNext } from './missed.ts';
 import type { Timetable } from './missed.ts';

@@ -5,9 +5,9 @@
 import type { Millis } from '../../../kernel/time.ts';
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';
 import { parseTime } from '../../../machinery/api/time.ts';
-import { nextTime } from '../../../machinery/cron.ts';
-import type { Schedule } from '../../../machinery/cron.ts';
-import type { TimeZone } from '../../../machinery/time-zone.ts';
+import { nextTime } from '../../../machinery/formats/cron.ts';
+import type { Schedule } from '../../../machinery/formats/cron.ts';
+import type { TimeZone } from '../../../machinery/formats/time-zone.ts';
 
 /** Added to each wait, so that a clock that is a little slow has reached the
  *  minute. */

@@ -13,8 +13,8 @@ import { isFinished, isTerminating } from '../../../machinery/api/pods.ts';
 import { daemonsets, nodes } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext, ReconcileResult }
-  from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
 import { Expectations } from '../expectations.ts';
 import { PodControl, podFrom } from '../pod-control.ts';
 import { PodsOf } from '../pods-of.ts';

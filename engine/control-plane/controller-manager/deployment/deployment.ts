@@ -4,7 +4,7 @@
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Component, ComponentContext }
-  from '../../../machinery/component.ts';
+  from '../../../machinery/contract/component.ts';
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { defined } from '../../../machinery/api/defined.ts';
 import { isEqual } from '../../../machinery/api/equal.ts';

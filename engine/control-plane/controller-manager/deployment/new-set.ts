@@ -2,7 +2,8 @@
 // Upstream: pkg/controller/deployment/sync.go getNewReplicaSet. Same.
 
 import type { Process } from '../../../kernel/process.ts';
-import type { ComponentContext } from '../../../machinery/component.ts';
+import type { ComponentContext }
+  from '../../../machinery/contract/component.ts';
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { isAlreadyExists, isApiError, isNamespaceEnding }
   from '../../../machinery/api/errors.ts';

@@ -2,7 +2,7 @@
 // Upstream: pkg/controller/deployment/sync.go. Same.
 
 import type { Process } from '../../../kernel/process.ts';
-import type { Client } from '../../../machinery/component.ts';
+import type { Client } from '../../../machinery/contract/component.ts';
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { DESIRED_REPLICAS, MAX_REPLICAS }
   from '../../../machinery/api/well-known.ts';

@@ -16,8 +16,8 @@ import { matches } from '../../../machinery/api/selectors.ts';
 import { parseTime } from '../../../machinery/api/time.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext, ReconcileResult }
-  from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
 import { goSelector } from '../go-selector.ts';
 import { PodScales } from './pod-scales.ts';
 

@@ -13,8 +13,9 @@ import {
 } from '../../../machinery/api/resource.ts';
 import type { Resource } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { ComponentContext } from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
+import type { ComponentContext }
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
 
 interface Expected {
   readonly expected: number;

@@ -5,7 +5,7 @@
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Component, ComponentContext, ReconcileResult }
-  from '../../../machinery/component.ts';
+  from '../../../machinery/contract/component.ts';
 import type * as discoveryv1 from '../../../machinery/api/discoveryv1.ts';
 import { isNamespaceEnding, isNotFound }
   from '../../../machinery/api/errors.ts';
@@ -16,8 +16,8 @@ import { isTerminating } from '../../../machinery/api/pods.ts';
 import { endpointslices, nodes } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import { SERVICE_NAME } from '../../../machinery/api/well-known.ts';
-import { numberOf } from '../../../machinery/flags.ts';
-import type { Informer } from '../../../machinery/informer.ts';
+import { numberOf } from '../../../machinery/contract/flags.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
 import { ServicePods } from './service-pods.ts';
 import { MANAGED_BY, MANAGER, planSlices } from './slice-plan.ts';
 import type { SlicePlan } from './slice-plan.ts';

@@ -4,13 +4,13 @@
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Component, ComponentContext }
-  from '../../../machinery/component.ts';
+  from '../../../machinery/contract/component.ts';
 import { isNamespaceEnding, isNotFound }
   from '../../../machinery/api/errors.ts';
 import type { ApiError } from '../../../machinery/api/errors.ts';
 import { keyOf } from '../../../machinery/api/key.ts';
 import type { Key } from '../../../machinery/api/meta.ts';
-import type { ReconcileResult } from '../../../machinery/component.ts';
+import type { ReconcileResult } from '../../../machinery/contract/component.ts';
 import { endpoints } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import { subsetsOf, truncated } from './endpoint-subsets.ts';

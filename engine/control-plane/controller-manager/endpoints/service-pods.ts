@@ -11,9 +11,10 @@ import { pods, services } from '../../../machinery/api/resource.ts';
 import { matchesLabels } from '../../../machinery/api/selectors.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Process } from '../../../kernel/process.ts';
-import type { ComponentContext } from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
-import type { Workqueue } from '../../../machinery/workqueue.ts';
+import type { ComponentContext }
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
+import type { Workqueue } from '../../../machinery/workqueue/workqueue.ts';
 import { areSameLabels } from '../same-labels.ts';
 
 export class ServicePods {

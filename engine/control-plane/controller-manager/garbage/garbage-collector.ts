@@ -20,7 +20,7 @@ import {
 } from '../../../machinery/api/resource.ts';
 import type { Resource } from '../../../machinery/api/resource.ts';
 import type { Component, ComponentContext, ResourceClient }
-  from '../../../machinery/component.ts';
+  from '../../../machinery/contract/component.ts';
 import { awaits, FOREGROUND, ORPHAN, OwnerGraph } from './owner-graph.ts';
 import type { GraphItem } from './owner-graph.ts';
 

@@ -5,7 +5,7 @@ import type { Millis } from '../../../kernel/time.ts';
 import { conditionOf } from '../../../machinery/api/conditions.ts';
 import { parseTime } from '../../../machinery/api/time.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import { doubled } from '../../../machinery/backoff.ts';
+import { doubled } from '../../../machinery/base/backoff.ts';
 
 const BACKOFF_FIRST_MS: Millis = 10_000;
 const BACKOFF_MAX_MS: Millis = 600_000;

@@ -19,8 +19,8 @@ import { jobs } from '../../../machinery/api/resource.ts';
 import { parseTime } from '../../../machinery/api/time.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext, ReconcileResult }
-  from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
 import { Expectations } from '../expectations.ts';
 import { OwnWrites } from '../own-writes.ts';
 import { PodControl } from '../pod-control.ts';

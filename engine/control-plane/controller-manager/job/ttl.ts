@@ -6,7 +6,7 @@ import { keyOf } from '../../../machinery/api/key.ts';
 import { isTerminating } from '../../../machinery/api/pods.ts';
 import { jobs } from '../../../machinery/api/resource.ts';
 import { parseTime } from '../../../machinery/api/time.ts';
-import type { Component } from '../../../machinery/component.ts';
+import type { Component } from '../../../machinery/contract/component.ts';
 
 export const ttlAfterFinishedController: Component = (ctx) => {
   const informer = ctx.informer(jobs);

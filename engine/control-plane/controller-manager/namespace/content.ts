@@ -11,7 +11,8 @@ import { apiVersionOf, pods }
 import type { Resource } from '../../../machinery/api/resource.ts';
 import { parseTime } from '../../../machinery/api/time.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { ComponentContext } from '../../../machinery/component.ts';
+import type { ComponentContext }
+  from '../../../machinery/contract/component.ts';
 import type { Remains } from './conditions.ts';
 
 /** What a finalizer is given before the namespace is looked at again. */

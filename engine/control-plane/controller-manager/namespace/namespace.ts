@@ -12,7 +12,7 @@ import { customresourcedefinitions, namespaces }
 import type { Resource } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext, ReconcileResult }
-  from '../../../machinery/component.ts';
+  from '../../../machinery/contract/component.ts';
 import { emptied } from './content.ts';
 import { namespaceConditions } from './conditions.ts';
 

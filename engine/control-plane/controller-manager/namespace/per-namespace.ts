@@ -3,7 +3,8 @@
 // else.
 
 import type { Process } from '../../../kernel/process.ts';
-import type { ComponentContext } from '../../../machinery/component.ts';
+import type { ComponentContext }
+  from '../../../machinery/contract/component.ts';
 import type { ApiObject, New } from '../../../machinery/api/meta.ts';
 import { isAlreadyExists, isForbidden, isNotFound }
   from '../../../machinery/api/errors.ts';

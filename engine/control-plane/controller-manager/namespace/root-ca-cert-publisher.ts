@@ -2,7 +2,7 @@
 // Upstream: pkg/controller/certificates/rootcacertpublisher. Different: the
 // certificate is a placeholder, because nothing here speaks TLS.
 
-import type { Component } from '../../../machinery/component.ts';
+import type { Component } from '../../../machinery/contract/component.ts';
 import { configmaps } from '../../../machinery/api/resource.ts';
 import { keepInEveryNamespace } from './per-namespace.ts';
 

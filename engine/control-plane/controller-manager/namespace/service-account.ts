@@ -2,7 +2,7 @@
 // Upstream: pkg/controller/serviceaccount/serviceaccounts_controller.go.
 // Same.
 
-import type { Component } from '../../../machinery/component.ts';
+import type { Component } from '../../../machinery/contract/component.ts';
 import { serviceaccounts } from '../../../machinery/api/resource.ts';
 import { keepInEveryNamespace } from './per-namespace.ts';
 

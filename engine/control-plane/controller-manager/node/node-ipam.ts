@@ -10,8 +10,8 @@ import type { Key } from '../../../machinery/api/meta.ts';
 import { nodes } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext }
-  from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
 import { CLUSTER_CIDR } from '../../../machinery/packets/addresses.ts';
 import { CidrSet } from './cidr-set.ts';
 

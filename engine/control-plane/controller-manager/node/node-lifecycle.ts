@@ -15,13 +15,13 @@ import { parseTime } from '../../../machinery/api/time.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import { LEASE_NAMESPACE } from '../../../machinery/api/well-known.ts';
 import type { Component, ComponentContext }
-  from '../../../machinery/component.ts';
-import { durationOf, numberOf } from '../../../machinery/flags.ts';
-import type { Flags } from '../../../machinery/flags.ts';
+  from '../../../machinery/contract/component.ts';
+import { durationOf, numberOf } from '../../../machinery/contract/flags.ts';
+import type { Flags } from '../../../machinery/contract/flags.ts';
 import { NodeHealth, silencedConditions } from './node-health.ts';
 import { NodeTainter } from './node-tainter.ts';
 import { withNoSchedule } from './node-taints.ts';
-import { parallelize } from '../../../machinery/parallelize.ts';
+import { parallelize } from '../../../machinery/workqueue/parallelize.ts';
 import { podsOn } from './pods-on.ts';
 import { zoneKeyOf, Zones } from './zones.ts';
 import type { TaintingRates, ZoneCount, ZoneKey } from './zones.ts';

@@ -13,8 +13,8 @@ import type * as v1 from '../../../machinery/api/v1.ts';
 import { NOT_READY, UNREACHABLE }
   from '../../../machinery/api/well-known.ts';
 import type { ComponentContext, Timer }
-  from '../../../machinery/component.ts';
-import type { Lister } from '../../../machinery/informer.ts';
+  from '../../../machinery/contract/component.ts';
+import type { Lister } from '../../../machinery/cache/informer.ts';
 import { hasNoExecute, setNoExecute, wantedNoExecute }
   from './node-taints.ts';
 import { TaintingQueue } from './tainting-queue.ts';

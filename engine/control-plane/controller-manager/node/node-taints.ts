@@ -12,7 +12,8 @@ import type { Millis, NodeName } from '../../../machinery/api/meta.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import { NOT_READY, UNREACHABLE, UNSCHEDULABLE }
   from '../../../machinery/api/well-known.ts';
-import type { ComponentContext } from '../../../machinery/component.ts';
+import type { ComponentContext }
+  from '../../../machinery/contract/component.ts';
 
 
 /** Condition -> status -> the key of the taint that says so. */

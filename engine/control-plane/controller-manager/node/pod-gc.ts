@@ -14,8 +14,8 @@ import { isFinished, isTerminating } from '../../../machinery/api/pods.ts';
 import { nodes, pods } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext }
-  from '../../../machinery/component.ts';
-import { numberOf } from '../../../machinery/flags.ts';
+  from '../../../machinery/contract/component.ts';
+import { numberOf } from '../../../machinery/contract/flags.ts';
 import { disruptionPatch } from './disruption-target.ts';
 import type { Disruption } from './disruption-target.ts';
 

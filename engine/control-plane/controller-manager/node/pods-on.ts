@@ -4,7 +4,7 @@
 
 import type { NodeName } from '../../../machinery/api/meta.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { Lister } from '../../../machinery/informer.ts';
+import type { Lister } from '../../../machinery/cache/informer.ts';
 
 /** In key order. */
 export function podsOn(

@@ -12,7 +12,7 @@ import { nodes, pods } from '../../../machinery/api/resource.ts';
 import { toleratedSeconds } from '../../../machinery/api/tolerations.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext, Timer }
-  from '../../../machinery/component.ts';
+  from '../../../machinery/contract/component.ts';
 import { disruptionPatch, isTargetOf } from './disruption-target.ts';
 import { podsOn } from './pods-on.ts';
 

@@ -6,7 +6,7 @@
 
 import { MICROS_PER_MS, microsOf } from '../../../kernel/time.ts';
 import type { Millis, NodeName } from '../../../machinery/api/meta.ts';
-import { TokenBucket } from '../../../machinery/token-bucket.ts';
+import { TokenBucket } from '../../../machinery/base/token-bucket.ts';
 
 /** One token is kept: the first node of a calm zone does not wait. */
 const BURST = 1;

@@ -16,8 +16,8 @@ import { matchesText } from '../../../machinery/api/selectors.ts';
 import { parseTime } from '../../../machinery/api/time.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext }
-  from '../../../machinery/component.ts';
-import { durationOf, numberOf } from '../../../machinery/flags.ts';
+  from '../../../machinery/contract/component.ts';
+import { durationOf, numberOf } from '../../../machinery/contract/flags.ts';
 import { proposalsOf } from './metric-proposals.ts';
 import { readScale, writeScale } from './scale-client.ts';
 import type { Found } from './scale-client.ts';

@@ -10,7 +10,7 @@ import type { Millis } from '../../../machinery/api/meta.ts';
 import { bytesText, formatMilli, milliValue, parseQuantity }
   from '../../../machinery/api/quantity.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { Client } from '../../../machinery/component.ts';
+import type { Client } from '../../../machinery/contract/component.ts';
 import { goSelector } from '../go-selector.ts';
 import { readMetrics } from './metrics-client.ts';
 import { replicasFor } from './replica-calculator.ts';

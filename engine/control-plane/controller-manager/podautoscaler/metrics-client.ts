@@ -6,7 +6,7 @@ import type { Process } from '../../../kernel/process.ts';
 import { parseDuration } from '../../../machinery/api/duration.ts';
 import { milliValue } from '../../../machinery/api/quantity.ts';
 import { parseTime } from '../../../machinery/api/time.ts';
-import type { Client } from '../../../machinery/component.ts';
+import type { Client } from '../../../machinery/contract/component.ts';
 import type { PodMetric, PodMetrics } from './replica-calculator.ts';
 import { send } from './requests.ts';
 

@@ -3,7 +3,8 @@
 
 import type { Process } from '../../../kernel/process.ts';
 import { isApiError } from '../../../machinery/api/errors.ts';
-import type { Client, HttpRequest } from '../../../machinery/component.ts';
+import type { Client, HttpRequest }
+  from '../../../machinery/contract/component.ts';
 
 export interface Answer {
   readonly code: number;

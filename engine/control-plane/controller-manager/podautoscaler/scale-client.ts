@@ -5,7 +5,7 @@
 import type { Process } from '../../../kernel/process.ts';
 import type * as autoscalingv2 from '../../../machinery/api/autoscalingv2.ts';
 import { RESOURCES } from '../../../machinery/api/resource.ts';
-import type { Client } from '../../../machinery/component.ts';
+import type { Client } from '../../../machinery/contract/component.ts';
 import { send } from './requests.ts';
 
 export interface Scale {

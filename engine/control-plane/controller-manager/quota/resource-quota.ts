@@ -17,8 +17,8 @@ import { parseTime } from '../../../machinery/api/time.ts';
 import { addUsage, isCounted, usageOf } from '../../../machinery/api/usage.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext, ReconcileResult }
-  from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
 
 const WORKERS = 5;
 /** So often everything is counted, whatever was noticed. */

@@ -4,7 +4,7 @@
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Component, ComponentContext, Reconcile, ReconcileResult }
-  from '../../../machinery/component.ts';
+  from '../../../machinery/contract/component.ts';
 import { defined } from '../../../machinery/api/defined.ts';
 import { isEqual } from '../../../machinery/api/equal.ts';
 import type { ApiError } from '../../../machinery/api/errors.ts';

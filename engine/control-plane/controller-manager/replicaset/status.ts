@@ -3,7 +3,7 @@
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Client, ReconcileResult }
-  from '../../../machinery/component.ts';
+  from '../../../machinery/contract/component.ts';
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { conditionOf, isPodReady } from '../../../machinery/api/conditions.ts';
 import { isConflict, isNotFound } from '../../../machinery/api/errors.ts';

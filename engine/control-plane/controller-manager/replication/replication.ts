@@ -11,8 +11,8 @@ import { replicasets, replicationcontrollers }
   from '../../../machinery/api/resource.ts';
 import type { Resource } from '../../../machinery/api/resource.ts';
 import type { Component, ComponentContext, ResourceClient }
-  from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
 import { ReplicaSetController } from '../replicaset/replicaset.ts';
 
 export const replicationController: Component = (ctx) => {

@@ -13,8 +13,9 @@ import { ownerReferenceTo } from '../../../machinery/api/owners.ts';
 import { isTerminating } from '../../../machinery/api/pods.ts';
 import { persistentvolumeclaims } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { ComponentContext } from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
+import type { ComponentContext }
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
 import { claimsFor, isInRange } from './pods.ts';
 
 type StatefulSet = appsv1.StatefulSet;

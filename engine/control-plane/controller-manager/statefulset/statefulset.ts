@@ -18,8 +18,8 @@ import { isFinished, isTerminating } from '../../../machinery/api/pods.ts';
 import { statefulsets } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext, ReconcileResult }
-  from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
 import { PodsOf } from '../pods-of.ts';
 import { isAvailable, untilAvailable } from '../replicaset/status.ts';
 import { POD_HASH, Revisions } from '../revisions.ts';

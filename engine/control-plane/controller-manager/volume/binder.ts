@@ -14,13 +14,13 @@ import {
 import type { StorageClass } from '../../../machinery/api/storagev1.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext, ReconcileResult }
-  from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
 import {
   ASKED_OF, bestVolume, BIND_COMPLETED, claimsOf, classNameOf, defaultClassOf,
   isFor, keptFor, mismatch, namesClass, PROVISIONED_BY, SELECTED_NODE,
   waitsForConsumer,
-} from '../../../machinery/volume-claims.ts';
+} from '../../../machinery/volumes/claim-matching.ts';
 import { BindingWriter } from './binding-writer.ts';
 
 /** So often all claims without a volume are looked at again, together. */

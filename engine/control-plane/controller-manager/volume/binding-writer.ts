@@ -4,15 +4,16 @@
 // pv_controller.go. Same writes, in the same order.
 
 import type { Process } from '../../../kernel/process.ts';
-import { AheadLister } from '../../../machinery/ahead-lister.ts';
+import { AheadLister } from '../../../machinery/cache/assume-cache.ts';
 import { isEqual } from '../../../machinery/api/equal.ts';
 import { persistentvolumeclaims, persistentvolumes }
   from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { ComponentContext } from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
+import type { ComponentContext }
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
 import { BIND_COMPLETED, BOUND_BY_CONTROLLER, givenTo }
-  from '../../../machinery/volume-claims.ts';
+  from '../../../machinery/volumes/claim-matching.ts';
 
 export interface Informers {
   readonly volumes: Informer<v1.PersistentVolume>;

@@ -10,9 +10,10 @@ import { persistentvolumeclaims, persistentvolumes, pods }
 import type { Resource } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext }
-  from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
-import { claimsOf, PROTECTION } from '../../../machinery/volume-claims.ts';
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
+import { claimsOf, PROTECTION }
+  from '../../../machinery/volumes/claim-matching.ts';
 
 export const volumeProtectionController: Component = (ctx) => {
   const volumes = ctx.informer(persistentvolumes);

@@ -2,7 +2,8 @@
 // --config names there.
 // Upstream: cmd/kube-scheduler. Different: the flag holds the text itself.
 
-import type { CheckedComponent, Flags } from '../../../machinery/flags.ts';
+import type { CheckedComponent, Flags }
+  from '../../../machinery/contract/flags.ts';
 import { schedulerWith } from '../scheduler.ts';
 import type { SchedulerOptions } from '../scheduler.ts';
 import { OWN_PLUGINS } from './plugins.ts';

@@ -6,7 +6,8 @@
 import type { Process } from '../../../kernel/process.ts';
 import type { NodeName } from '../../../machinery/api/meta.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { ComponentContext } from '../../../machinery/component.ts';
+import type { ComponentContext }
+  from '../../../machinery/contract/component.ts';
 import type { Permission, Queued } from '../framework.ts';
 import type { Args } from './configuration.ts';
 

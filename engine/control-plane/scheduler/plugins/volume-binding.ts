@@ -7,19 +7,20 @@
 import { all } from '../../../kernel/call.ts';
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
-import { AheadLister } from '../../../machinery/ahead-lister.ts';
+import { AheadLister } from '../../../machinery/cache/assume-cache.ts';
 import { compareQuantities } from '../../../machinery/api/quantity.ts';
 import {
   persistentvolumeclaims, persistentvolumes, storageclasses,
 } from '../../../machinery/api/resource.ts';
 import type { StorageClass } from '../../../machinery/api/storagev1.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { ComponentContext } from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
+import type { ComponentContext }
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
 import {
   bestVolume, claimsOf, classNameOf, givenTo, isFullyBound, NO_PROVISIONER,
   reaches, SELECTED_NODE, storageOf, waitsForConsumer,
-} from '../../../machinery/volume-claims.ts';
+} from '../../../machinery/volumes/claim-matching.ts';
 import type { Change } from '../changes.ts';
 import type {
   FilterPlugin, NodeFilter, PluginHost, PreBindPlugin, Rejection, Reservation,

@@ -11,8 +11,9 @@ import { isNotFound } from '../../../machinery/api/errors.ts';
 import { isTerminating } from '../../../machinery/api/pods.ts';
 import type { PodDisruptionBudget } from '../../../machinery/api/policyv1.ts';
 import type { Resource } from '../../../machinery/api/resource.ts';
-import type { ComponentContext } from '../../../machinery/component.ts';
-import type { Informer } from '../../../machinery/informer.ts';
+import type { ComponentContext }
+  from '../../../machinery/contract/component.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
 import type { Cache } from '../cache.ts';
 import type { PluginHost } from '../framework.ts';
 import type { PodInfo } from '../pod-info.ts';

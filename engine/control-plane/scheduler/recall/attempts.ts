@@ -8,10 +8,10 @@ import type { Key } from '../../../machinery/api/meta.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type {
   EntryOf, JournalEntry,
-} from '../../../machinery/journal.ts';
+} from '../../../machinery/contract/journal.ts';
 import { MICROS_PER_SECOND } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/time.ts';
-import { claimsOf } from '../../../machinery/volume-claims.ts';
+import { claimsOf } from '../../../machinery/volumes/claim-matching.ts';
 
 /** Name under which the cluster's scheduler writes, whoever made it. */
 export const SCHEDULER = 'kube-scheduler';

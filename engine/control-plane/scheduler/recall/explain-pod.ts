@@ -7,7 +7,7 @@ import { MICROS_PER_MS } from '../../../kernel/time.ts';
 import { defined } from '../../../machinery/api/defined.ts';
 import type { Key, Millis } from '../../../machinery/api/meta.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { JournalEntry } from '../../../machinery/journal.ts';
+import type { JournalEntry } from '../../../machinery/contract/journal.ts';
 import type { SchedulerOptions } from '../scheduler.ts';
 import type { NodeVerdict } from '../why.ts';
 import { SCHEDULER } from './attempts.ts';

@@ -6,7 +6,8 @@ import { MICROS_PER_MS } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/time.ts';
 import type { Key, Millis } from '../../../machinery/api/meta.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { EntryOf, JournalEntry } from '../../../machinery/journal.ts';
+import type { EntryOf, JournalEntry }
+  from '../../../machinery/contract/journal.ts';
 import type { Decision } from '../cycle.ts';
 import type { Profile } from '../framework.ts';
 import type { PodInfo } from '../pod-info.ts';

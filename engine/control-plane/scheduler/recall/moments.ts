@@ -8,9 +8,10 @@ import type {
   ApiObject, Key, WatchEvent,
 } from '../../../machinery/api/meta.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import { CRASHES } from '../../../machinery/journal.ts';
-import type { EntryOf, JournalEntry } from '../../../machinery/journal.ts';
-import type { ApiRequest } from '../../../machinery/request.ts';
+import { CRASHES } from '../../../machinery/contract/journal.ts';
+import type { EntryOf, JournalEntry }
+  from '../../../machinery/contract/journal.ts';
+import type { ApiRequest } from '../../../machinery/contract/request.ts';
 import { Attempts, SCHEDULER } from './attempts.ts';
 import type { Attempt } from './attempts.ts';
 

@@ -1,9 +1,9 @@
 // Reads the journal of several schedulers as that of one, which is replaced
 // each time that another replica takes the Lease.
 
-import { CRASHES } from '../../../machinery/journal.ts';
-import type { JournalEntry } from '../../../machinery/journal.ts';
-import { SAID } from '../../../machinery/replicas.ts';
+import { CRASHES } from '../../../machinery/contract/journal.ts';
+import type { JournalEntry } from '../../../machinery/contract/journal.ts';
+import { SAID } from '../../../machinery/contract/replica-names.ts';
 import { SCHEDULER } from './attempts.ts';
 
 /** Gives each entry in its place; those of the latest leader bear the name of a

@@ -8,11 +8,12 @@ import type { ApiObject, Key } from '../../../machinery/api/meta.ts';
 import type { PodDisruptionBudget } from '../../../machinery/api/policyv1.ts';
 import * as resources from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { ComponentContext } from '../../../machinery/component.ts';
-import { createContext } from '../../../machinery/context.ts';
-import { SharedInformer } from '../../../machinery/informer.ts';
-import type { Informer } from '../../../machinery/informer.ts';
-import { apiErrors } from '../../../machinery/realm-errors.ts';
+import type { ComponentContext }
+  from '../../../machinery/contract/component.ts';
+import { createContext } from '../../../machinery/context/context.ts';
+import { SharedInformer } from '../../../machinery/cache/informer.ts';
+import type { Informer } from '../../../machinery/cache/informer.ts';
+import { apiErrors } from '../../../machinery/client/realm-errors.ts';
 import { Cache } from '../cache.ts';
 import { SchedulingCycle } from '../cycle.ts';
 import type { Decision } from '../cycle.ts';

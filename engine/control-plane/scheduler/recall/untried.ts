@@ -5,7 +5,7 @@ import { keyOf, keyParts } from '../../../machinery/api/key.ts';
 import type { Key } from '../../../machinery/api/meta.ts';
 import { controllerOf } from '../../../machinery/api/owners.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
-import type { JournalEntry } from '../../../machinery/journal.ts';
+import type { JournalEntry } from '../../../machinery/contract/journal.ts';
 import { SCHEDULER } from './attempts.ts';
 
 /** Names of Pods that a sentence has at most. */

@@ -5,7 +5,7 @@
 import type { Process } from '../../../kernel/process.ts';
 import { fromBase64, toBase64 } from '../../../machinery/api/base64.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
-import { remembering } from '../../../machinery/memo.ts';
+import { remembering } from '../../../machinery/base/memo.ts';
 import type { Streams } from '../program.ts';
 import type { Command } from '../shell/commands.ts';
 import { signalOf } from '../task.ts';

@@ -3,10 +3,10 @@
 // /var/lib/kubelet, /var/lib/containerd and /var/log. Different: all text;
 // times, owners and modes are ours, because those of memfs are the host's.
 
-import type { Clock } from '../../../machinery/component.ts';
+import type { Clock } from '../../../machinery/contract/component.ts';
 import { wholeValue } from '../../../machinery/api/quantity.ts';
-import { DISK_SIZE } from '../../../machinery/disk.ts';
-import type { Disk } from '../../../machinery/disk.ts';
+import { DISK_SIZE } from '../../../machinery/contract/disk.ts';
+import type { Disk } from '../../../machinery/contract/disk.ts';
 import { Durable, isPassing } from './durable.ts';
 import type { Change } from './durable.ts';
 import { newMemory } from './memory.ts';

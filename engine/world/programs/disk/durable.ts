@@ -3,7 +3,7 @@
 // containers have outside of their volumes is left out, because no container
 // lives as long; so are logs.
 
-import type { Disk } from '../../../machinery/disk.ts';
+import type { Disk } from '../../../machinery/contract/disk.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
 import { isWithin } from './paths.ts';
 

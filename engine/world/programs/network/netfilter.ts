@@ -6,7 +6,8 @@
 
 import { ApiError } from '../../../machinery/api/errors.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
-import type { Clock, Recording } from '../../../machinery/component.ts';
+import type { Clock, Recording }
+  from '../../../machinery/contract/component.ts';
 import type { RuleHop } from '../../../machinery/packets/hops.ts';
 import type { Packet } from '../../../machinery/packets/packet.ts';
 import { actionOf, RuleTable } from '../../../machinery/packets/rule-table.ts';

@@ -7,7 +7,7 @@
 import type { Process } from '../../../kernel/process.ts';
 import { isApiError } from '../../../machinery/api/errors.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
-import type { Network } from '../../../machinery/component.ts';
+import type { Network } from '../../../machinery/contract/component.ts';
 import { CLUSTER_DNS, DNS_PORT, withoutDot }
   from '../../../machinery/dns/message.ts';
 import type { Query, RecordType, Response }

@@ -6,7 +6,8 @@
 
 import type { Process } from '../../../kernel/process.ts';
 import { isApiError } from '../../../machinery/api/errors.ts';
-import type { Recording, ServerContext } from '../../../machinery/component.ts';
+import type { Recording, ServerContext }
+  from '../../../machinery/contract/component.ts';
 import { isPodAddress, nodeAddress, routeTo }
   from '../../../machinery/packets/addresses.ts';
 import type { PodFilter } from '../../../machinery/packets/filters.ts';

@@ -1,7 +1,7 @@
 // Makes a tree of a script. Upstream: busybox, shell/ash.c (parser).
 
 import { deepFreeze } from '../../../kernel/freeze.ts';
-import { remembering } from '../../../machinery/memo.ts';
+import { remembering } from '../../../machinery/base/memo.ts';
 import { SyntaxProblem } from './expansion.ts';
 import { Lexer } from './lexer.ts';
 import type { Token } from './lexer.ts';

@@ -5,8 +5,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClusterOptions } from '../../../../engine/index.ts';
 import { traceText } from '../../../../engine/index.ts';
-import type { ServerContext } from '../../../../engine/machinery/component.ts';
-import { apiErrors } from '../../../../engine/machinery/realm-errors.ts';
+import type { ServerContext }
+  from '../../../../engine/machinery/contract/component.ts';
+import { apiErrors } from '../../../../engine/machinery/client/realm-errors.ts';
 import { traceOne } from '../../../../grader/scenario/traffic.ts';
 import { Shell } from '../../kubectl/run.ts';
 

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LastNet } from '../../../../cli/attach/last-net.ts';
-import type { ApiRequest } from '../../../../engine/machinery/request.ts';
+import type { ApiRequest }
+  from '../../../../engine/machinery/contract/request.ts';
 
 const UNREACHABLE = {
   key: 'node.kubernetes.io/unreachable', effect: 'NoExecute',

@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { OwnSets } from '../../../../cli/attach/own-sets.ts';
-import type { ApiRequest } from '../../../../engine/machinery/request.ts';
+import type { ApiRequest }
+  from '../../../../engine/machinery/contract/request.ts';
 
 const PODS = {
   group: '', version: 'v1', resource: 'pods', namespace: 'n',

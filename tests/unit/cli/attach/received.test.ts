@@ -10,7 +10,7 @@ import {
 } from '../../../../cli/attach/refusals.ts';
 import { readEvents } from '../../../../cli/attach/watch-lines.ts';
 import { ApiError, isConflict, isExpired, isNotFound } from '#engine';
-import { apiErrors } from '../../../../engine/machinery/realm-errors.ts';
+import { apiErrors } from '../../../../engine/machinery/client/realm-errors.ts';
 
 const CONFLICT = {
   kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure',

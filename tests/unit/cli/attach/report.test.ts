@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Report } from '../../../../cli/attach/report.ts';
 import { createTerminal } from '../../../../cli/terminal/terminal.ts';
-import type { ApiRequest } from '../../../../engine/machinery/request.ts';
+import type { ApiRequest }
+  from '../../../../engine/machinery/contract/request.ts';
 
 const NODES = { group: '', version: 'v1', resource: 'nodes' } as const;
 const LIST: ApiRequest = { ...NODES, verb: 'list' };

@@ -6,7 +6,8 @@ import type { ControlPlaneOptions } from
 import type { ApiError } from '../../../../engine/machinery/api/errors.ts';
 import type { List } from '../../../../engine/machinery/api/meta.ts';
 import type * as v1 from '../../../../engine/machinery/api/v1.ts';
-import type { ApiRequest } from '../../../../engine/machinery/request.ts';
+import type { ApiRequest }
+  from '../../../../engine/machinery/contract/request.ts';
 
 const PODS = { group: '', version: 'v1', resource: 'pods' } as const;
 const MAPS = {

@@ -15,11 +15,12 @@ import type { Change, Storage } from
   '../../../../engine/control-plane/apiserver/store/storage.ts';
 import { etcd } from '../../../../engine/control-plane/etcd/index.ts';
 import { createContext, createRecording } from
-  '../../../../engine/machinery/context.ts';
-import { createDisk } from '../../../../engine/machinery/disk-client.ts';
-import type { StoredEntry } from '../../../../engine/machinery/journal.ts';
-import { createNetwork } from '../../../../engine/machinery/network.ts';
-import { apiErrors } from '../../../../engine/machinery/realm-errors.ts';
+  '../../../../engine/machinery/context/context.ts';
+import { createDisk } from '../../../../engine/machinery/client/disk-client.ts';
+import type { StoredEntry }
+  from '../../../../engine/machinery/contract/journal.ts';
+import { createNetwork } from '../../../../engine/machinery/client/network.ts';
+import { apiErrors } from '../../../../engine/machinery/client/realm-errors.ts';
 
 type Ask<T> = (storage: Storage) => Call<T>;
 export interface Answered {

@@ -9,7 +9,7 @@ import { NetworkPlugin }
   from '../../../../engine/node/container-runtime/network.ts';
 import type { RuntimeState }
   from '../../../../engine/node/container-runtime/state.ts';
-import type { Clock } from '../../../../engine/machinery/component.ts';
+import type { Clock } from '../../../../engine/machinery/contract/component.ts';
 
 /** Makes a plugin without a fault, which needs no clock. */
 function pluginOfNode(): NetworkPlugin {

@@ -2,7 +2,8 @@
 // round of all Pods.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { JournalEntry } from '../../../../engine/machinery/journal.ts';
+import type { JournalEntry }
+  from '../../../../engine/machinery/contract/journal.ts';
 import {
   create, oneNode, podOf, podRunning, POLITE, trouble,
 } from '../node-run.ts';

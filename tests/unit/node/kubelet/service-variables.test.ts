@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { apiRequestOf } from '../../../../engine/cluster/untrusted.ts';
 import { ApiError } from '../../../../engine/machinery/api/errors.ts';
-import { apiErrors } from '../../../../engine/machinery/realm-errors.ts';
+import { apiErrors } from '../../../../engine/machinery/client/realm-errors.ts';
 import { IDLE, typedTo } from '../../../harness/typed.ts';
 
 const variables = (pod: string, pattern: string): string =>

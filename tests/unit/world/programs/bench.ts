@@ -2,7 +2,8 @@
 
 import type { Process } from '../../../../engine/kernel/process.ts';
 import { createRandom } from '../../../../engine/kernel/random.ts';
-import type { Clock, Timer } from '../../../../engine/machinery/component.ts';
+import type { Clock, Timer }
+  from '../../../../engine/machinery/contract/component.ts';
 import { formatMicroTime, formatTime }
   from '../../../../engine/machinery/api/time.ts';
 import type { TaskSpec }

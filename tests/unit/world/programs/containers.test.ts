@@ -6,7 +6,7 @@ import { programOf } from '../../../../engine/world/programs/program.ts';
 import { busybox }
   from '../../../../engine/world/programs/shell/index.ts';
 import { createRandom } from '../../../../engine/kernel/random.ts';
-import type { Peer } from '../../../../engine/machinery/component.ts';
+import type { Peer } from '../../../../engine/machinery/contract/component.ts';
 import { matchesName } from '../../../../engine/world/programs/faults.ts';
 import { ProcessTable } from '../../../../engine/world/programs/shim.ts';
 import type { ShimContext } from '../../../../engine/world/programs/shim.ts';

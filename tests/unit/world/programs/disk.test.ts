@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Disk } from '../../../../engine/machinery/disk.ts';
+import type { Disk } from '../../../../engine/machinery/contract/disk.ts';
 import { MachineDisk }
   from '../../../../engine/world/programs/disk/disk.ts';
 import { Shell } from '../../kubectl/run.ts';

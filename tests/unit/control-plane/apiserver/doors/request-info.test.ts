@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { parseUrl, requestInfo } from
   '../../../../../engine/control-plane/apiserver/doors/request-info.ts';
 import type { HttpRequest } from
-  '../../../../../engine/machinery/component.ts';
+  '../../../../../engine/machinery/contract/component.ts';
 
 /** 'verb group/version resource[/sub] [namespace/]name' */
 function read(line: string): string {

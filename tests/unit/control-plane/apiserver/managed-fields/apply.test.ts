@@ -13,7 +13,7 @@ import type { ApiObject } from '../../../../../engine/machinery/api/meta.ts';
 import type * as v1 from '../../../../../engine/machinery/api/v1.ts';
 import type {
   ApiRequest, RequestOptions,
-} from '../../../../../engine/machinery/request.ts';
+} from '../../../../../engine/machinery/contract/request.ts';
 
 const WEB = {
   group: '', version: 'v1', resource: 'pods', namespace: 'default',

@@ -14,7 +14,8 @@ import {
   configmaps, deployments, pods, serviceaccounts,
 } from '../../../../../engine/machinery/api/resource.ts';
 import type { Resource } from '../../../../../engine/machinery/api/resource.ts';
-import type { PatchType } from '../../../../../engine/machinery/request.ts';
+import type { PatchType }
+  from '../../../../../engine/machinery/contract/request.ts';
 import { exchange, refusalOf, targetOf } from '../semantics.ts';
 import type { Json } from '../semantics.ts';
 import '../../../../harness/kinds.ts';

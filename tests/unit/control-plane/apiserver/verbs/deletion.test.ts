@@ -7,7 +7,7 @@ import type { ApiObject } from '../../../../../engine/machinery/api/meta.ts';
 import { configmaps, deployments, pods } from
   '../../../../../engine/machinery/api/resource.ts';
 import type { RequestOptions } from
-  '../../../../../engine/machinery/request.ts';
+  '../../../../../engine/machinery/contract/request.ts';
 import { kindOf } from '../../../../harness/kinds.ts';
 
 const NOW = '2026-11-21T09:00:00Z';

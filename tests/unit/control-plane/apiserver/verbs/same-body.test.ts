@@ -4,7 +4,7 @@ import { deepFreeze } from '../../../../../engine/kernel/freeze.ts';
 import type { ApiError } from '../../../../../engine/machinery/api/errors.ts';
 import type * as v1 from '../../../../../engine/machinery/api/v1.ts';
 import type { RequestOptions }
-  from '../../../../../engine/machinery/request.ts';
+  from '../../../../../engine/machinery/contract/request.ts';
 import { ControlPlane } from '../../../../harness/control-plane.ts';
 
 const SPEC = deepFreeze({

@@ -9,7 +9,7 @@ import { isApiError, toStatus }
 import type { ApiObject, List, Status }
   from '../../../../../engine/machinery/api/meta.ts';
 import type { RequestOptions }
-  from '../../../../../engine/machinery/request.ts';
+  from '../../../../../engine/machinery/contract/request.ts';
 import { ControlPlane } from '../../../../harness/control-plane.ts';
 
 const PATH = '/api/v1/namespaces/default/configmaps';

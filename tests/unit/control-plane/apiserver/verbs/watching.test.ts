@@ -5,7 +5,7 @@ import type { WatchLog } from '../../../../harness/control-plane.ts';
 import type { ApiError } from '../../../../../engine/machinery/api/errors.ts';
 import type { ApiObject } from '../../../../../engine/machinery/api/meta.ts';
 import type { RequestOptions } from
-  '../../../../../engine/machinery/request.ts';
+  '../../../../../engine/machinery/contract/request.ts';
 
 const MAPS = {
   group: '', version: 'v1', resource: 'configmaps', namespace: 'default',

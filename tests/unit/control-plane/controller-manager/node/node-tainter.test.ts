@@ -3,7 +3,8 @@ import { test } from 'node:test';
 import { NodeTainter } from
   '../../../../../engine/control-plane/controller-manager/node/node-tainter.ts';
 import type * as v1 from '../../../../../engine/machinery/api/v1.ts';
-import { createContext } from '../../../../../engine/machinery/context.ts';
+import { createContext }
+  from '../../../../../engine/machinery/context/context.ts';
 import { LoneRealm } from '../../../../harness/lone-realm.ts';
 
 const silent = {

@@ -10,7 +10,8 @@ import type { Cluster, NodeSpec } from '../../../../../engine/index.ts';
 import type { Call } from '../../../../../engine/kernel/call.ts';
 import type { Process } from '../../../../../engine/kernel/process.ts';
 import type { ApiError } from '../../../../../engine/machinery/api/errors.ts';
-import type { Component } from '../../../../../engine/machinery/component.ts';
+import type { Component }
+  from '../../../../../engine/machinery/contract/component.ts';
 import type { KubeletContext }
   from '../../../../../engine/node/kubelet/context.ts';
 import type {

@@ -1,0 +1,47 @@
+// An informer's objects, with those that its owner has changed since: what is
+// written, or is about to be, counts at once, and not once a watch has told it.
+// Upstream: pkg/scheduler/util/assumecache and storeObjectUpdate of pkg/
+// controller/volume/persistentvolume. Same rules.
+
+import { keyOf } from '../api/key.ts';
+import type { ApiObject, Key } from '../api/meta.ts';
+import type { Informer } from './informer.ts';
+
+export class AheadLister<T extends ApiObject> {
+  readonly #informer: Informer<T>;
+  readonly #ahead = new Map<Key, T>();
+
+  constructor(informer: Informer<T>) {
+    this.#informer = informer;
+  }
+
+  get(key: Key): T | undefined {
+    const seen = this.#informer.get(key);
+    const ahead = this.#ahead.get(key);
+    if (ahead === undefined) return seen;
+    if (seen !== undefined && versionOf(seen) <= versionOf(ahead)) return ahead;
+    this.#ahead.delete(key);
+    return seen;
+  }
+
+  list(): readonly T[] {
+    const seen = this.#informer.list();
+    if (this.#ahead.size === 0) return seen;
+    return seen.map((object) => this.get(keyOf(object))!);
+  }
+
+  /** Counts until a newer version is seen. */
+  put(object: T): void {
+    this.#ahead.set(keyOf(object), object);
+  }
+
+  /** It was not written after all. */
+  takeBack(object: T): void {
+    const key = keyOf(object);
+    if (this.#ahead.get(key) === object) this.#ahead.delete(key);
+  }
+}
+
+function versionOf({ metadata }: ApiObject): number {
+  return Number(metadata.resourceVersion);
+}

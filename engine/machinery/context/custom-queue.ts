@@ -1,0 +1,71 @@
+// Context whose queues somebody else has written, so that a controller of the
+// engine runs on them without knowing it.
+// Upstream: client-go/util/workqueue, whose controllers know a queue by its
+// interface alone. Different: such a queue tells neither length nor failures.
+
+import { AssertionError } from '../../kernel/assert.ts';
+import { Pending } from '../../kernel/call.ts';
+import type { Call, ResumeQueue } from '../../kernel/call.ts';
+import type { Millis } from '../../kernel/time.ts';
+import type { Key } from '../api/meta.ts';
+import type { Clock, ComponentContext, WaitOptions }
+  from '../contract/component.ts';
+import type { Workqueue } from '../workqueue/workqueue.ts';
+
+export interface GivenQueue
+  extends Pick<Workqueue, 'add' | 'done' | 'addRateLimited' | 'forget'> {
+  get(): Pick<Call<Key>, 'then'>;
+  addAfter(key: Key, ms: Millis): void;
+}
+
+export type MakeQueue = (clock: Pick<Clock, 'now' | 'after'>) => GivenQueue;
+
+export function withGivenQueues(
+  ctx: ComponentContext, make: MakeQueue,
+): ComponentContext {
+  return { ...ctx, queue: (name) => adapted(ctx, name, make) };
+}
+
+/** Lets a worker go on as soon as the given queue has a key for it. */
+const AT_ONCE: ResumeQueue = { resume: (run) => run(), failed: () => {} };
+
+function adapted(
+  { clock, spawn }: ComponentContext, name: string, make: MakeQueue,
+): Workqueue & { readonly name: string } {
+  /** Options of the `addAfter` under way, for the timers that it sets. */
+  let waitOptions: WaitOptions | undefined;
+  const given = make({
+    now: () => clock.now(),
+    after: (ms, run) => clock.after(ms, run, waitOptions),
+  });
+  return {
+    name,
+    add: (key) => given.add(key),
+    addAfter(key, ms, options) {
+      waitOptions = options;
+      try {
+        given.addAfter(key, ms);
+      } finally {
+        waitOptions = undefined;
+      }
+    },
+    addRateLimited: (key) => given.addRateLimited(key),
+    forget: (key) => given.forget(key),
+    done: (key) => given.done(key),
+    get() {
+      const call = new Pending<Key>(AT_ONCE);
+      // Spawning makes the realm wait for what is asynchronous in each turn,
+      // and stops the component if `get` fails.
+      spawn(name, () => given.get().then((key) => call.settle(key)) as never);
+      return call;
+    },
+    failures: () => untold('failures'),
+    get length() {
+      return untold('length');
+    },
+  };
+}
+
+function untold(what: string): never {
+  throw new AssertionError(`no controller asks a given queue for its ${what}`);
+}
