@@ -1,41 +1,41 @@
 // The grader's door: checks, exercises, judging, scenarios, recordings.
 
-export { specFrom } from './assemble.ts';
-export { fail, pass, seconds } from './check.ts';
-export type { Check, Failure, Outcome, Run, Story } from './check.ts';
-export { checkSpecs, hintsOf } from './check-specs.ts';
-export { dueBy, postponed } from './due.ts';
-export type { Postponed } from './due.ts';
-export { exerciseSchema, isOn, readExerciseSpec } from './exercise.ts';
+export { specFrom } from './judge/assemble.ts';
+export { fail, pass, seconds } from './kit/check.ts';
+export type { Check, Failure, Outcome, Run, Story } from './kit/check.ts';
+export { checkSpecs, hintsOf } from './checks/check-specs.ts';
+export { dueBy, postponed } from './kit/due.ts';
+export type { Postponed } from './kit/due.ts';
+export { exerciseSchema, isOn, readExerciseSpec } from './exercise/exercise.ts';
 export type { CheckSpec, Exercise, ExerciseSpec, ScenarioSpec, World }
-  from './exercise.ts';
-export { grownFile } from './grown-file.ts';
-export type { GrownFile } from './grown-file.ts';
-export { Abandoned, judge, rejected } from './judge.ts';
-export type { JudgeOptions, Submission } from './judge.ts';
-export { comparedIn, outcomeOn, playedIn } from './outcome-check.ts';
-export { answersIn, isAsked, THREW } from './questions.ts';
-export { FOLLOWS_RECORDING, recordingCheck } from './recording-check.ts';
-export { whenText } from './paired-words.ts';
-export { messageOf, pairedAround } from './results.ts';
-export { runOf } from './run.ts';
+  from './exercise/exercise.ts';
+export { grownFile } from './exercise/grown-file.ts';
+export type { GrownFile } from './exercise/grown-file.ts';
+export { Abandoned, judge, rejected } from './judge/judge.ts';
+export type { JudgeOptions, Submission } from './judge/judge.ts';
+export { comparedIn, outcomeOn, playedIn } from './checks/outcome-check.ts';
+export { answersIn, isAsked, THREW } from './kit/case-transport.ts';
+export { FOLLOWS_RECORDING, recordingCheck } from './checks/recording-check.ts';
+export { whenText } from './verdict/timeline-labels.ts';
+export { messageOf, pairedAround } from './judge/results.ts';
+export { runOf } from './kit/run.ts';
 export {
   LOAD_DEADLINE_MS, SubmissionError, TURN_DEADLINE_MS,
-} from './sandbox.ts';
+} from './sandbox/sandbox.ts';
 export type { ModuleText, Program, Sandbox, SandboxMaker }
-  from './sandbox.ts';
-export { derivedSeed, keyId, PUBLIC_KEY, seedsOf } from './seeds.ts';
-export { appliedIn } from './story.ts';
-export { playTrial } from './trial.ts';
-export type { Player, Trial, TrialSpec } from './trial.ts';
+  from './sandbox/sandbox.ts';
+export { derivedSeed, keyId, PUBLIC_KEY, seedsOf } from './exercise/seeds.ts';
+export { appliedIn } from './exercise/scenario-steps.ts';
+export { playTrial } from './judge/trial.ts';
+export type { Player, Trial, TrialSpec } from './judge/trial.ts';
 export {
   awaitedCheck, firstFailed, firstLogs, firstTrouble, VERDICT_VERSION,
-} from './verdict.ts';
+} from './verdict/verdict.ts';
 export type {
   BudgetUse, CheckResult, CheckStatus, ErrorKind, GateResult, Lens, OtherLine,
   PairedStep, Progress, Replay, Status, Step, Thrown, Verdict,
-} from './verdict.ts';
-export { ERROR_WORDS, GATE_WORDS, thrownText } from './verdict-words.ts';
+} from './verdict/verdict.ts';
+export { ERROR_WORDS, GATE_WORDS, thrownText } from './verdict/messages.ts';
 export {
   clean, cleanLine, harmless, jsonText, safeNames, unsteering,
 } from './writers/clean.ts';
@@ -46,9 +46,9 @@ export { junit } from './writers/junit.ts';
 export { firstReason, listRows } from './writers/list.ts';
 export type { ListRow } from './writers/list.ts';
 export { redact } from './writers/redact.ts';
-export { away, worldOf } from './worlds.ts';
-export type { Happening, People } from './worlds.ts';
-export { parseYaml } from './yaml.ts';
+export { away, worldOf } from './exercise/generated-scenarios.ts';
+export type { Happening, People } from './exercise/generated-scenarios.ts';
+export { parseYaml } from './base/yaml.ts';
 export { censusOf, toldOf } from './scenario/census.ts';
 export type { Census, CountedPod } from './scenario/census.ts';
 export { FIXTURES } from './scenario/fixtures.ts';
@@ -57,4 +57,4 @@ export { readScenario, readStep, ScenarioError } from './scenario/read.ts';
 export type { Directive } from './scenario/read.ts';
 export { Session } from './scenario/session.ts';
 export type { SessionHost, Shown } from './scenario/session.ts';
-export * from './recording/index.ts';
+export * from './parity/recording/index.ts';

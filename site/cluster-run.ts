@@ -1,7 +1,8 @@
 // What an author writes about a lesson's cluster, made into a run: its
 // scenario's text, and the steps of a recording to hold it against.
 import { parse } from 'yaml';
-import { milestonesOf, readMilestones } from '../grader/recording/index.ts';
+import { milestonesOf, readMilestones }
+  from '../grader/parity/recording/index.ts';
 import { recordedCrash } from './crash-step.ts';
 import type { ClusterProps } from './cluster-props.ts';
 import type { LessonRun, RecordedRun } from './lesson-run.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { defineCollection } from 'astro:content';
 import { file, glob } from 'astro/loaders';
 import { z } from 'astro/zod';
-import { exerciseSchema } from '../grader/exercise.ts';
+import { exerciseSchema } from '../grader/exercise/exercise.ts';
 import { ROOT } from './root.ts';
 
 const slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/,

@@ -4,7 +4,7 @@
 import type { JournalEntry } from '../engine/index.ts';
 import type {
   Header, Milestone, MilestoneFile, Reached,
-} from '../grader/recording/index.ts';
+} from '../grader/parity/recording/index.ts';
 
 const CRASH: Milestone = {
   name: 'crash',

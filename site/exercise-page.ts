@@ -1,12 +1,12 @@
 // What a workbench needs of an exercise, read from its folder.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkSpecs, hintsOf } from '../grader/check-specs.ts';
-import { SAME_OUTCOME } from '../grader/exercise.ts';
-import { OUTCOME_SENTENCE } from '../grader/outcome-check.ts';
+import { checkSpecs, hintsOf } from '../grader/checks/check-specs.ts';
+import { SAME_OUTCOME } from '../grader/exercise/exercise.ts';
+import { OUTCOME_SENTENCE } from '../grader/checks/outcome-check.ts';
 import {
   FOLLOWS_RECORDING, recordingSentence,
-} from '../grader/recording-check.ts';
+} from '../grader/checks/recording-check.ts';
 import { FAILURES } from './cards/failures.ts';
 import { besideStep, loadCourse, slugOf } from './course.ts';
 import type { Exercise, Lesson } from './course.ts';

@@ -3,7 +3,7 @@
 // and want to go there.
 import { html } from '../engine/entry/drawing.ts';
 import type { Html } from '../engine/entry/drawing.ts';
-import { splitAtIdeas } from '../grader/named-ideas.ts';
+import { splitAtIdeas } from '../grader/exercise/lesson-references.ts';
 
 export interface NamedLesson {
   readonly title: string;

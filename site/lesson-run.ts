@@ -2,10 +2,11 @@
 // recording. The build does it once, and a worker again with another seed.
 import { lanesOf, recordLines } from '../engine/index.ts';
 import type { Cluster, JournalEntry } from '../engine/index.ts';
-import { milestonesOf, readEntries } from '../grader/recording/index.ts';
-import type { MilestoneFile, Reached } from '../grader/recording/index.ts';
+import { milestonesOf, readEntries } from '../grader/parity/recording/index.ts';
+import type { MilestoneFile, Reached }
+  from '../grader/parity/recording/index.ts';
 import { readScenario, Session } from '../grader/scenario/index.ts';
-import { parseYaml } from '../grader/yaml.ts';
+import { parseYaml } from '../grader/base/yaml.ts';
 import { withoutRepeats } from './figure/answers.ts';
 import { figureOf } from './figure/figure-of.ts';
 import { lessonFile } from './lesson-parts/files.ts';

@@ -1,7 +1,8 @@
 // A recording's writes as the rows of a timeline, in the words of the
 // engine's own timelines.
 import { changesText, doneBy, objectName } from '../engine/index.ts';
-import type { Header, RecordedEntry } from '../grader/recording/index.ts';
+import type { Header, RecordedEntry }
+  from '../grader/parity/recording/index.ts';
 
 export interface Row {
   /** '0.288 s' */

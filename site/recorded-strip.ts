@@ -1,6 +1,6 @@
 // Two runs of the same steps beside one another: the recording's squares,
 // when the run took each, and what differs, in words.
-import type { Reached } from '../grader/recording/index.ts';
+import type { Reached } from '../grader/parity/recording/index.ts';
 import type { Recorded, RecordedStep } from './player/data.ts';
 import { shortTime } from '../engine/entry/drawing.ts';
 

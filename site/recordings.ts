@@ -1,6 +1,6 @@
 // The recordings that a lesson may quote, by name.
-import { readRecording } from '../grader/recording/index.ts';
-import type { Recording } from '../grader/recording/index.ts';
+import { readRecording } from '../grader/parity/recording/index.ts';
+import type { Recording } from '../grader/parity/recording/index.ts';
 
 const FILES = import.meta.glob<string>(
   '/recordings/cluster/*.jsonl',

@@ -1,6 +1,6 @@
 // A recording's steps beside a run's: how long each took after the step that
 // it follows from, in every repeat of the recording and in the run.
-import type { Milestone, Reached } from '../grader/recording/index.ts';
+import type { Milestone, Reached } from '../grader/parity/recording/index.ts';
 import { lessonRun, recordedSteps } from './cluster-run.ts';
 import { playLesson } from './lesson-run.ts';
 import { repeatsOf } from './recordings.ts';

@@ -3,7 +3,7 @@
 
 import { checkSpecs, messageOf } from '@clusterwright/grader';
 import type { Exercise, ScenarioSpec } from '@clusterwright/grader';
-import type { Finding } from '../../grader/finding.ts';
+import type { Finding } from '../../grader/judge/finding.ts';
 
 export interface Fault {
   /** The check that fails, or the gate that closes. */

@@ -3,9 +3,9 @@
 
 import { PUBLIC_KEY } from '@clusterwright/grader';
 import type { Exercise } from '@clusterwright/grader';
-import type { Finding } from '../../grader/finding.ts';
-import type { TrialHost } from '../../grader/trial-host.ts';
-import { Trials } from '../../grader/trials.ts';
+import type { Finding } from '../../grader/judge/finding.ts';
+import type { TrialHost } from '../../grader/judge/trial-host.ts';
+import { Trials } from '../../grader/judge/trials.ts';
 import { faultIn } from './fault.ts';
 import type { Fault } from './fault.ts';
 

@@ -7,7 +7,7 @@ import type { Exercise, ScenarioSpec, World } from '@clusterwright/grader';
 import { pass, playTrial } from '@clusterwright/grader';
 import type { Arbitrary } from 'fast-check';
 import { stringify } from 'yaml';
-import { findingOf } from '../../grader/finding.ts';
+import { findingOf } from '../../grader/judge/finding.ts';
 import { partOf } from '../course/exercise-parts.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
 import { ROOT } from '../course/files.ts';

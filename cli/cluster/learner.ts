@@ -2,7 +2,7 @@
 
 import type { RealmEnd, SlotFill } from '@clusterwright/engine';
 import { SubmissionError } from '@clusterwright/grader';
-import { submissionOf } from '../../grader/judge-file.ts';
+import { submissionOf } from '../../grader/judge/judge-file.ts';
 import { faultText } from '../attach/wall-host.ts';
 import { placeNamed } from '../course/course.ts';
 import { loadExercise } from '../course/exercises.ts';

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Component } from '@clusterwright/engine';
-import type { Exercise } from '../../grader/exercise.ts';
+import type { Exercise } from '../../grader/exercise/exercise.ts';
 import { groundOf } from '../../grader/sandbox/index.ts';
 import type { Ground } from '../../grader/sandbox/index.ts';
 import { folderNamed, readExercise, referenceOf } from './exercise-parts.ts';

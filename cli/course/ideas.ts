@@ -3,8 +3,8 @@
 
 import { join, relative } from 'node:path';
 import { parseYaml } from '@clusterwright/grader';
-import { splitAtIdeas } from '../../grader/named-ideas.ts';
-import type { NamedIdeas } from '../../grader/named-ideas.ts';
+import { splitAtIdeas } from '../../grader/exercise/lesson-references.ts';
+import type { NamedIdeas } from '../../grader/exercise/lesson-references.ts';
 import { namesIn, readText, ROOT } from './files.ts';
 
 export interface Reading {

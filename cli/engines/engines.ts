@@ -6,8 +6,8 @@ import type { ChildProcess } from 'node:child_process';
 import module from 'node:module';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import { RemoteEngine } from '../../grader/remote-host.ts';
-import type { TrialHost } from '../../grader/trial-host.ts';
+import { RemoteEngine } from '../../grader/judge/remote-host.ts';
+import type { TrialHost } from '../../grader/judge/trial-host.ts';
 import type { Program } from '@clusterwright/grader';
 import { TRIALS_AT_ONCE } from '../sandbox/child-sandbox.ts';
 

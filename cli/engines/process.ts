@@ -1,9 +1,9 @@
 // What runs in an engine process of the runner: it plays trials that the
 // runner gives it, each learner's component in a child of its own.
 
-import type { Exercise } from '../../grader/exercise.ts';
-import { LocalTrialHost } from '../../grader/trial-host.ts';
-import { serveTrials } from '../../grader/remote-host.ts';
+import type { Exercise } from '../../grader/exercise/exercise.ts';
+import { LocalTrialHost } from '../../grader/judge/trial-host.ts';
+import { serveTrials } from '../../grader/judge/remote-host.ts';
 import {
   earlierOf, folderNamed, readExercise, referenceOf,
 } from '../course/exercise-parts.ts';

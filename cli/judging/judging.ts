@@ -4,9 +4,9 @@
 import type {
   JudgeOptions, SandboxMaker, Verdict,
 } from '@clusterwright/grader';
-import { judgeFile, submissionOf } from '../../grader/judge-file.ts';
-import { LocalTrialHost } from '../../grader/trial-host.ts';
-import type { TrialHost } from '../../grader/trial-host.ts';
+import { judgeFile, submissionOf } from '../../grader/judge/judge-file.ts';
+import { LocalTrialHost } from '../../grader/judge/trial-host.ts';
+import type { TrialHost } from '../../grader/judge/trial-host.ts';
 import { earlierOf } from '../course/exercise-parts.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
 import { Engines } from '../engines/engines.ts';

@@ -2,9 +2,9 @@
 // part, and words both runs for the terminal.
 
 import { cleanLine } from '@clusterwright/grader';
-import { submissionOf } from '../../grader/judge-file.ts';
-import { playSideBySide } from '../../grader/side-by-side.ts';
-import type { SideBySide } from '../../grader/side-by-side.ts';
+import { submissionOf } from '../../grader/judge/judge-file.ts';
+import { playSideBySide } from '../../grader/judge/side-by-side.ts';
+import type { SideBySide } from '../../grader/judge/side-by-side.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
 import { hop } from '../hop.ts';
 import { ChildSandboxes } from '../sandbox/child-sandbox.ts';

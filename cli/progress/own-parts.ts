@@ -17,7 +17,7 @@ export class OwnParts {
     const text = readLearnerFile(placeOf(place));
     // A compiler comes with these, and most scenarios need none.
     const { loadExercise } = await import('../course/exercises.ts');
-    const { submissionOf } = await import('../../grader/judge-file.ts');
+    const { submissionOf } = await import('../../grader/judge/judge-file.ts');
     const { ChildSandboxes: Sandboxes }
       = await import('../sandbox/child-sandbox.ts');
     const { exercise, ground } = await loadExercise(place.slug);

@@ -8,7 +8,7 @@ import type {
 } from '../../grader/sandbox/index.ts';
 import type {
   Program, Sandbox, SandboxMaker,
-} from '../../grader/sandbox.ts';
+} from '../../grader/sandbox/sandbox.ts';
 import { Child } from './child.ts';
 import { workClock } from './work-clock.ts';
 

@@ -1,6 +1,6 @@
 // Lines that fit.
 
-export { counted, grouped } from '../../grader/counted.ts';
+export { counted, grouped } from '../../grader/base/format-count.ts';
 
 /** Breaks at spaces, and within a word that is too long for a line. */
 export function wrapped(text: string, width: number): string[] {

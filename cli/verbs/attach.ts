@@ -5,9 +5,9 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import { ENGINE_VERSION, parseDuration } from '@clusterwright/engine';
-import { SubmissionError } from '../../grader/sandbox.ts';
-import type { Sandbox } from '../../grader/sandbox.ts';
-import { submissionOf } from '../../grader/judge-file.ts';
+import { SubmissionError } from '../../grader/sandbox/sandbox.ts';
+import type { Sandbox } from '../../grader/sandbox/sandbox.ts';
+import { submissionOf } from '../../grader/judge/judge-file.ts';
 import { Connection } from '../attach/connection.ts';
 import {
   controllerName, controllersWithout,

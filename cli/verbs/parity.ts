@@ -8,7 +8,7 @@ import type {
 } from '@clusterwright/grader';
 import {
   proxyParity, proxyTable, readProxyRecording, RECORDED_MODES,
-} from '../../grader/proxy/index.ts';
+} from '../../grader/parity/proxy/index.ts';
 import { namesIn, readText, readTextIfThere, ROOT } from '../course/files.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';

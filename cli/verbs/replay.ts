@@ -10,7 +10,7 @@ import type {
   Exercise, Failure, PairedStep, Program, Replay, SandboxMaker, Trial,
   TrialSpec,
 } from '@clusterwright/grader';
-import { submissionOf } from '../../grader/judge-file.ts';
+import { submissionOf } from '../../grader/judge/judge-file.ts';
 import { existsSync } from 'node:fs';
 import { placeNamed } from '../course/course.ts';
 import type { Place } from '../course/course.ts';

@@ -1,7 +1,7 @@
 // Two answers to an exercise, played in the same world with the same seed, and
 // what users can see of the two clusters beside each other.
 
-import type { World } from '../exercise.ts';
+import type { World } from '../exercise/exercise.ts';
 import { compare } from './compare.ts';
 import type { Difference } from './compare.ts';
 import { otherAnswers } from './outcome.ts';

@@ -2,7 +2,7 @@
 // Pods, and a learner has to read only those without which both answers leave
 // the same cluster.
 
-import type { World } from '../exercise.ts';
+import type { World } from '../exercise/exercise.ts';
 import { parseDuration } from '../scenario/duration.ts';
 import { ScenarioError } from '../scenario/read.ts';
 import { apartWith } from './beside.ts';

@@ -2,8 +2,8 @@
 
 import { objectName } from '@clusterwright/engine';
 import { parseDuration } from '../scenario/duration.ts';
-import { seconds } from '../check.ts';
-import type { Failure } from '../check.ts';
+import { seconds } from '../kit/check.ts';
+import type { Failure } from '../kit/check.ts';
 import type { Apart } from './beside.ts';
 import { valuesAt } from './compare.ts';
 import type { Difference } from './compare.ts';

@@ -8,8 +8,8 @@ import type {
 } from '@clusterwright/engine';
 import {
   LOAD_DEADLINE_MS, SubmissionError, TURN_DEADLINE_MS,
-} from '../sandbox.ts';
-import type { Program, Sandbox } from '../sandbox.ts';
+} from './sandbox.ts';
+import type { Program, Sandbox } from './sandbox.ts';
 
 /** One realm as its host holds it. The first text it posts is `ready` or
  *  `failed {message, where?}`; every later one answers a turn. */

@@ -2,12 +2,12 @@
 // component's context needs, the exercise's harness, and the learner's file.
 // What is ours is the ground, made once; the learner's file is added to it.
 
-import { linkGround, moduleVariable } from '../link-ground.ts';
+import { linkGround, moduleVariable } from './link-ground.ts';
 import type {
   ModuleTemplate, ModuleTemplates, Section, UnlinkedGround,
-} from '../link-ground.ts';
-import type { ModuleText, Program } from '../sandbox.ts';
-import { ONLY, PROBE, SubmissionError, VALUE_PROBE } from '../sandbox.ts';
+} from './link-ground.ts';
+import type { ModuleText, Program } from './sandbox.ts';
+import { ONLY, PROBE, SubmissionError, VALUE_PROBE } from './sandbox.ts';
 import { compileModule, ENGINE_ENTRY } from './compile-module.ts';
 import { calledIn, lineOf } from './entries.ts';
 import { HOOKS, withHooks } from './hooks.ts';

@@ -2,7 +2,7 @@
 // host may put its own names there: a blob's address, or a module's name.
 
 import { parse } from 'es-module-lexer/js';
-import type { ModuleText } from '../sandbox.ts';
+import type { ModuleText } from './sandbox.ts';
 
 /** `resolve` gives the module that a specifier means. Throws for anything
  *  that loads code while it runs; that is checked before, in words. */

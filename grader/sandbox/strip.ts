@@ -4,7 +4,7 @@
 
 import { blankSourceFile } from 'ts-blank-space';
 import ts from 'typescript';
-import { SubmissionError } from '../sandbox.ts';
+import { SubmissionError } from './sandbox.ts';
 import { invisibleAt } from './invisible.ts';
 import { newerSyntax } from './newer-syntax.ts';
 import { otherText } from './other-text.ts';

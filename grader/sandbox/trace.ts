@@ -4,7 +4,7 @@
 // where they were.
 
 import ts from 'typescript';
-import { PROBE } from '../sandbox.ts';
+import { PROBE } from './sandbox.ts';
 import { edited } from './edits.ts';
 import type { Edit } from './edits.ts';
 

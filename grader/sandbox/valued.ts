@@ -3,7 +3,7 @@
 // were.
 
 import ts from 'typescript';
-import { VALUE_PROBE } from '../sandbox.ts';
+import { VALUE_PROBE } from './sandbox.ts';
 import { edited } from './edits.ts';
 import type { Edit } from './edits.ts';
 import { boundBy, isInFunction, valuesIn } from './trace.ts';

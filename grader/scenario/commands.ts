@@ -6,7 +6,7 @@ import {
 import type {
   ClusterOptions, NodeSpec,
 } from '@clusterwright/engine';
-import { runOf } from '../run.ts';
+import { runOf } from '../kit/run.ts';
 import {
   corrupt, crash, delay, disk, exit, failProbe, image, lose, mend, partition,
   pause, refuse, skew, slow,

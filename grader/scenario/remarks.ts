@@ -4,7 +4,7 @@
 
 import { columnsOf, timeText, withoutMachine } from '@clusterwright/engine';
 import type { Cluster, JournalEntry } from '@clusterwright/engine';
-import { nearWord } from '../near-word.ts';
+import { nearWord } from '../base/did-you-mean.ts';
 import type { Directive } from './read.ts';
 import { excerpt } from './values.ts';
 

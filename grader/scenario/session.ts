@@ -5,7 +5,7 @@ import { createClusterWithVerbs } from '@clusterwright/engine';
 import type {
   Cluster, ClusterOptions, KubectlRun, NodeSpec, SlotFill,
 } from '@clusterwright/engine';
-import type { Check } from '../check.ts';
+import type { Check } from '../kit/check.ts';
 import { runCommand } from './commands.ts';
 import type { Directive } from './read.ts';
 import { ScenarioError } from './read.ts';

@@ -5,5 +5,5 @@ export { DEEDS } from './deeds.ts';
 export type { Deed } from './deed-names.ts';
 export { playShop, ShopError, spanOf } from './play.ts';
 export type { Done, ShopPlayed } from './play.ts';
-export { shopSchema, shopText } from './spec.ts';
-export type { Blank, ShopSpec } from './spec.ts';
+export { shopSchema, shopText } from '../exercise/shop-spec.ts';
+export type { Blank, ShopSpec } from '../exercise/shop-spec.ts';

@@ -2,15 +2,15 @@
 // the exercise says that the component does there.
 
 import type { Cluster, Hop, Millis, SlotFill } from '@clusterwright/engine';
-import type { Exercise } from '../exercise.ts';
+import type { Exercise } from '../exercise/exercise.ts';
 import { parseDuration } from '../scenario/duration.ts';
 import { readStep } from '../scenario/read.ts';
-import { playTrial } from '../trial.ts';
+import { playTrial } from '../judge/trial.ts';
 import type { Deed } from './deed-names.ts';
 import { DEEDS, deedAfter } from './deeds.ts';
 import type { Write } from './deeds.ts';
-import { SEED, shopScenario } from './spec.ts';
-import type { ShopSpec } from './spec.ts';
+import { SEED, shopScenario } from '../exercise/shop-spec.ts';
+import type { ShopSpec } from '../exercise/shop-spec.ts';
 
 export interface Done {
   readonly deed: Deed;

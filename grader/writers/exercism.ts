@@ -1,6 +1,6 @@
 // results.json of an Exercism test runner, version 3: one exercise.
 
-import { ERROR_WORDS } from '../verdict-words.ts';
+import { ERROR_WORDS } from '../verdict/messages.ts';
 import { clean, jsonText } from './clean.ts';
 import type { Graded } from './graded.ts';
 import { testsOf } from './tests.ts';

@@ -1,6 +1,6 @@
 // What the writers write: submissions with their verdicts, in order.
 
-import type { Verdict } from '../verdict.ts';
+import type { Verdict } from '../verdict/verdict.ts';
 
 export interface Graded {
   /** The submission's own name, as its folder gives it. */

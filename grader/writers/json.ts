@@ -1,6 +1,6 @@
 // A class as one JSON: a row a submission and exercise, its verdict in it.
 
-import type { Verdict } from '../verdict.ts';
+import type { Verdict } from '../verdict/verdict.ts';
 import { jsonText } from './clean.ts';
 import type { Graded } from './graded.ts';
 

@@ -3,7 +3,7 @@
 // day, and every duration is 0: equal verdicts give equal bytes, and readers
 // that add durations up have something to add.
 
-import type { CheckResult, ErrorKind, Verdict } from '../verdict.ts';
+import type { CheckResult, ErrorKind, Verdict } from '../verdict/verdict.ts';
 import { clean, cleanLine, safeNames } from './clean.ts';
 import type { Graded } from './graded.ts';
 

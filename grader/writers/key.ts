@@ -1,7 +1,7 @@
 // Whose hidden seeds a class was judged on. Nothing else in its results shows
 // that a key of its own was not found.
 
-import { keyId, PUBLIC_KEY } from '../seeds.ts';
+import { keyId, PUBLIC_KEY } from '../exercise/seeds.ts';
 import type { Graded } from './graded.ts';
 
 export function keySentence(all: readonly Graded[]): string {

@@ -1,8 +1,8 @@
 // A class as lines: one a submission and exercise, and for what did not pass
 // the first thing that is to be said about it.
 
-import { firstFailed } from '../verdict.ts';
-import type { Verdict } from '../verdict.ts';
+import { firstFailed } from '../verdict/verdict.ts';
+import type { Verdict } from '../verdict/verdict.ts';
 import { cleanLine } from './clean.ts';
 import type { Graded } from './graded.ts';
 

@@ -1,8 +1,8 @@
 // A class to read: who has how many points, and where people are stuck.
 
-import type { CheckResult } from '../verdict.ts';
-import { firstTrouble } from '../verdict.ts';
-import { ERROR_WORDS, GATE_WORDS } from '../verdict-words.ts';
+import type { CheckResult } from '../verdict/verdict.ts';
+import { firstTrouble } from '../verdict/verdict.ts';
+import { ERROR_WORDS, GATE_WORDS } from '../verdict/messages.ts';
 import { cleanLine, unsteering } from './clean.ts';
 import type { Graded } from './graded.ts';
 import { keySentence } from './key.ts';

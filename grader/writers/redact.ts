@@ -1,10 +1,10 @@
 // What a class's own key hides: the seeds derived from it stay a secret, and
 // with them everything by which a run on one could be told.
 
-import type { ExerciseSpec } from '../exercise.ts';
-import { keyId, PUBLIC_KEY, writtenSeeds } from '../seeds.ts';
-import { firstFailed } from '../verdict.ts';
-import type { CheckResult, Verdict } from '../verdict.ts';
+import type { ExerciseSpec } from '../exercise/exercise.ts';
+import { keyId, PUBLIC_KEY, writtenSeeds } from '../exercise/seeds.ts';
+import { firstFailed } from '../verdict/verdict.ts';
+import type { CheckResult, Verdict } from '../verdict/verdict.ts';
 
 /** With the public key nothing is hidden, and nothing can be. */
 export function redact(verdict: Verdict, spec: ExerciseSpec): Verdict {

@@ -2,7 +2,7 @@
 // alone, or nothing but that it failed. Points and the learner's own errors
 // are always told.
 
-import type { CheckResult, Verdict } from '../verdict.ts';
+import type { CheckResult, Verdict } from '../verdict/verdict.ts';
 import { withoutLogs } from './redact.ts';
 
 export const REVEALS = ['all', 'step', 'name'] as const;

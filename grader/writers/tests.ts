@@ -1,7 +1,7 @@
 // A grading as tests, which is how graders of other people know it: one a
 // check, and before them what kept the checks from being asked.
 
-import type { CheckResult, Verdict } from '../verdict.ts';
+import type { CheckResult, Verdict } from '../verdict/verdict.ts';
 import { clean, cleanLine } from './clean.ts';
 import type { Graded } from './graded.ts';
 import { casesOf } from './junit.ts';

@@ -2,7 +2,7 @@
 // begun. Who is where comes from a run of the story, made by the build.
 import { censusOf } from '../../grader/scenario/index.ts';
 import type { Census, CountedPod } from '../../grader/scenario/index.ts';
-import { parseYaml } from '../../grader/yaml.ts';
+import { parseYaml } from '../../grader/base/yaml.ts';
 import type { BoothState } from '../art/harbour.ts';
 import { Playing } from '../cluster/playing.ts';
 import type { Story } from '../cluster/story.ts';

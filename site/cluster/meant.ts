@@ -1,6 +1,6 @@
 // What somebody may have meant by a line that is no command here: habits of a
 // shell, and slips of the hand.
-import { nearWord } from '../../grader/near-word.ts';
+import { nearWord } from '../../grader/base/did-you-mean.ts';
 
 /** Commands by the everyday words that lessons and pictures have for them. */
 const CALLED: ReadonlyMap<string, string> = new Map([

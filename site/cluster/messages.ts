@@ -1,6 +1,6 @@
 // What the page of a cluster and its worker say to each other.
 import type { Census } from '../../grader/scenario/index.ts';
-import type { Program } from '../../grader/sandbox.ts';
+import type { Program } from '../../grader/sandbox/sandbox.ts';
 import type { FigureData } from '../figure/figure.ts';
 import type { Followed, Wanted } from '../requests/request-log.ts';
 import type { WhyMatrix } from '../why/drawing.ts';

@@ -5,7 +5,7 @@ import {
   parseDuration, readNodes, readScenario, readStep,
 } from '../../grader/scenario/index.ts';
 import type { Directive } from '../../grader/scenario/index.ts';
-import { parseYaml } from '../../grader/yaml.ts';
+import { parseYaml } from '../../grader/base/yaml.ts';
 
 /** One command of a session, with its input. */
 export interface Deed {

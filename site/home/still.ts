@@ -1,6 +1,6 @@
 // Plays the shop for the build: the picture with which the page opens, and
 // how long a power cut goes unnoticed, for a reader without scripts.
-import { parseYaml } from '../../grader/yaml.ts';
+import { parseYaml } from '../../grader/base/yaml.ts';
 import { filmOf } from '../board/film-of.ts';
 import { Reel } from '../board/reel.ts';
 import { Playing } from '../cluster/playing.ts';

@@ -2,7 +2,7 @@
 // file needs the engine, so only workers and tests read it.
 import { objectName } from '../../engine/index.ts';
 import type { Cluster, Hop, SlotFill, v1 } from '../../engine/index.ts';
-import type { Exercise } from '../../grader/exercise.ts';
+import type { Exercise } from '../../grader/exercise/exercise.ts';
 import { playShop, ShopError, shopText, spanOf }
   from '../../grader/shop/index.ts';
 import { filmOf } from '../board/film-of.ts';

@@ -2,7 +2,7 @@
 // in the place of the workbench, until the learner goes back or on.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
-import type { Verdict } from '../../grader/verdict.ts';
+import type { Verdict } from '../../grader/verdict/verdict.ts';
 import { Reel } from '../board/reel.ts';
 import { inline } from '../inline.ts';
 import { link } from '../link.ts';

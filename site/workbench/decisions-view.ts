@@ -3,7 +3,7 @@
 // ever become text.
 import type {
   ComparisonWords, SumWords, TableProgress, TableWords,
-} from '../../grader/decisions/index.ts';
+} from '../../grader/parity/decisions/index.ts';
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { capital } from '../capital.ts';

@@ -1,5 +1,5 @@
 // What the component logged, as a file of the reader's own.
-import type { Verdict } from '../../grader/verdict.ts';
+import type { Verdict } from '../../grader/verdict/verdict.ts';
 import { saveFile } from '../save-file.ts';
 
 export function downloadLogs(slug: string, logs: Verdict['logs']): void {

@@ -1,7 +1,7 @@
 // The hints below the task: for the check that failed first, else for the
 // exercise's witness.
-import { firstFailed } from '../../grader/verdict.ts';
-import type { Verdict } from '../../grader/verdict.ts';
+import { firstFailed } from '../../grader/verdict/verdict.ts';
+import type { Verdict } from '../../grader/verdict/verdict.ts';
 import type { Bench } from './bench.ts';
 import { hintsView } from './hints.ts';
 import type { Saving } from './saving.ts';

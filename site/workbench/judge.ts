@@ -1,10 +1,11 @@
 // The page's view of whoever judges: files in, progress and a verdict out.
 import type { ComparisonWords, TableProgress }
-  from '../../grader/decisions/index.ts';
+  from '../../grader/parity/decisions/index.ts';
 import type { Ground, LearnerFile } from '../../grader/sandbox/index.ts';
-import type { SideBySide } from '../../grader/side-by-side.ts';
-import type { CheckResult, Progress, Verdict } from '../../grader/verdict.ts';
-import type { LineValues } from '../../grader/values.ts';
+import type { SideBySide } from '../../grader/judge/side-by-side.ts';
+import type { CheckResult, Progress, Verdict }
+  from '../../grader/verdict/verdict.ts';
+import type { LineValues } from '../../grader/debug/line-values.ts';
 import type { PlayerData } from '../player/data.ts';
 import type { ShopRun } from '../triumph/shop-run.ts';
 import type { Made } from './language.ts';

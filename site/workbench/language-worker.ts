@@ -5,7 +5,7 @@ import {
 } from '@typescript/vfs';
 import type { VirtualTypeScriptEnvironment } from '@typescript/vfs';
 import ts from 'typescript';
-import { SubmissionError } from '../../grader/sandbox.ts';
+import { SubmissionError } from '../../grader/sandbox/sandbox.ts';
 import { INSTEAD, newerSyntax, programOf } from '../../grader/sandbox/index.ts';
 import type { Places } from '../reference/editor-places.ts';
 import type {

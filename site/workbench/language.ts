@@ -1,6 +1,6 @@
 // The page's end of the language service: starts on first use, and answers
 // nothing rather than in error when it cannot be had.
-import type { Program, SubmissionError } from '../../grader/sandbox.ts';
+import type { Program, SubmissionError } from '../../grader/sandbox/sandbox.ts';
 import type { Ground, LearnerFile } from '../../grader/sandbox/index.ts';
 import { fetchJson } from '../build-files.ts';
 import { workerFailure } from '../load-failure.ts';

@@ -3,8 +3,8 @@
 // says only what failed.
 import { clear, createStore, get, set } from 'idb-keyval';
 import type { UseStore } from 'idb-keyval';
-import { VERDICT_VERSION } from '../../grader/verdict.ts';
-import type { Verdict } from '../../grader/verdict.ts';
+import { VERDICT_VERSION } from '../../grader/verdict/verdict.ts';
+import type { Verdict } from '../../grader/verdict/verdict.ts';
 
 export interface Judged {
   readonly verdict: Verdict;

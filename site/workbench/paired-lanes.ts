@@ -1,6 +1,6 @@
 // One of two paired runs as the lanes that are drawn for it. What is drawn is
 // read from the steps' one-line texts: a verdict holds nothing else.
-import type { PairedStep } from '../../grader/verdict.ts';
+import type { PairedStep } from '../../grader/verdict/verdict.ts';
 import type {
   Fill, LaneEvent, MarkedLanes, ObjectBar,
 } from '../player/data.ts';

@@ -1,7 +1,7 @@
 // Two runs of one scenario, yours and the reference's: drawn on one scale,
 // and as a table in which equal events are folded.
-import { whenText } from '../../grader/paired-words.ts';
-import type { PairedStep } from '../../grader/verdict.ts';
+import { whenText } from '../../grader/verdict/timeline-labels.ts';
+import type { PairedStep } from '../../grader/verdict/verdict.ts';
 import { canvas, html, timeText } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { laneName, objectOf, sideLanes, textOf } from './paired-lanes.ts';

@@ -1,7 +1,7 @@
 // Marks the line of the learner's that a result is about, as long as what
 // stands in the editor is the text that was judged.
 import { timeText } from '../../engine/entry/drawing.ts';
-import type { CheckResult, Verdict } from '../../grader/verdict.ts';
+import type { CheckResult, Verdict } from '../../grader/verdict/verdict.ts';
 import type { Bench } from './bench.ts';
 import type { Lens } from './lens.ts';
 import { choosePanel } from './tabs.ts';

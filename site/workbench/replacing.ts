@@ -18,7 +18,7 @@ export async function putStage(bench: Bench): Promise<void> {
   const { replace, data, notice, editor } = bench;
   const { slug, title } = data.before!;
   const { text: own = '' } = await workOn(slug);
-  const { grownFile } = await import('../../grader/grown-file.ts');
+  const { grownFile } = await import('../../grader/exercise/grown-file.ts');
   const { text, twice } = grownFile(data.starter, own);
   replace(text);
   const rename = twice.length === 0 ? ''

@@ -4,7 +4,7 @@
 import '../player/element.ts';
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
-import type { CheckResult, Lens } from '../../grader/verdict.ts';
+import type { CheckResult, Lens } from '../../grader/verdict/verdict.ts';
 import type { PlayerData } from '../player/data.ts';
 import type { ReplayPoint } from './replay-point.ts';
 

@@ -1,5 +1,5 @@
 // A failure that can be looked at again: which trial, and where in it.
-import type { CheckResult, Replay } from '../../grader/verdict.ts';
+import type { CheckResult, Replay } from '../../grader/verdict/verdict.ts';
 
 export interface ReplayPoint
   extends Pick<Replay, 'scenario' | 'seed' | 'ordering'> {

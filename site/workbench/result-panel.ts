@@ -1,7 +1,8 @@
 // What the result panel shows: at each moment of a run what is known by then.
 // What the reader has opened stays open, and what has the focus keeps it.
-import type { CheckResult, Progress, Verdict } from '../../grader/verdict.ts';
-import { firstFailed } from '../../grader/verdict.ts';
+import type { CheckResult, Progress, Verdict }
+  from '../../grader/verdict/verdict.ts';
+import { firstFailed } from '../../grader/verdict/verdict.ts';
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import type { Bench } from './bench.ts';

@@ -1,7 +1,7 @@
 // Judges what stands in the editor and shows what is known of it: the first
 // failed check at once, a provisional verdict after each scenario was played
 // once, and the whole one behind it. Plays one failed trial again.
-import type { CheckResult, Verdict } from '../../grader/verdict.ts';
+import type { CheckResult, Verdict } from '../../grader/verdict/verdict.ts';
 import { isLoadFailure } from '../load-failure.ts';
 import type { Bench } from './bench.ts';
 import type { Decisions } from './decisions.ts';

@@ -3,8 +3,8 @@ import {
   currentOf, keptOf, mergedExercise, without, withText,
 } from '../../grader/progress/index.ts';
 import type { ExerciseProgress, Written } from '../../grader/progress/index.ts';
-import { firstTrouble } from '../../grader/verdict.ts';
-import type { Verdict } from '../../grader/verdict.ts';
+import { firstTrouble } from '../../grader/verdict/verdict.ts';
+import type { Verdict } from '../../grader/verdict/verdict.ts';
 import { change } from './store.ts';
 
 /** What is typed on is kept as an earlier text this often. */

@@ -1,6 +1,6 @@
 // Keeps on this device what the learner types and reaches, and says when.
 // Two tabs with one exercise never write over each other's text unasked.
-import type { Verdict } from '../../grader/verdict.ts';
+import type { Verdict } from '../../grader/verdict/verdict.ts';
 import type { ExerciseProgress } from '../../grader/progress/index.ts';
 import type { Bench } from './bench.ts';
 import { dropDraft, keepDraft, takeDrafts } from './drafts.ts';

@@ -1,8 +1,8 @@
 // Runs the part of a workbench that shows one scenario with the learner's part
 // and with the engine's. Texts of steps may quote the learner's code, so they
 // only ever become text.
-import type { SideBySide } from '../../grader/side-by-side.ts';
-import type { PairedStep } from '../../grader/verdict.ts';
+import type { SideBySide } from '../../grader/judge/side-by-side.ts';
+import type { PairedStep } from '../../grader/verdict/verdict.ts';
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { capital } from '../capital.ts';

@@ -3,13 +3,13 @@
 import { capital } from '../capital.ts';
 import type {
   BudgetUse, CheckResult, Lens, OtherLine, Progress, Verdict,
-} from '../../grader/verdict.ts';
-import type { Story } from '../../grader/check.ts';
-import { appliedIn } from '../../grader/story.ts';
-import { awaitedCheck, firstLogs } from '../../grader/verdict.ts';
+} from '../../grader/verdict/verdict.ts';
+import type { Story } from '../../grader/kit/check.ts';
+import { appliedIn } from '../../grader/exercise/scenario-steps.ts';
+import { awaitedCheck, firstLogs } from '../../grader/verdict/verdict.ts';
 import {
   ERROR_WORDS, GATE_WORDS, thrownText,
-} from '../../grader/verdict-words.ts';
+} from '../../grader/verdict/messages.ts';
 import { inline } from '../inline.ts';
 import { link } from '../link.ts';
 import { html, timeText } from '../../engine/entry/drawing.ts';

@@ -1,7 +1,7 @@
 // <cw-workbench>: the task, the editor, the verdict. This file puts the parts
 // together and says which button does what. Nothing runs before it is asked
 // to; a link that carries code opens paused.
-import type { Verdict } from '../../grader/verdict.ts';
+import type { Verdict } from '../../grader/verdict/verdict.ts';
 import type { WorkbenchData } from '../exercise-page.ts';
 import type { Bench, Offer } from './bench.ts';
 import { Comparing } from './comparing.ts';

@@ -4,7 +4,7 @@ import type { v1 } from '../../engine/index.ts';
 import {
   allVerbs, COMMAND_FORMS, isShellLine, readStep, verbsLoaded,
 } from '../../grader/scenario/index.ts';
-import { parseYaml } from '../../grader/yaml.ts';
+import { parseYaml } from '../../grader/base/yaml.ts';
 import { completionsOf } from '../cluster/completions.ts';
 import type { Nameable } from '../cluster/completions.ts';
 import type {

@@ -2,12 +2,12 @@
 // tables along, so the page's worker loads it only when somebody compares.
 import {
   ABILITIES, compareTables, comparisonWords, unfitText,
-} from '../../grader/decisions/index.ts';
+} from '../../grader/parity/decisions/index.ts';
 import type {
   ComparisonWords, RecordedTable, TableProgress,
-} from '../../grader/decisions/index.ts';
-import { SubmissionError } from '../../grader/sandbox.ts';
-import type { SandboxMaker } from '../../grader/sandbox.ts';
+} from '../../grader/parity/decisions/index.ts';
+import { SubmissionError } from '../../grader/sandbox/sandbox.ts';
+import type { SandboxMaker } from '../../grader/sandbox/sandbox.ts';
 import type { Made } from '../workbench/language.ts';
 import { hop } from './hop.ts';
 

@@ -1,10 +1,10 @@
 // Exercises as the worker of the page reads them: each is loaded when it is
 // judged, never before.
 import type { Component } from '../../engine/index.ts';
-import { assembleExercise } from '../../grader/assemble.ts';
-import type { Check } from '../../grader/check.ts';
-import type { Exercise } from '../../grader/exercise.ts';
-import type { Played } from '../../grader/trial-host.ts';
+import { assembleExercise } from '../../grader/judge/assemble.ts';
+import type { Check } from '../../grader/kit/check.ts';
+import type { Exercise } from '../../grader/exercise/exercise.ts';
+import type { Played } from '../../grader/judge/trial-host.ts';
 
 interface Harness {
   readonly harness: (learner: unknown) => Component;

@@ -7,7 +7,7 @@ import type {
 } from '../../grader/sandbox/index.ts';
 import type {
   Program, Sandbox, SandboxMaker,
-} from '../../grader/sandbox.ts';
+} from '../../grader/sandbox/sandbox.ts';
 
 /** A frame that the page was asked for. */
 export interface Frame {

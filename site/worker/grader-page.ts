@@ -1,6 +1,6 @@
 // What a test runner drives: a page that judges one file after the other and
 // gives each verdict as text.
-import type { Verdict } from '../../grader/verdict.ts';
+import type { Verdict } from '../../grader/verdict/verdict.ts';
 import { Language } from '../workbench/language.ts';
 import { createJudge } from './page-judge.ts';
 

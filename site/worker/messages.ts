@@ -1,8 +1,9 @@
 // What the page and its workers say to each other.
 import type { ComparisonWords, TableProgress }
-  from '../../grader/decisions/index.ts';
-import type { SideBySide } from '../../grader/side-by-side.ts';
-import type { CheckResult, Progress, Verdict } from '../../grader/verdict.ts';
+  from '../../grader/parity/decisions/index.ts';
+import type { SideBySide } from '../../grader/judge/side-by-side.ts';
+import type { CheckResult, Progress, Verdict }
+  from '../../grader/verdict/verdict.ts';
 import type { PlayerData } from '../player/data.ts';
 import type { ShopRun } from '../triumph/shop-run.ts';
 import type { ValuesSeen, ValuesWanted } from '../workbench/judge.ts';

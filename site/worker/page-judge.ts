@@ -1,9 +1,9 @@
 // Judges for the workbench: the grader in a worker of the page, the
 // learner's code in a frame.
 import type { ComparisonWords, TableProgress }
-  from '../../grader/decisions/index.ts';
-import type { SideBySide } from '../../grader/side-by-side.ts';
-import type { Verdict } from '../../grader/verdict.ts';
+  from '../../grader/parity/decisions/index.ts';
+import type { SideBySide } from '../../grader/judge/side-by-side.ts';
+import type { Verdict } from '../../grader/verdict/verdict.ts';
 import { fetchJson } from '../build-files.ts';
 import { loadGround } from '../grounds/load.ts';
 import type { Prepared } from '../grounds/load.ts';

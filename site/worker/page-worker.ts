@@ -2,15 +2,15 @@
 // in a frame, and only text comes from there. One such worker judges; others
 // play trials for it.
 import { digestOf } from '../../engine/index.ts';
-import type { ComparisonWords } from '../../grader/decisions/index.ts';
-import { Abandoned, judge, rejected } from '../../grader/judge.ts';
-import { RemoteEngine, serveTrials } from '../../grader/remote-host.ts';
-import type { Link } from '../../grader/remote-host.ts';
-import { SubmissionError } from '../../grader/sandbox.ts';
-import { playSideBySide } from '../../grader/side-by-side.ts';
-import type { SideBySide } from '../../grader/side-by-side.ts';
-import { AT_ONCE, LocalTrialHost } from '../../grader/trial-host.ts';
-import type { Verdict } from '../../grader/verdict.ts';
+import type { ComparisonWords } from '../../grader/parity/decisions/index.ts';
+import { Abandoned, judge, rejected } from '../../grader/judge/judge.ts';
+import { RemoteEngine, serveTrials } from '../../grader/judge/remote-host.ts';
+import type { Link } from '../../grader/judge/remote-host.ts';
+import { SubmissionError } from '../../grader/sandbox/sandbox.ts';
+import { playSideBySide } from '../../grader/judge/side-by-side.ts';
+import type { SideBySide } from '../../grader/judge/side-by-side.ts';
+import { AT_ONCE, LocalTrialHost } from '../../grader/judge/trial-host.ts';
+import type { Verdict } from '../../grader/verdict/verdict.ts';
 import type { PlayerData } from '../player/data.ts';
 import type { ShopRun } from '../triumph/shop-run.ts';
 import type { ValuesSeen } from '../workbench/judge.ts';

@@ -1,12 +1,12 @@
 // One trial of a submission once more, as the lanes that a player shows.
 import { lanesOf } from '../../engine/index.ts';
 import type { Hop, LanesData, LanesOptions } from '../../engine/index.ts';
-import type { Exercise } from '../../grader/exercise.ts';
-import type { Program, SandboxMaker } from '../../grader/sandbox.ts';
-import { playTrial } from '../../grader/trial.ts';
-import type { Trial, TrialSpec } from '../../grader/trial.ts';
-import { writtenSeeds } from '../../grader/seeds.ts';
-import { valuesIn } from '../../grader/values.ts';
+import type { Exercise } from '../../grader/exercise/exercise.ts';
+import type { Program, SandboxMaker } from '../../grader/sandbox/sandbox.ts';
+import { playTrial } from '../../grader/judge/trial.ts';
+import type { Trial, TrialSpec } from '../../grader/judge/trial.ts';
+import { writtenSeeds } from '../../grader/exercise/seeds.ts';
+import { valuesIn } from '../../grader/debug/line-values.ts';
 import { figureOf } from '../figure/figure-of.ts';
 import type { PlayerData } from '../player/data.ts';
 import type { ValuesSeen, ValuesWanted } from '../workbench/judge.ts';

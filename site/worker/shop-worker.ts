@@ -1,7 +1,7 @@
 // Plays the home page's ferry shop with the switches that its reader pressed.
 // It goes on where it can. A press changes all that follows, and much of that
 // was played ahead, so another cluster comes to that moment first.
-import { parseYaml } from '../../grader/yaml.ts';
+import { parseYaml } from '../../grader/base/yaml.ts';
 import { filmOf } from '../board/film-of.ts';
 import { Playing } from '../cluster/playing.ts';
 import { readStory } from '../cluster/story.ts';

@@ -3,7 +3,7 @@
 import { execFile } from 'node:child_process';
 import { cpSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { Verdict } from '../../grader/verdict.ts';
+import type { Verdict } from '../../grader/verdict/verdict.ts';
 import { HOSTILE } from '../hostile/expected.ts';
 import { expect, long, test } from './setup.ts';
 

@@ -5,7 +5,7 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { ALLOWED } from '../../grader/sandbox/globals.ts';
-import type { ModuleText, Program } from '../../grader/sandbox.ts';
+import type { ModuleText, Program } from '../../grader/sandbox/sandbox.ts';
 import { loadGround } from '../../site/grounds/load.ts';
 import { expect, long, test } from './setup.ts';
 import { untilKept } from './without-network.ts';

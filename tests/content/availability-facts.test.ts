@@ -7,7 +7,8 @@ import { parse } from 'yaml';
 import { ELECTION_MS, TICK_MS }
   from '../../engine/control-plane/etcd/raft-node.ts';
 import { majorityOf } from '../../engine/control-plane/etcd/raft/quorum.ts';
-import { milestonesOf, readMilestones } from '../../grader/recording/index.ts';
+import { milestonesOf, readMilestones }
+  from '../../grader/parity/recording/index.ts';
 import { recordedCrash } from '../../site/crash-step.ts';
 import { planeView } from '../../site/figure/plane-view.ts';
 import { sceneAt } from '../../site/figure/scene.ts';

@@ -3,7 +3,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import type { JournalEntry } from '@clusterwright/engine';
 import { readScenario } from '../../grader/scenario/read.ts';
 import { Session } from '../../grader/scenario/session.ts';
-import { parseYaml } from '../../grader/yaml.ts';
+import { parseYaml } from '../../grader/base/yaml.ts';
 import { lessonFile } from '../../site/lesson-parts/files.ts';
 import { lessonPart } from '../../site/lesson-parts/parts.ts';
 

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { COMMAND_FORMS, readScenario, Session }
   from '../../grader/scenario/index.ts';
-import { parseYaml } from '../../grader/yaml.ts';
+import { parseYaml } from '../../grader/base/yaml.ts';
 
 const PAGE = join(import.meta.dirname, '../../docs/scenarios.md');
 /** A row of a command table: the command's name, and its description. */

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { explainPod } from '@clusterwright/engine';
 import { backoffMs } from '../../engine/control-plane/scheduler/queue.ts';
-import { readEntries } from '../../grader/recording/index.ts';
+import { readEntries } from '../../grader/parity/recording/index.ts';
 import { SCENARIOS, lessonRun, play, writes } from './runs.ts';
 import type { Run } from './runs.ts';
 

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { readScenario, Session } from '../../grader/scenario/index.ts';
-import { parseYaml } from '../../grader/yaml.ts';
+import { parseYaml } from '../../grader/base/yaml.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const PAGE = readFileSync(join(ROOT, 'docs/scheduler.md'), 'utf8');

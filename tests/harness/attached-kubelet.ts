@@ -6,7 +6,7 @@ import type { Cluster, v1 } from '#cluster';
 import { entryLines } from '../../cli/attach/report.ts';
 import { loadExercise } from '../../cli/course/exercises.ts';
 import { ChildSandboxes } from '../../cli/sandbox/child-sandbox.ts';
-import { submissionOf } from '../../grader/judge-file.ts';
+import { submissionOf } from '../../grader/judge/judge-file.ts';
 import { attached } from './attached.ts';
 import type { Attached } from './attached.ts';
 

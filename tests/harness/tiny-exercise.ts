@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { groundOf, programOf } from '../../grader/sandbox/program.ts';
 import type { Ground } from '../../grader/sandbox/program.ts';
-import type { Program } from '../../grader/sandbox.ts';
+import type { Program } from '../../grader/sandbox/sandbox.ts';
 
 const FOLDER = 'exercises/00-none/tiny';
 

@@ -8,8 +8,8 @@ import { loadExercise } from '../../cli/course/exercises.ts';
 import { hop } from '../../cli/hop.ts';
 import { TextJudge } from '../../cli/judging/judging.ts';
 import { ChildSandboxes } from '../../cli/sandbox/child-sandbox.ts';
-import { judgeFile } from '../../grader/judge-file.ts';
-import { LocalTrialHost } from '../../grader/trial-host.ts';
+import { judgeFile } from '../../grader/judge/judge-file.ts';
+import { LocalTrialHost } from '../../grader/judge/trial-host.ts';
 
 const { exercise, ...loaded } = await loadExercise('first-loop');
 const pool = (turnMs: number): ChildSandboxes[] => Array.from({ length: 5 },

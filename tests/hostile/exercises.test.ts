@@ -8,8 +8,8 @@ import { loadExercise } from '../../cli/course/exercises.ts';
 import type { LoadedExercise } from '../../cli/course/exercises.ts';
 import { hop } from '../../cli/hop.ts';
 import { ChildSandboxes } from '../../cli/sandbox/child-sandbox.ts';
-import type { JudgeOptions } from '../../grader/judge.ts';
-import { judgeFile } from '../../grader/judge-file.ts';
+import type { JudgeOptions } from '../../grader/judge/judge.ts';
+import { judgeFile } from '../../grader/judge/judge-file.ts';
 import { FAMILIES } from './families.ts';
 import type { Attack } from './families.ts';
 

@@ -1,6 +1,6 @@
 // How each hostile submission ends, whoever judges it.
 
-import type { ErrorKind } from '../../grader/verdict.ts';
+import type { ErrorKind } from '../../grader/verdict/verdict.ts';
 
 export interface Expected {
   /** None: it is judged like any other, and scores nothing. */

@@ -12,8 +12,8 @@ import { after, test } from 'node:test';
 import { loadExercise } from '../../cli/course/exercises.ts';
 import { hop } from '../../cli/hop.ts';
 import { ChildSandboxes } from '../../cli/sandbox/child-sandbox.ts';
-import { judgeFile } from '../../grader/judge-file.ts';
-import type { Verdict } from '../../grader/verdict.ts';
+import { judgeFile } from '../../grader/judge/judge-file.ts';
+import type { Verdict } from '../../grader/verdict/verdict.ts';
 import { FAMILIES, textOf } from './families.ts';
 
 // An attack that must end in some other way should not race with a deadline.

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import {
   boundOf, compare, floorOf, isComplete, outside, type Share,
-} from '../../grader/recording/index.ts';
+} from '../../grader/parity/recording/index.ts';
 import { load, repeatsOf } from '../unit/grader/recording/recordings.ts';
 
 const SCENARIOS = [

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import {
   parity, parityTable, readRecording, rowOf, type ParityInput,
-} from '../../grader/recording/index.ts';
+} from '../../grader/parity/recording/index.ts';
 import { textsOf } from '../unit/grader/recording/recordings.ts';
 
 const HELD = [

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import {
   proxyParity, proxyTable, readProxyRecording, RECORDED_MODES,
-} from '../../grader/proxy/index.ts';
+} from '../../grader/parity/proxy/index.ts';
 
 const FOLDER = join(import.meta.dirname, '../../recordings/proxy');
 

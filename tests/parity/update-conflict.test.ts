@@ -9,7 +9,7 @@ import { loadExercise } from '../../cli/course/exercises.ts';
 import { hop } from '../../cli/hop.ts';
 import { versionIn } from '../../exercises/01-state/safe-update/lines.ts';
 import { RECORDED } from '../../exercises/01-state/safe-update/recorded.ts';
-import { playTrial } from '../../grader/trial.ts';
+import { playTrial } from '../../grader/judge/trial.ts';
 
 interface Exchange {
   readonly n: number;

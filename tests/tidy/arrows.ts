@@ -138,10 +138,10 @@ function exerciseLayer(path: string): Layer {
   return {
     sees: [
       `${own}/`, ...DOORS, 'engine/seams.ts', 'grader/index.ts',
-      'grader/questions.ts',
+      'grader/kit/case-transport.ts',
     ],
     advice: 'an exercise imports #engine, #cluster, #grader, '
-      + 'grader/questions.ts, engine/seams.ts and its own part',
+      + 'grader/kit/case-transport.ts, engine/seams.ts and its own part',
   };
 }
 

@@ -10,7 +10,7 @@ import {
   withGivenInformers,
 } from '../../../engine/seams.ts';
 import type { KeptInformer } from '../../../engine/seams.ts';
-import { asksQuestions, thrown } from '../../../grader/questions.ts';
+import { asksQuestions, thrown } from '../../../grader/kit/case-transport.ts';
 import type { Learner } from './contract.ts';
 import { HAS_ENDED, sourceOver } from './source.ts';
 import { playStories } from './stage.ts';

@@ -5,7 +5,7 @@
 import { ApiError } from '#engine';
 import type { ApiObject, ComponentContext, Key } from '#engine';
 import { answering, frozen, storeAnswers, thrown }
-  from '../../../grader/questions.ts';
+  from '../../../grader/kit/case-transport.ts';
 import type {
   Event, Handlers, InformerContext, Learner, Listed, ListWatch,
 } from './contract.ts';

@@ -1,7 +1,7 @@
 // Calls of a store as data, and its answers as copies that hold the contract's
 // fields and nothing else, so that two stores can be compared.
 
-import { thrown } from '../../../grader/questions.ts';
+import { thrown } from '../../../grader/kit/case-transport.ts';
 import type {
   Change, Compare, EtcdKey, KeyValue, MvccStore, Op, RangeResult, Revision,
   TxnResult,

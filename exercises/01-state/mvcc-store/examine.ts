@@ -1,7 +1,7 @@
 // Puts a question to a learner's store and to a model. Where they differ, it
 // leaves out calls as long as they still do, and tells what is left.
 
-import { frozen } from '../../../grader/questions.ts';
+import { frozen } from '../../../grader/kit/case-transport.ts';
 import { Asked } from './calls.ts';
 import type { Answer, Call } from './calls.ts';
 import type { MvccStore } from './contract.ts';

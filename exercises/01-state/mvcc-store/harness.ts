@@ -9,7 +9,7 @@ import type { Component, ComponentContext, Process } from '#engine';
 import { createOwnStore, etcdWithOwnStore, etcdWithStore }
   from '../../../engine/seams.ts';
 import type { EtcdStore } from '../../../engine/seams.ts';
-import { frozen, storeAnswers } from '../../../grader/questions.ts';
+import { frozen, storeAnswers } from '../../../grader/kit/case-transport.ts';
 import { Asked } from './calls.ts';
 import type { Call } from './calls.ts';
 import type {

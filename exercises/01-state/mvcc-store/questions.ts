@@ -2,7 +2,7 @@
 // a new store. They come in the order of the checks, and each uses only what
 // its check and those before it need, so that half a store earns points.
 
-import { frozen } from '../../../grader/questions.ts';
+import { frozen } from '../../../grader/kit/case-transport.ts';
 import type { Call, Txn } from './calls.ts';
 import type { Compare, EtcdKey, MvccStore, Op } from './contract.ts';
 import { RULES } from './faults.ts';

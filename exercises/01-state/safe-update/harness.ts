@@ -5,7 +5,7 @@
 
 import { ApiError, configmaps, parseDuration } from '#engine';
 import type { Call, Component, ComponentContext, v1 } from '#engine';
-import { thrown } from '../../../grader/questions.ts';
+import { thrown } from '../../../grader/kit/case-transport.ts';
 import type { ConfigMaps, Learner } from './contract.ts';
 import { LINES, NAMESPACE, versionIn } from './lines.ts';
 

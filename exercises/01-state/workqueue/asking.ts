@@ -2,7 +2,7 @@
 // when workers get which key. It runs in the learner's realm.
 
 import type { Key, Millis } from '#engine';
-import { thrown } from '../../../grader/questions.ts';
+import { thrown } from '../../../grader/kit/case-transport.ts';
 import type { Clock, Learner, Workqueue } from './contract.ts';
 import { callsOf } from './questions.ts';
 import type { Call, Question } from './questions.ts';

@@ -6,7 +6,8 @@
 import { nodes } from '#engine';
 import type { Component, ComponentContext } from '#engine';
 import { controllerOnQueues } from '../../../engine/seams.ts';
-import { asksQuestions, storeAnswers } from '../../../grader/questions.ts';
+import { asksQuestions, storeAnswers }
+  from '../../../grader/kit/case-transport.ts';
 import { ask, BATCH, RESTLESS } from './asking.ts';
 import type { Answer } from './asking.ts';
 import type { Learner } from './contract.ts';

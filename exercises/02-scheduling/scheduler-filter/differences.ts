@@ -2,7 +2,7 @@
 // each field, with the values on which a filter could go wrong.
 
 import type { v1 } from '#engine';
-import { frozen } from '../../../grader/questions.ts';
+import { frozen } from '../../../grader/kit/case-transport.ts';
 
 export interface Difference {
   /** How a message names it. */

@@ -9,7 +9,7 @@ import { nodes } from '#engine';
 import type { Component, ComponentContext, v1 } from '#engine';
 import { schedulerWithDecisions } from '../../../engine/seams.ts';
 import type { GivenDecisions } from '../../../engine/seams.ts';
-import { askWhenWanted } from '../../../grader/questions.ts';
+import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import type { Learner } from './contract.ts';
 import { questions, wordsOf } from './questions.ts';
 

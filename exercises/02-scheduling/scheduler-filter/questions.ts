@@ -2,7 +2,7 @@
 // Pod fits a plain node; the others differ from these in up to three fields.
 
 import type { v1 } from '#engine';
-import { choicesOf } from '../../../grader/questions.ts';
+import { choicesOf } from '../../../grader/kit/case-transport.ts';
 import { REASON } from './contract.ts';
 import type { NodeInfo } from './contract.ts';
 import {

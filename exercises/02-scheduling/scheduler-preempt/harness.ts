@@ -8,7 +8,7 @@
 import { keyOf, nodes } from '#engine';
 import type { Component, ComponentContext, policyv1, v1 } from '#engine';
 import type { GivenDecisions } from '../../../engine/seams.ts';
-import { askWhenWanted } from '../../../grader/questions.ts';
+import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import { schedulerOf } from '../scheduler-filter/harness.ts';
 import { harness as schedulerQueue } from '../scheduler-queue/harness.ts';
 import { totalsBy } from '../scheduler-score/harness.ts';

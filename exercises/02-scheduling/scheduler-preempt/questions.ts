@@ -2,7 +2,7 @@
 // node, all pairs, and some threes.
 
 import type { policyv1, v1 } from '#engine';
-import { frozen } from '../../../grader/questions.ts';
+import { frozen } from '../../../grader/kit/case-transport.ts';
 import type { NodeInfo, Preemption } from './contract.ts';
 import { COVERED, OTHERS, PLAIN, WITH_PORT } from './nodes.ts';
 import type { FullNode, There } from './nodes.ts';

@@ -7,7 +7,7 @@
 
 import { nodes } from '#engine';
 import type { Component } from '#engine';
-import { askWhenWanted } from '../../../grader/questions.ts';
+import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import type { GivenDecisions } from '../../../engine/seams.ts';
 import { schedulerOf } from '../scheduler-filter/harness.ts';
 import type { Learner } from './contract.ts';

@@ -4,7 +4,7 @@
 
 import { findUntolerated } from '#engine';
 import type { NodeName, v1 } from '#engine';
-import { choicesOf, oddAnswer } from '../../../grader/questions.ts';
+import { choicesOf, oddAnswer } from '../../../grader/kit/case-transport.ts';
 import type { Learner, NodeInfo, Scores } from './contract.ts';
 import type { Plugin } from './totals.ts';
 import { TOPICS } from './ways.ts';

@@ -2,7 +2,7 @@
 // nodes of the questions differ.
 
 import type { v1 } from '#engine';
-import { frozen } from '../../../grader/questions.ts';
+import { frozen } from '../../../grader/kit/case-transport.ts';
 import type { Plugin } from './totals.ts';
 
 export interface PodWay {

@@ -10,7 +10,7 @@ import { kubeletWith } from '../../../engine/seams.ts';
 import type { GivenParts } from '../../../engine/seams.ts';
 import {
   answering, asksQuestions, storeAnswers, thrown,
-} from '../../../grader/questions.ts';
+} from '../../../grader/kit/case-transport.ts';
 import { partsOf } from '../kubelet-restart/harness.ts';
 import type { Learner, ProbeResult, Target } from './contract.ts';
 import { paced } from './pace.ts';

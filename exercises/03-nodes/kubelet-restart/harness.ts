@@ -10,7 +10,7 @@ import { kubeletWith } from '../../../engine/seams.ts';
 import type { GivenParts } from '../../../engine/seams.ts';
 import {
   answerOf, askWhenWanted, oddAnswer,
-} from '../../../grader/questions.ts';
+} from '../../../grader/kit/case-transport.ts';
 import { stepsFor } from '../kubelet-start/harness.ts';
 import type { Decision, Learner } from './contract.ts';
 import { questions } from './questions.ts';

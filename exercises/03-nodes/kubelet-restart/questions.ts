@@ -3,7 +3,7 @@
 // with containers in every state.
 
 import type { Millis, v1 } from '#engine';
-import { frozen } from '../../../grader/questions.ts';
+import { frozen } from '../../../grader/kit/case-transport.ts';
 import type { Container, Exit, PodNow } from './contract.ts';
 
 export type Question = {

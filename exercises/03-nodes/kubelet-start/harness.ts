@@ -7,7 +7,7 @@
 import type { Component } from '#engine';
 import { kubeletWith } from '../../../engine/seams.ts';
 import type { PodSteps } from '../../../engine/seams.ts';
-import { oddAnswer } from '../../../grader/questions.ts';
+import { oddAnswer } from '../../../grader/kit/case-transport.ts';
 import type { KubeletContext, Learner } from './contract.ts';
 
 export function harness(learner: Learner): Component {

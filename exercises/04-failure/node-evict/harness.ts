@@ -5,7 +5,7 @@
 
 import { nodes } from '#engine';
 import type { Component } from '#engine';
-import { askWhenWanted } from '../../../grader/questions.ts';
+import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import { harness as nodeTaint } from '../node-taint/harness.ts';
 import type { Learner } from './contract.ts';
 import { questions, SINCE } from './questions.ts';

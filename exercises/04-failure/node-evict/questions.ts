@@ -2,7 +2,7 @@
 // two tolerations, in either order, under one taint or two.
 
 import type { Millis, v1 } from '#engine';
-import { frozen } from '../../../grader/questions.ts';
+import { frozen } from '../../../grader/kit/case-transport.ts';
 
 export interface Question {
   readonly pod: v1.Pod;

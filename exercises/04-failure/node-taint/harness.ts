@@ -9,7 +9,7 @@ import { ApiError, isConflict, nodes, readyStatus } from '#engine';
 import type {
   Component, ComponentContext, Informer, Millis, NodeName, Process, v1,
 } from '#engine';
-import { askWhenWanted } from '../../../grader/questions.ts';
+import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import { followConditions, Rounds, withPressures, writeTaints }
   from '../node-heartbeat/harness.ts';
 import { isOurs } from './contract.ts';

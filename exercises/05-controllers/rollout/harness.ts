@@ -8,7 +8,8 @@ import { nodes } from '#engine';
 import type { appsv1, Component } from '#engine';
 import { deploymentControllerWith } from '../../../engine/seams.ts';
 import type { SetNow } from '../../../engine/seams.ts';
-import { askWhenWanted, oddAnswer } from '../../../grader/questions.ts';
+import { askWhenWanted, oddAnswer }
+  from '../../../grader/kit/case-transport.ts';
 import type { Learner, Rollout, Sizes } from './contract.ts';
 import { questions, textOf, wordsOf } from './questions.ts';
 

@@ -7,7 +7,7 @@ import { nodes } from '#engine';
 import type { Component, ComponentContext } from '#engine';
 import { nameServerBy } from '../../../engine/seams.ts';
 import type { FindService } from '../../../engine/seams.ts';
-import { askWhenWanted } from '../../../grader/questions.ts';
+import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import type { DnsRecord, Learner } from './contract.ts';
 import { questions } from './questions.ts';
 import type { Given } from './questions.ts';

@@ -1,7 +1,7 @@
 // Questions that your function is asked without a cluster: names that exist and
 // names that nearly do, about each small cluster of drafts.ts.
 
-import { choicesOf, frozen } from '../../../grader/questions.ts';
+import { choicesOf, frozen } from '../../../grader/kit/case-transport.ts';
 import type { Question } from './contract.ts';
 import { CHANGES, KINDS, objectsOf, PLAIN } from './drafts.ts';
 import type { Draft, Objects } from './drafts.ts';

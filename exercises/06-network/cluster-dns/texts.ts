@@ -1,7 +1,7 @@
 // Answers as short texts, in which two that mean the same are equal. They come
 // from a learner's function, so they may be anything.
 
-import { oddAnswer } from '../../../grader/questions.ts';
+import { oddAnswer } from '../../../grader/kit/case-transport.ts';
 import type { Answer, DnsRecord } from './contract.ts';
 
 export const SUFFIX = '.svc.cluster.local';

@@ -7,7 +7,7 @@ import { nodes } from '#engine';
 import type { Component, ComponentContext, v1 } from '#engine';
 import { compileRules, kubeProxyBy } from '../../../engine/seams.ts';
 import type { Action, Compile, ServiceRules } from '../../../engine/seams.ts';
-import { askWhenWanted, frozen } from '../../../grader/questions.ts';
+import { askWhenWanted, frozen } from '../../../grader/kit/case-transport.ts';
 import type { Learner } from './contract.ts';
 import { ANSWER_MAX, questions } from './questions.ts';
 import { addressOf, KEEPS_RULES, tableOf, textOf } from './table.ts';

@@ -2,7 +2,7 @@
 // nothing. Works out where a rule's connections go, so that no order matters.
 
 import type { discoveryv1, NodeName, v1 } from '#engine';
-import { oddAnswer, thrown } from '../../../grader/questions.ts';
+import { oddAnswer, thrown } from '../../../grader/kit/case-transport.ts';
 import type { Learner, Rule, Target } from './contract.ts';
 
 /** Arguments of one call of compile. */

@@ -5,7 +5,7 @@
 import { ApiError } from '#engine';
 import type { ComponentContext, Millis } from '#engine';
 import { answering, frozen, storeAnswers, thrown }
-  from '../../../grader/questions.ts';
+  from '../../../grader/kit/case-transport.ts';
 import type { Context, Learner, Lease, Patience } from './contract.ts';
 import { FIELDS, PATIENCE_MS, Server } from './server.ts';
 import type { Request } from './server.ts';

@@ -2,7 +2,7 @@
 // records them; the checks read the record and explore by themselves, so no
 // verdict rests on what the learner's realm has concluded.
 
-import { frozen, THREW, thrown } from '../../../grader/questions.ts';
+import { frozen, THREW, thrown } from '../../../grader/kit/case-transport.ts';
 import type {
   Action, Input, Learner, Message, Role, Saved, Seat, State,
 } from './contract.ts';

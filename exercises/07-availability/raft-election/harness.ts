@@ -5,7 +5,7 @@
 
 import { configmaps } from '#engine';
 import type { Component, ComponentContext, Process, v1 } from '#engine';
-import { storeAnswers } from '../../../grader/questions.ts';
+import { storeAnswers } from '../../../grader/kit/case-transport.ts';
 import { Recorder } from './answers.ts';
 import type { Learner } from './contract.ts';
 import { holdElection } from './council.ts';

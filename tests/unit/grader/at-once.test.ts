@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { atOnce } from '../../../grader/at-once.ts';
+import { atOnce } from '../../../grader/base/at-once.ts';
 
 async function rest(results: AsyncIterable<string>): Promise<string[]> {
   const all: string[] = [];

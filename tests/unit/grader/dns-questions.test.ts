@@ -16,7 +16,7 @@ import type { Given }
 import { textOf } from '../../../exercises/06-network/cluster-dns/texts.ts';
 import { Zone } from '../../../exercises/06-network/cluster-dns/zone.ts';
 
-/** Length after which grader/questions.ts cuts an answer. */
+/** Length after which grader/kit/case-transport.ts cuts an answer. */
 const TEXT_MAX = 100;
 
 function ofEngine({ question, services, slices }: Given): string {

@@ -11,10 +11,10 @@ import * as solution
 import { harness } from '../../../exercises/04-failure/node-evict/harness.ts';
 import type { Learner }
   from '../../../exercises/04-failure/node-evict/contract.ts';
-import type { Exercise } from '../../../grader/exercise.ts';
-import { judge } from '../../../grader/judge.ts';
-import type { JudgeOptions } from '../../../grader/judge.ts';
-import type { Verdict } from '../../../grader/verdict.ts';
+import type { Exercise } from '../../../grader/exercise/exercise.ts';
+import { judge } from '../../../grader/judge/judge.ts';
+import type { JudgeOptions } from '../../../grader/judge/judge.ts';
+import type { Verdict } from '../../../grader/verdict/verdict.ts';
 import { localSandboxes } from './local-sandboxes.ts';
 
 /** The exercise with these scenarios alone, each with one seed. */

@@ -11,13 +11,14 @@ import { harness }
   from '../../../exercises/01-state/first-loop/harness.ts';
 import * as solution
   from '../../../exercises/01-state/first-loop/solution.ts';
-import { Abandoned, judge } from '../../../grader/judge.ts';
-import type { JudgeOptions } from '../../../grader/judge.ts';
-import { RemoteEngine, serveTrials } from '../../../grader/remote-host.ts';
-import type { Link } from '../../../grader/remote-host.ts';
-import { LocalTrialHost } from '../../../grader/trial-host.ts';
-import type { TrialHost } from '../../../grader/trial-host.ts';
-import type { CheckResult, Verdict } from '../../../grader/verdict.ts';
+import { Abandoned, judge } from '../../../grader/judge/judge.ts';
+import type { JudgeOptions } from '../../../grader/judge/judge.ts';
+import { RemoteEngine, serveTrials }
+  from '../../../grader/judge/remote-host.ts';
+import type { Link } from '../../../grader/judge/remote-host.ts';
+import { LocalTrialHost } from '../../../grader/judge/trial-host.ts';
+import type { TrialHost } from '../../../grader/judge/trial-host.ts';
+import type { CheckResult, Verdict } from '../../../grader/verdict/verdict.ts';
 import { localSandboxes } from './local-sandboxes.ts';
 
 const { exercise: whole, reference } = await loadExercise('first-loop');

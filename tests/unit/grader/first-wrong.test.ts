@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import type { EntryBody, JournalEntry } from '../../../engine/index.ts';
 import { loadExercise } from '../../../cli/course/exercises.ts';
 import { TextJudge } from '../../../cli/judging/judging.ts';
-import type { Failure, Run } from '../../../grader/check.ts';
-import { whenText } from '../../../grader/paired-words.ts';
-import { pairedAround } from '../../../grader/results.ts';
+import type { Failure, Run } from '../../../grader/kit/check.ts';
+import { whenText } from '../../../grader/verdict/timeline-labels.ts';
+import { pairedAround } from '../../../grader/judge/results.ts';
 import { journal, object, request, stored } from '../timeline/entries.ts';
 
 const OWN = 'tainter';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { places, placeBefore } from '../../../cli/course/course.ts';
 import { loadExercise } from '../../../cli/course/exercises.ts';
-import { grownFile } from '../../../grader/grown-file.ts';
+import { grownFile } from '../../../grader/exercise/grown-file.ts';
 
 const STARTER = `// Stage two.
 

@@ -6,7 +6,7 @@ import { ownComponent } from '../../../cli/check/own-component.ts';
 import { loadExercise } from '../../../cli/course/exercises.ts';
 import type { LoadedExercise } from '../../../cli/course/exercises.ts';
 import { hop } from '../../../cli/hop.ts';
-import { playTrial } from '../../../grader/trial.ts';
+import { playTrial } from '../../../grader/judge/trial.ts';
 
 /** The checks that hold in all scenarios and are proven in one. */
 async function earned(

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { loadExercise } from '../../../cli/course/exercises.ts';
 import { TextJudge } from '../../../cli/judging/judging.ts';
-import type { CheckResult } from '../../../grader/verdict.ts';
+import type { CheckResult } from '../../../grader/verdict/verdict.ts';
 import { traced } from '../../../grader/sandbox/trace.ts';
 import { valued } from '../../../grader/sandbox/valued.ts';
 

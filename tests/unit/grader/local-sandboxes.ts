@@ -9,7 +9,7 @@ import { contextFor } from '../../../engine/cluster/contexts.ts';
 import { localRealm } from '../../../engine/kernel/local-realm.ts';
 import { Realm } from '../../../engine/kernel/realm.ts';
 import { apiErrors } from '../../../engine/machinery/client/realm-errors.ts';
-import type { SandboxMaker } from '../../../grader/sandbox.ts';
+import type { SandboxMaker } from '../../../grader/sandbox/sandbox.ts';
 
 export function localSandboxes(component: Component): SandboxMaker {
   return {

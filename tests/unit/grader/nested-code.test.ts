@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadExercise } from '../../../cli/course/exercises.ts';
-import { submissionOf } from '../../../grader/judge-file.ts';
-import { SubmissionError } from '../../../grader/sandbox.ts';
+import { submissionOf } from '../../../grader/judge/judge-file.ts';
+import { SubmissionError } from '../../../grader/sandbox/sandbox.ts';
 
 const { exercise, ground, solution } = await loadExercise('first-loop');
 

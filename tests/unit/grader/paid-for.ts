@@ -3,9 +3,9 @@
 
 import { ownComponent } from '../../../cli/check/own-component.ts';
 import { hop } from '../../../cli/hop.ts';
-import { isOn } from '../../../grader/exercise.ts';
-import type { Exercise } from '../../../grader/exercise.ts';
-import { playTrial } from '../../../grader/trial.ts';
+import { isOn } from '../../../grader/exercise/exercise.ts';
+import type { Exercise } from '../../../grader/exercise/exercise.ts';
+import { playTrial } from '../../../grader/judge/trial.ts';
 
 /** Lists the checks that hold in each run and are shown by one. */
 export async function paidFor(

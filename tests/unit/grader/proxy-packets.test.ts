@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { ownComponent } from '../../../cli/check/own-component.ts';
 import { loadExercise } from '../../../cli/course/exercises.ts';
 import { hop } from '../../../cli/hop.ts';
-import { playTrial } from '../../../grader/trial.ts';
+import { playTrial } from '../../../grader/judge/trial.ts';
 
 const SHOWN = [
   ['equal-chances', 'closing-time'], ['divides-by-zero', 'closing-time'],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { choicesOf, frozen } from '../../../grader/questions.ts';
+import { choicesOf, frozen } from '../../../grader/kit/case-transport.ts';
 
 test('all choices of a few values come, the fewest first', () => {
   const lists = [['a', 'b'], ['c'], ['d', 'e']];

@@ -19,7 +19,7 @@ import { afterMoves, EMPTY }
 import { questions } from '../../../exercises/01-state/workqueue/questions.ts';
 import { departureIn } from '../../../exercises/01-state/workqueue/replay.ts';
 import { createQueue } from '../../../exercises/01-state/workqueue/solution.ts';
-import { playTrial } from '../../../grader/trial.ts';
+import { playTrial } from '../../../grader/judge/trial.ts';
 
 /** Burst of the engine's shared bucket, which the exercise's queue lacks. */
 const RETRIES_FREE = 100;

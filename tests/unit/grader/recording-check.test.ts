@@ -5,14 +5,14 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { loadExercise } from '../../../cli/course/exercises.ts';
 import { hop } from '../../../cli/hop.ts';
-import type { Run } from '../../../grader/check.ts';
-import type { ExerciseSpec } from '../../../grader/exercise.ts';
+import type { Run } from '../../../grader/kit/check.ts';
+import type { ExerciseSpec } from '../../../grader/exercise/exercise.ts';
 import {
   recordingCheck, recordingSentence,
-} from '../../../grader/recording-check.ts';
-import { readMilestones } from '../../../grader/recording/milestones.ts';
-import { playTrial } from '../../../grader/trial.ts';
-import { parseYaml } from '../../../grader/yaml.ts';
+} from '../../../grader/checks/recording-check.ts';
+import { readMilestones } from '../../../grader/parity/recording/milestones.ts';
+import { playTrial } from '../../../grader/judge/trial.ts';
+import { parseYaml } from '../../../grader/base/yaml.ts';
 
 const { exercise, reference } = await loadExercise('node-heartbeat');
 const scenario = exercise.spec.scenarios

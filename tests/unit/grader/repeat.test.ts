@@ -10,9 +10,9 @@ import { harness }
   from '../../../exercises/04-failure/node-heartbeat/harness.ts';
 import * as solution
   from '../../../exercises/04-failure/node-heartbeat/solution.ts';
-import type { Exercise } from '../../../grader/exercise.ts';
-import { judge } from '../../../grader/judge.ts';
-import type { Verdict } from '../../../grader/verdict.ts';
+import type { Exercise } from '../../../grader/exercise/exercise.ts';
+import { judge } from '../../../grader/judge/judge.ts';
+import type { Verdict } from '../../../grader/verdict/verdict.ts';
 import { localSandboxes } from './local-sandboxes.ts';
 
 const { exercise: whole, reference } = await loadExercise('node-heartbeat');

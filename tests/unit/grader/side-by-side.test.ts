@@ -7,7 +7,7 @@ import { sideBySideLines, sideBySideOf }
   from '../../../cli/judging/side-by-side.ts';
 import type { Component } from '../../../engine/index.ts';
 import { readExerciseSpec } from '../../../grader/index.ts';
-import { playSideBySide } from '../../../grader/side-by-side.ts';
+import { playSideBySide } from '../../../grader/judge/side-by-side.ts';
 
 const LOOK = { width: 100, ink: (_: string, text: string) => text };
 

@@ -10,14 +10,14 @@ import { harness }
   from '../../../exercises/04-failure/node-heartbeat/harness.ts';
 import * as solution
   from '../../../exercises/04-failure/node-heartbeat/solution.ts';
-import type { Exercise } from '../../../grader/exercise.ts';
-import type { Finding } from '../../../grader/finding.ts';
-import type { Sandbox, SandboxMaker } from '../../../grader/sandbox.ts';
-import { judge } from '../../../grader/judge.ts';
-import { LocalTrialHost } from '../../../grader/trial-host.ts';
-import type { TrialHost } from '../../../grader/trial-host.ts';
-import { Trials } from '../../../grader/trials.ts';
-import type { TrialsOptions } from '../../../grader/trials.ts';
+import type { Exercise } from '../../../grader/exercise/exercise.ts';
+import type { Finding } from '../../../grader/judge/finding.ts';
+import type { Sandbox, SandboxMaker } from '../../../grader/sandbox/sandbox.ts';
+import { judge } from '../../../grader/judge/judge.ts';
+import { LocalTrialHost } from '../../../grader/judge/trial-host.ts';
+import type { TrialHost } from '../../../grader/judge/trial-host.ts';
+import { Trials } from '../../../grader/judge/trials.ts';
+import type { TrialsOptions } from '../../../grader/judge/trials.ts';
 import { localSandboxes } from './local-sandboxes.ts';
 
 const { exercise: whole, reference } = await loadExercise('node-heartbeat');

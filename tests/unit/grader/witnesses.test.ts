@@ -6,8 +6,8 @@ import { test } from 'node:test';
 import { ownComponent } from '../../../cli/check/own-component.ts';
 import { loadExercise } from '../../../cli/course/exercises.ts';
 import { hop } from '../../../cli/hop.ts';
-import type { ScenarioSpec } from '../../../grader/exercise.ts';
-import { playTrial } from '../../../grader/trial.ts';
+import type { ScenarioSpec } from '../../../grader/exercise/exercise.ts';
+import { playTrial } from '../../../grader/judge/trial.ts';
 import { paidFor } from './paid-for.ts';
 
 /** By exercise, files that do not do what was asked, beside the starter. They

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseYaml } from '../../../grader/yaml.ts';
+import { parseYaml } from '../../../grader/base/yaml.ts';
 
 test('a key that stands twice is refused with its line', () => {
   assert.throws(() => parseYaml('a: 1\nb: {c: 1,\n  c: 2}\n'),

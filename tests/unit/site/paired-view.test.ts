@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { PairedStep } from '../../../grader/verdict.ts';
+import type { PairedStep } from '../../../grader/verdict/verdict.ts';
 import { pairedView } from '../../../site/workbench/paired-view.ts';
 
 const OWN = 'keep-one';

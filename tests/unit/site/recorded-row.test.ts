@@ -1,7 +1,7 @@
 // A recording reads as the engine's own timelines do.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readRecording } from '../../../grader/recording/index.ts';
+import { readRecording } from '../../../grader/parity/recording/index.ts';
 import { beginOf, recordedRow } from '../../../site/recorded-row.ts';
 import { textsOf } from '../grader/recording/recordings.ts';
 

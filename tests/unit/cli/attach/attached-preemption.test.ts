@@ -10,7 +10,7 @@ import {
   ChildSandboxes,
 } from '../../../../cli/sandbox/child-sandbox.ts';
 import type { ApiRequest } from '../../../../engine/entry/client.ts';
-import { submissionOf } from '../../../../grader/judge-file.ts';
+import { submissionOf } from '../../../../grader/judge/judge-file.ts';
 import { attached } from '../../../harness/attached.ts';
 import type { Attached } from '../../../harness/attached.ts';
 

@@ -4,7 +4,7 @@ import type { appsv1 } from '#cluster';
 import { loadExercise } from '../../../../cli/course/exercises.ts';
 import { ChildSandboxes }
   from '../../../../cli/sandbox/child-sandbox.ts';
-import { submissionOf } from '../../../../grader/judge-file.ts';
+import { submissionOf } from '../../../../grader/judge/judge-file.ts';
 import { attached } from '../../../harness/attached.ts';
 import type { Attached } from '../../../harness/attached.ts';
 

@@ -6,7 +6,7 @@ import { loadExercise } from '../../../../cli/course/exercises.ts';
 import {
   ChildSandboxes,
 } from '../../../../cli/sandbox/child-sandbox.ts';
-import { submissionOf } from '../../../../grader/judge-file.ts';
+import { submissionOf } from '../../../../grader/judge/judge-file.ts';
 import { attached } from '../../../harness/attached.ts';
 
 const patient = new ChildSandboxes({ turnMs: 60_000, loadMs: 60_000 });

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { ChildSandboxes } from '../../../../cli/sandbox/child-sandbox.ts';
-import { SubmissionError } from '../../../../grader/sandbox.ts';
-import type { Sandbox } from '../../../../grader/sandbox.ts';
+import { SubmissionError } from '../../../../grader/sandbox/sandbox.ts';
+import type { Sandbox } from '../../../../grader/sandbox/sandbox.ts';
 import type { Effect, RealmEnd } from '#cluster';
 import type { Input } from '../../../../engine/kernel/protocol.ts';
 import type { Micros } from '../../../../engine/kernel/time.ts';

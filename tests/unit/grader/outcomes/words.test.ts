@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { JournalEntry } from '@clusterwright/engine';
-import type { World } from '../../../../grader/exercise.ts';
+import type { World } from '../../../../grader/exercise/exercise.ts';
 import {
   differencesIn, failureIn, outcomeOf,
 } from '../../../../grader/outcomes/index.ts';

@@ -1,6 +1,6 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { assign } from '../../../../grader/recording/assign.ts';
+import { assign } from '../../../../grader/parity/recording/assign.ts';
 
 function best(worth: readonly (readonly number[])[]): number {
   const [row, ...rest] = worth;

@@ -2,7 +2,7 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import {
   compare, type Comparison, type RecordedEntry, type Recording,
-} from '../../../../grader/recording/index.ts';
+} from '../../../../grader/parity/recording/index.ts';
 import { changed, load, made, write } from './recordings.ts';
 
 function isAt(entry: RecordedEntry, line: number): boolean {

@@ -1,9 +1,9 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { drive } from '../../../../grader/recording/drive.ts';
+import { drive } from '../../../../grader/parity/recording/drive.ts';
 import {
   playOf, type Play, type PlayStep,
-} from '../../../../grader/recording/play.ts';
+} from '../../../../grader/parity/recording/play.ts';
 import { load } from './recordings.ts';
 
 function playing(name: string, steps?: readonly PlayStep[]): Play {

@@ -1,7 +1,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { withoutEarlier } from
-  '../../../../grader/recording/earlier-events.ts';
+  '../../../../grader/parity/recording/earlier-events.ts';
 import { made } from './recordings.ts';
 
 function said(verb: string, count: number, message = 'm') {

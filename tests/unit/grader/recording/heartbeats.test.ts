@@ -1,9 +1,9 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { drive } from '../../../../grader/recording/drive.ts';
-import { playOf } from '../../../../grader/recording/play.ts';
+import { drive } from '../../../../grader/parity/recording/drive.ts';
+import { playOf } from '../../../../grader/parity/recording/play.ts';
 import { readRecording, readRenewals } from
-  '../../../../grader/recording/index.ts';
+  '../../../../grader/parity/recording/index.ts';
 import { textsOf } from './recordings.ts';
 
 /** Seconds of the first renewal of each node's Lease. */

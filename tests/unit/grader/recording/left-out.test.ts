@@ -1,7 +1,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { leftOutBy }
-  from '../../../../grader/recording/left-out.ts';
+  from '../../../../grader/parity/recording/left-out.ts';
 import { made, write } from './recordings.ts';
 
 function ruleFor(line: object) {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { parse } from 'yaml';
 import {
   followsRecording, milestonesOf, readMilestones, type Course,
-} from '../../../../grader/recording/index.ts';
+} from '../../../../grader/parity/recording/index.ts';
 import {
   changed, load, milestoneNames, milestonesText,
 } from './recordings.ts';

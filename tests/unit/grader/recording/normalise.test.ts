@@ -1,6 +1,6 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { normaliser } from '../../../../grader/recording/normalise.ts';
+import { normaliser } from '../../../../grader/parity/recording/normalise.ts';
 
 const text = normaliser(new Map([
   ['node-1', '<node>'],

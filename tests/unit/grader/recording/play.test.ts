@@ -2,9 +2,9 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import {
   filled, placeholdersOf, playOf,
-} from '../../../../grader/recording/index.ts';
-import { millisOf } from '../../../../grader/recording/images.ts';
-import { wordsOf } from '../../../../grader/recording/words.ts';
+} from '../../../../grader/parity/recording/index.ts';
+import { millisOf } from '../../../../grader/parity/recording/images.ts';
+import { wordsOf } from '../../../../grader/parity/recording/words.ts';
 import { load, made } from './recordings.ts';
 
 const EVERY = () => true;

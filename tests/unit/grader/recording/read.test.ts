@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import {
   RecordingError, headerLine, readManifests, readRecording, readRenewals,
-} from '../../../../grader/recording/index.ts';
+} from '../../../../grader/parity/recording/index.ts';
 import { load, recordedText } from './recordings.ts';
 
 const HEADER = {

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import {
   readRecording, type RecordedEntry, type Recording, type RecordingText,
-} from '../../../../grader/recording/index.ts';
+} from '../../../../grader/parity/recording/index.ts';
 
 const FOLDER = new URL('../../../../recordings/', import.meta.url);
 

@@ -2,7 +2,7 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import {
   boundOf, compare, floorOf, parityData, parityTable, rowOf,
-} from '../../../../grader/recording/index.ts';
+} from '../../../../grader/parity/recording/index.ts';
 import { changed, load, repeatsOf } from './recordings.ts';
 
 const REAL = load('pod-creation');

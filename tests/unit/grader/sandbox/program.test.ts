@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import ts from 'typescript';
 import { groundOf, programOf } from '../../../../grader/sandbox/program.ts';
-import { SubmissionError } from '../../../../grader/sandbox.ts';
+import { SubmissionError } from '../../../../grader/sandbox/sandbox.ts';
 import { tinyGround } from '../../../harness/tiny-exercise.ts';
 
 const START = 'export const go = (): void => {};\n';

@@ -7,8 +7,8 @@ import { loadExercise } from '../../../../cli/course/exercises.ts';
 import { readScenario, ScenarioError }
   from '../../../../grader/scenario/read.ts';
 import { Session } from '../../../../grader/scenario/session.ts';
-import { playTrial } from '../../../../grader/trial.ts';
-import { parseYaml } from '../../../../grader/yaml.ts';
+import { playTrial } from '../../../../grader/judge/trial.ts';
+import { parseYaml } from '../../../../grader/base/yaml.ts';
 
 async function played(text: string): Promise<Session> {
   const session = new Session({

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inputFor } from '../../../../grader/scenario/input.ts';
-import { parseYaml } from '../../../../grader/yaml.ts';
+import { parseYaml } from '../../../../grader/base/yaml.ts';
 
 const TEXTS: Readonly<Record<string, string>> = {
   'a.yaml': 'a: 1',

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseYaml } from '../../../../grader/yaml.ts';
+import { parseYaml } from '../../../../grader/base/yaml.ts';
 import { readScenario, Session }
   from '../../../../grader/scenario/index.ts';
 

@@ -1,7 +1,7 @@
 // What plays a story in a test.
 import { hop } from '../../../../cli/hop.ts';
 import type { SessionHost } from '../../../../grader/scenario/session.ts';
-import { parseYaml } from '../../../../grader/yaml.ts';
+import { parseYaml } from '../../../../grader/base/yaml.ts';
 
 export const HOST: SessionHost = {
   parseYaml, options: { hop },

@@ -4,7 +4,7 @@ import { filmOf } from '../../../../site/board/film-of.ts';
 import { Reel } from '../../../../site/board/reel.ts';
 import { Playing } from '../../../../site/cluster/playing.ts';
 import { readStory } from '../../../../site/cluster/story.ts';
-import { parseYaml } from '../../../../grader/yaml.ts';
+import { parseYaml } from '../../../../grader/base/yaml.ts';
 
 const SHOP = new URL('../../../../site/harbour/shop.txt', import.meta.url);
 

@@ -1,0 +1,137 @@
+// The first wrong step of a run, as a row of both timelines: what the learner
+// did that a failure names, or what was due by then and had not come. A row
+// that is equal on both sides is never it.
+
+import { objectName, pairTimelines, partedRow } from '@clusterwright/engine';
+import type { EntryOf, JournalEntry, PairedRow } from '@clusterwright/engine';
+import type { Failure, Run } from '../kit/check.ts';
+
+export interface Marked {
+  /** In order of time. */
+  readonly rows: readonly PairedRow[];
+  /** One of them; undefined where no step differs. */
+  readonly wrong?: PairedRow;
+}
+
+type Named = Pick<Failure, 'at' | 'entries'> & Partial<Failure>;
+
+export function markedRows(
+  run: Run, reference: Run, failure: Named,
+): Marked {
+  const { actor } = run;
+  const named = stepNamed(run, failure);
+  const rows = pairTimelines(run.entries, reference.entries,
+    { actor, named, around: failure.at });
+  if (failure.expected === undefined) return { rows };
+  const own = named === undefined
+    ? undefined : doneRows(rows, named, run, reference);
+  if (own?.wrong !== undefined) return own;
+  const due = nearestTo(failure,
+    rows.filter((row) => isMissing(row, run, failure.at)));
+  // It was done, but in another way.
+  if (due?.yours !== undefined) return { rows, wrong: due };
+  if (due !== undefined) {
+    const wrong = { ...due, at: failure.at, referenceAt: due.at };
+    return { rows: inOrder(rows, due, [wrong]), wrong };
+  }
+  const extra = nearestTo(failure, rows.filter((row) => row.actor === actor
+    && row.reference === undefined && row.at <= failure.at
+    && (named === undefined || row.entry !== named)));
+  return extra === undefined ? { rows } : { rows, wrong: extra };
+}
+
+/** The learner's step that a failure names. What others did is the occasion
+ *  and not the fault. */
+export function stepNamed(
+  { actor }: Run, { entries }: Pick<Failure, 'entries'>,
+): JournalEntry | undefined {
+  const entry = entries?.[0];
+  const who = entry?.kind === 'stored' ? entry.by : entry?.actor;
+  return who === actor ? entry : undefined;
+}
+
+/** Writes that are stored a little sooner or later are no difference. */
+const APART_MS = 50;
+
+/** With the learner's step marked, unless the reference did it, too. */
+function doneRows(
+  rows: readonly PairedRow[], named: JournalEntry, yours: Run, reference: Run,
+): Marked {
+  const done = rows.find(({ entry }) => entry === named);
+  if (done === undefined) return { rows };
+  if (named.kind === 'request') {
+    const wrong = askedRow(done, named, yours, reference);
+    return wrong === undefined ? { rows }
+      : { rows: inOrder(rows, done, [wrong]), wrong };
+  }
+  if (!done.isEqual) return { rows, wrong: done };
+  const { at, referenceAt = at } = done;
+  if (Math.abs(at - referenceAt) <= APART_MS) return { rows };
+  const parted = partedRow(done);
+  return { rows: inOrder(rows, done, parted), wrong: parted[0]! };
+}
+
+/** A request stands where it was sent, because that is what its sender chose.
+ *  A millisecond may be the one in which the world changed. */
+function askedRow(
+  row: PairedRow, named: EntryOf<'request'>, yours: Run, reference: Run,
+): PairedRow | undefined {
+  const same = nearestLike(named, reference);
+  const at = same?.sentAt;
+  if (at === named.sentAt) return undefined;
+  // One that the learner made as well, at its time, is not this one.
+  const isIt = same !== undefined && nearestLike(same, yours) === named;
+  return {
+    ...row, at: named.sentAt / 1000, isEqual: false,
+    ...isIt ? { referenceAt: same.sentAt / 1000 } : {},
+  };
+}
+
+/** The run's request of this kind that was sent nearest to it. */
+function nearestLike(
+  { actor, key, code, request: { verb }, sentAt }: EntryOf<'request'>,
+  run: Run,
+): EntryOf<'request'> | undefined {
+  const apart = (entry: EntryOf<'request'>): number =>
+    Math.abs(entry.sentAt - sentAt);
+  return run.of('request')
+    .filter((each) => each.actor === actor && each.key === key
+      && each.code === code && each.request.verb === verb)
+    .toSorted((a, b) => apart(a) - apart(b))[0];
+}
+
+/** What the reference did by then, and the learner did not. */
+function isMissing(row: PairedRow, { actor }: Run, by: number): boolean {
+  return row.actor === actor && !row.isEqual && row.reference !== undefined
+    && row.kind !== 'request' && row.at <= by
+    && (row.yoursAt === undefined || row.yoursAt > by);
+}
+
+/** The one that has most words in common with the failure; of several the
+ *  last, because what was due before did not make the check fail. */
+function nearestTo(
+  { entries = [], expected = '', happened = '' }: Named,
+  rows: readonly PairedRow[],
+): PairedRow | undefined {
+  const [entry] = entries;
+  const object = entry?.kind === 'stored'
+    ? wordsIn(objectName(entry.resource, entry.key)) : new Set<string>();
+  const said = [object, wordsIn(expected), wordsIn(happened)];
+  const score = ({ yours, reference }: PairedRow): number => {
+    const words = wordsIn(yours ?? reference ?? '');
+    return said.reduce((sum, each) => (
+      sum + [...words].filter((word) => each.has(word)).length), 0);
+  };
+  return rows.toReversed().toSorted((a, b) => score(b) - score(a))[0];
+}
+
+function wordsIn(text: string): Set<string> {
+  return new Set(text.match(/[\w-]+/g));
+}
+
+function inOrder(
+  rows: readonly PairedRow[], old: PairedRow, now: readonly PairedRow[],
+): PairedRow[] {
+  return rows.flatMap((row) => (row === old ? now : [row]))
+    .toSorted((a, b) => a.at - b.at);
+}

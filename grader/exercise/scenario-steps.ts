@@ -1,0 +1,19 @@
+// The steps of a scenario, for whoever reads them.
+
+import type { Story } from '../kit/check.ts';
+
+export interface ToldStep {
+  readonly step: string;
+  /** The lines of the manifest that it applies, where it is the first to. */
+  readonly manifest: readonly string[];
+}
+
+export function appliedIn({ steps, files = {} }: Story): readonly ToldStep[] {
+  const left = new Map(Object.entries(files));
+  return steps.map((step) => {
+    const name = step.split(' ').find((word) => left.has(word));
+    const manifest = name === undefined ? '' : left.get(name)!.trimEnd();
+    if (name !== undefined) left.delete(name);
+    return { step, manifest: manifest === '' ? [] : manifest.split('\n') };
+  });
+}

@@ -1,0 +1,121 @@
+// An engine in another thread or process that plays trials for a judge here.
+// Both ends of the wire: what is asked has a number, and so has its answer.
+
+import type { Finding } from './finding.ts';
+import type { Lenses } from '../debug/locate-line.ts';
+import type { Program } from '../sandbox/sandbox.ts';
+import type { TraceJob, TrialHost, TrialJob } from './trial-host.ts';
+
+/** Carries what structured clones can. */
+export interface Link {
+  post(message: unknown): void;
+  listen(hear: (message: unknown) => void): void;
+}
+
+/** A program and whose it is. The other end loads the exercise by itself. */
+export interface Submitted {
+  /** The exercise's slug. */
+  readonly exercise: string;
+  readonly program: Program;
+}
+
+type Request =
+  | { readonly open: Submitted }
+  | { readonly play: TrialJob }
+  | { readonly trace: TraceJob }
+  | { readonly close: true };
+type Asked = Request & { readonly id: number };
+/** What there is to say: nothing where something was opened or closed. */
+type Found = Finding | Lenses | undefined;
+interface Answer {
+  readonly id: number;
+  readonly found?: Found;
+  readonly error?: string;
+}
+
+interface Waiting {
+  readonly resolve: (found: Found) => void;
+  readonly reject: (error: Error) => void;
+}
+
+/** The judge's end: one submission after the other. */
+export class RemoteEngine {
+  readonly #link: Link;
+  readonly #atOnce: number;
+  readonly #waiting = new Map<number, Waiting>();
+  #asked = 0;
+  #fault: Error | undefined;
+
+  constructor(link: Link, atOnce: number) {
+    this.#link = link;
+    this.#atOnce = atOnce;
+    link.listen((answer) => this.#hear(answer as Answer));
+  }
+
+  open(submitted: Submitted): TrialHost {
+    const loaded = this.#ask({ open: submitted });
+    // Nobody may be waiting for it.
+    loaded.catch(() => {});
+    return {
+      atOnce: this.#atOnce,
+      loaded: async () => {
+        await loaded;
+      },
+      play: async (job) => await this.#ask({ play: job }) as Finding,
+      trace: async (job) => await this.#ask({ trace: job }) as Lenses,
+      close: async () => {
+        await this.#ask({ close: true }).catch(() => {});
+      },
+    };
+  }
+
+  /** The other end is gone: nothing more comes from there. */
+  lose(fault: Error): void {
+    this.#fault = fault;
+    for (const { reject } of this.#waiting.values()) reject(fault);
+    this.#waiting.clear();
+  }
+
+  #ask(request: Request): Promise<Found> {
+    if (this.#fault !== undefined) return Promise.reject(this.#fault);
+    this.#asked += 1;
+    const id = this.#asked;
+    return new Promise((resolve, reject) => {
+      this.#waiting.set(id, { resolve, reject });
+      this.#link.post({ ...request, id });
+    });
+  }
+
+  #hear({ id, found, error }: Answer): void {
+    const waiting = this.#waiting.get(id);
+    this.#waiting.delete(id);
+    if (error === undefined) waiting?.resolve(found);
+    else waiting?.reject(new Error(error));
+  }
+}
+
+/** The other end. `open` makes what plays the trials of a submission. */
+export function serveTrials(
+  link: Link, open: (submitted: Submitted) => Promise<TrialHost>,
+): void {
+  let host: Promise<TrialHost> | undefined;
+  const answer = async (asked: Asked): Promise<Found> => {
+    if ('open' in asked) {
+      host = open(asked.open);
+      await (await host).loaded();
+      return undefined;
+    }
+    if ('play' in asked) return (await host!).play(asked.play);
+    if ('trace' in asked) return (await host!).trace(asked.trace);
+    await (await host)?.close();
+    return undefined;
+  };
+  link.listen((message) => {
+    const asked = message as Asked;
+    const { id } = asked;
+    answer(asked).then(
+      (found) => link.post(found === undefined ? { id } : { id, found }),
+      (error: Error) => link.post({ id, error: error.message }),
+    );
+  });
+}

@@ -1,0 +1,61 @@
+// Links compiled modules into an exercise's ground: the sandbox program
+// without the learner's file. Most modules are the same for every exercise, so
+// the site ships them once and links in the page. That is why this file must
+// not import the TypeScript compiler.
+
+import type { ModuleText } from './sandbox.ts';
+import type { Ground } from './index.ts';
+
+/** A module's JavaScript, split wherever it names a module. Even entries are
+ *  text, and odd entries are the paths of the modules named there. */
+export type ModuleTemplate = readonly string[];
+
+/** Templates by the path of their source file. */
+export type ModuleTemplates = Readonly<Record<string, ModuleTemplate>>;
+
+/** Literal text, or the place where a compiled module goes. */
+export type Section = string | { readonly path: string };
+
+/** A ground that refers to its modules by path. Plain JSON. */
+export interface UnlinkedGround extends Omit<Ground, 'modules'> {
+  /** The first module of the ground, without its text. */
+  readonly main: Omit<ModuleText, 'parts'>;
+  /** The text of the first module. */
+  readonly sections: readonly Section[];
+  /** The modules that a learner's file imports. */
+  readonly facades: readonly ModuleText[];
+}
+
+/** The variable that holds the exports of the module at this position. */
+export function moduleVariable(position: number): string {
+  return `$${position}`;
+}
+
+/** The paths of the ground's modules, in dependency order. */
+export function modulePaths({ sections }: UnlinkedGround): string[] {
+  return sections.flatMap((section) => (
+    typeof section === 'string' ? [] : [section.path]
+  ));
+}
+
+/** Throws if `templates` lacks a module that the ground needs. */
+export function linkGround(
+  unlinked: UnlinkedGround, templates: ModuleTemplates,
+): Ground {
+  const variables = new Map(modulePaths(unlinked)
+    .map((path, position) => [path, moduleVariable(position)]));
+  const textOf = (section: Section): string => {
+    if (typeof section === 'string') return section;
+    const template = templates[section.path];
+    if (template === undefined) {
+      throw new Error(`cannot link the sandbox: ${section.path} is missing`);
+    }
+    return template
+      .map((entry, at) => (at % 2 === 0 ? entry : variables.get(entry)))
+      .join('');
+  };
+  const { main, sections, facades, ...rest } = unlinked;
+  const { name, ...links } = main;
+  const parts = [sections.map(textOf).join('')];
+  return { modules: [{ name, parts, ...links }, ...facades], ...rest };
+}
