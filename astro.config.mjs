@@ -4,8 +4,8 @@
 import { satteri } from '@astrojs/markdown-satteri';
 import mdx from '@astrojs/mdx';
 import { defineConfig } from 'astro/config';
-import { courseAddress } from './site/course-address.ts';
-import { finishing } from './site/finish-build.ts';
+import { courseAddress } from './site/build/course-address.ts';
+import { finishing } from './site/build/finish-build.ts';
 import { lessonTerms } from './site/glossary/lesson-terms.ts';
 import { memoryAtOnce, memoryLater } from './site/memory/build.ts';
 import { searchIndex } from './site/search/build-index.ts';

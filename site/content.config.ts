@@ -5,7 +5,7 @@ import { defineCollection } from 'astro:content';
 import { file, glob } from 'astro/loaders';
 import { z } from 'astro/zod';
 import { exerciseSchema } from '../grader/exercise/exercise.ts';
-import { ROOT } from './root.ts';
+import { ROOT } from './build/root.ts';
 
 const slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/,
   'expected lower-case words joined by hyphens');

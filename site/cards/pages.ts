@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { QUESTIONS } from '../cluster/questions.ts';
 import { readStory } from '../cluster/story.ts';
-import { loadCourse, slugOf } from '../course.ts';
+import { loadCourse, slugOf } from '../build/course.ts';
 import type { Card } from './card.ts';
 import {
   CLUSTER_CARD, COURSE_CARD, exerciseCard, failureCard, lessonCard,

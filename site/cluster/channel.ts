@@ -1,7 +1,7 @@
 // The page's end of its cluster: a worker, the frames that it asks for, and
 // questions that come back with an answer.
-import { workerFailure } from '../load-failure.ts';
-import type { Wanted } from '../requests/request-log.ts';
+import { workerFailure } from '../client/load-failure.ts';
+import type { Wanted } from '../widgets/requests/request-log.ts';
 import { Frames } from '../worker/frames.ts';
 import { startWorker } from '../worker/start-worker.ts';
 import type { FromCluster, Shown, ToCluster } from './messages.ts';

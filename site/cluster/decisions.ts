@@ -1,7 +1,7 @@
 // Explains a scheduler's decision, where time stands at one: the page asks the
 // worker what was decided, and offers the table behind a question.
-import { offerWhy } from '../why/offer.ts';
-import type { WhyMatrix } from '../why/drawing.ts';
+import { offerWhy } from '../widgets/why-this-node/offer.ts';
+import type { WhyMatrix } from '../widgets/why-this-node/drawing.ts';
 import type { Shown } from './messages.ts';
 
 /** Gives the table of the decision that this entry of the journal tells, if it

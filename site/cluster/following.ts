@@ -1,6 +1,6 @@
 // Follows a request of the page's cluster: time stops, and the worker tells its
 // way. The picture comes back when time moves on.
-import type { RequestPanel } from '../requests/panel.ts';
+import type { RequestPanel } from '../widgets/requests/panel.ts';
 import type { Channel } from './channel.ts';
 import type { Screen } from './screen.ts';
 
@@ -22,7 +22,7 @@ export class Following {
       .closest<HTMLElement>('[data-ask]');
     if (pressed === null) return;
     channel.post({ kind: 'pause' });
-    const { RequestPanel, wantedBy } = await import('../requests/panel.ts');
+    const { RequestPanel, wantedBy } = await import('../widgets/requests/panel.ts');
     this.#panel ??= new RequestPanel(this.#frame);
     const wanted = wantedBy(pressed, event, this.#screen.shown.at);
     await this.#panel.open(wanted, async (each) => {

@@ -1,6 +1,6 @@
 // A link to a moment of a session: the story's text and the time at which it
 // opens, in the fragment.
-import { LinkError, packed, unpacked } from '../packed-text.ts';
+import { LinkError, packed, unpacked } from '../client/compressed-fragment.ts';
 import { readStory, storyText, TIME_MS_MAX } from './story.ts';
 import type { Story } from './story.ts';
 

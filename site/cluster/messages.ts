@@ -1,9 +1,9 @@
 // What the page of a cluster and its worker say to each other.
 import type { Census } from '../../grader/scenario/index.ts';
 import type { Program } from '../../grader/sandbox/sandbox.ts';
-import type { FigureData } from '../figure/figure.ts';
-import type { Followed, Wanted } from '../requests/request-log.ts';
-import type { WhyMatrix } from '../why/drawing.ts';
+import type { FigureData } from '../widgets/figure/figure.ts';
+import type { Followed, Wanted } from '../widgets/requests/request-log.ts';
+import type { WhyMatrix } from '../widgets/why-this-node/drawing.ts';
 import type { Completions } from './completions.ts';
 import type { Done } from './playing.ts';
 import type { Told } from './told.ts';

@@ -1,5 +1,5 @@
 // Finds what the menu offers for a thing that is pressed in the picture.
-import { PROVIDER } from '../figure/names.ts';
+import { PROVIDER } from '../widgets/figure/names.ts';
 import type { Screen } from './screen.ts';
 import {
   choicesForComponent, choicesForNode, choicesForPod, choicesForRented,

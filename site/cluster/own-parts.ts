@@ -2,7 +2,7 @@
 // the cluster. A story only names it: code never travels with a link. Whoever
 // opens the link and has none gets our solution.
 import { readStep } from '../../grader/scenario/index.ts';
-import { fetchJson } from '../build-files.ts';
+import { fetchJson } from '../client/versioned-files.ts';
 import { loadGround } from '../grounds/load.ts';
 import { Language } from '../workbench/language.ts';
 import { workOn } from '../workbench/store.ts';

@@ -1,6 +1,6 @@
 // <cw-cluster>: a cluster of one's own. This file puts the parts together and
 // says which button does what; the cluster itself is in a worker.
-import { saveFile } from '../save-file.ts';
+import { saveFile } from '../client/save-file.ts';
 import { newStory, whyNoPlace } from './anew.ts';
 import { Channel } from './channel.ts';
 import { spelledOut, withFile } from './command-line.ts';

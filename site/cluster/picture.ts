@@ -1,13 +1,13 @@
 // Figure of the page: it follows the moment shown, and what is pressed on it
 // offers what can be done to it.
 import { html } from '../../engine/entry/drawing.ts';
-import type { FigureData } from '../figure/figure.ts';
-import { listView } from '../figure/list.ts';
-import { renew } from '../figure/patch.ts';
-import { sceneAt } from '../figure/scene.ts';
-import { toldView } from '../figure/sentence.ts';
-import { figureView } from '../figure/view.ts';
-import { offerOf, stripsView } from '../requests/strip-view.ts';
+import type { FigureData } from '../widgets/figure/figure.ts';
+import { listView } from '../widgets/figure/list.ts';
+import { renew } from '../widgets/figure/patch.ts';
+import { sceneAt } from '../widgets/figure/scene.ts';
+import { toldView } from '../widgets/figure/sentence.ts';
+import { figureView } from '../widgets/figure/view.ts';
+import { offerOf, stripsView } from '../widgets/requests/strip-view.ts';
 import type { Shown } from './messages.ts';
 
 const narrow = matchMedia('(width <= 760px)');

@@ -3,9 +3,9 @@
 // does something there has the cluster play once more up to that moment.
 import type { Cluster, StoredState } from '../../engine/index.ts';
 import type { SessionHost } from '../../grader/scenario/index.ts';
-import type { FigureData } from '../figure/figure.ts';
-import { CLOUD_MANAGER } from '../figure/names.ts';
-import type { Followed, Wanted } from '../requests/request-log.ts';
+import type { FigureData } from '../widgets/figure/figure.ts';
+import { CLOUD_MANAGER } from '../widgets/figure/names.ts';
+import type { Followed, Wanted } from '../widgets/requests/request-log.ts';
 import type { Shown } from './messages.ts';
 import { Playing } from './playing.ts';
 import { Sight } from './sight.ts';

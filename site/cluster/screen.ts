@@ -1,7 +1,7 @@
 // What the page shows of its cluster: it is told what has changed, and draws no
 // more than that.
 import type { CountedPod } from '../../grader/scenario/index.ts';
-import type { Thing } from '../figure/figure.ts';
+import type { Thing } from '../widgets/figure/figure.ts';
 import type { Shown } from './messages.ts';
 import { EMPTY_FIGURE, Picture } from './picture.ts';
 import type { Told } from './told.ts';

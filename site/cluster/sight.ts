@@ -5,12 +5,12 @@ import type { Cluster, JournalEntry } from '../../engine/index.ts';
 import { censusOf, toldOf } from '../../grader/scenario/index.ts';
 import type { Census } from '../../grader/scenario/index.ts';
 import { countUntil } from '../board/reel.ts';
-import { Answers } from '../figure/answers.ts';
-import type { FigureData } from '../figure/figure.ts';
-import { LiveFigure } from '../figure/live.ts';
-import type { LiveOptions } from '../figure/live.ts';
-import { RequestLog } from '../requests/request-log.ts';
-import type { Followed, Wanted } from '../requests/request-log.ts';
+import { Answers } from '../widgets/figure/answers.ts';
+import type { FigureData } from '../widgets/figure/figure.ts';
+import { LiveFigure } from '../widgets/figure/live.ts';
+import type { LiveOptions } from '../widgets/figure/live.ts';
+import { RequestLog } from '../widgets/requests/request-log.ts';
+import type { Followed, Wanted } from '../widgets/requests/request-log.ts';
 import type { Told } from './told.ts';
 
 type Seen = Pick<Cluster, 'journal' | 'bootEnd'>;

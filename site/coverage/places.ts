@@ -1,8 +1,8 @@
 // Turns the names in content/coverage/ into links. A lesson or exercise that
 // is not there fails the build; tests/content holds lessons to their words.
 import { render } from 'astro:content';
-import { loadCourse, loadSteps, slugOf } from '../course.ts';
-import type { Step } from '../course.ts';
+import { loadCourse, loadSteps, slugOf } from '../build/course.ts';
+import type { Step } from '../build/course.ts';
 import { bestPassage, passagesOf } from './prose.ts';
 import type { Correction, Subject } from './topics.ts';
 

@@ -1,6 +1,6 @@
 // Finds words in the prose of a lesson. Page and test both ask here, so a link
 // leads to the passage that the test has seen.
-import { INSIDE } from '../tag-patterns.ts';
+import { INSIDE } from '../build/tag-patterns.ts';
 
 const FENCE = /^```[\s\S]*?^```$/gm;
 const TAG = new RegExp(String.raw`</?[A-Z]\w*\b${INSIDE}>`, 'g');

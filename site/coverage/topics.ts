@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'astro/zod';
 import { parse } from 'yaml';
-import { ROOT } from '../root.ts';
+import { ROOT } from '../build/root.ts';
 
 const text = z.string().trim().min(1);
 const texts = z.array(text).min(1);

@@ -2,10 +2,10 @@
 // a link to the glossary.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
-import { withIdeas } from '../ideas.ts';
-import type { NamedLessons } from '../ideas.ts';
-import { inline } from '../inline.ts';
-import { link } from '../link.ts';
+import { withIdeas } from '../client/lesson-links.ts';
+import type { NamedLessons } from '../client/lesson-links.ts';
+import { inline } from '../client/inline.ts';
+import { link } from '../client/link.ts';
 import { firstMentions } from './terms.ts';
 import type { Term } from './terms.ts';
 

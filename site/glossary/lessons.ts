@@ -1,7 +1,7 @@
 // Which lesson teaches a term: the first that lists it, or the one that the
 // glossary names.
-import { loadCourse, loadSteps, slugOf } from '../course.ts';
-import type { Step } from '../course.ts';
+import { loadCourse, loadSteps, slugOf } from '../build/course.ts';
+import type { Step } from '../build/course.ts';
 import { TERMS, termNamed } from './terms.ts';
 
 async function load(): Promise<ReadonlyMap<string, Step>> {

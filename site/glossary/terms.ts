@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'astro/zod';
 import { parse } from 'yaml';
-import { ROOT } from '../root.ts';
+import { ROOT } from '../build/root.ts';
 
 const entrySchema = z.strictObject({
   term: z.string().min(1),

@@ -1,7 +1,7 @@
 // Leads from the page to its shop: a worker plays it with the presses so far.
 import { Reel } from '../board/reel.ts';
 import { turnsOf } from '../harbour/shop.ts';
-import { workerFailure } from '../load-failure.ts';
+import { workerFailure } from '../client/load-failure.ts';
 import { startWorker } from '../worker/start-worker.ts';
 import { stretchesOf } from './chapters.ts';
 import type { Stretch } from './chapters.ts';

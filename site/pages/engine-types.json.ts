@@ -2,8 +2,8 @@
 // reference tells of them; fetched when the editor is used.
 import type { APIRoute } from 'astro';
 import { CONSOLE_TYPES } from '../../grader/sandbox/index.ts';
-import { jsonOfBuild } from '../build-mark.ts';
-import { engineTypes } from '../engine-declarations.ts';
+import { jsonOfBuild } from '../build/build-id-placeholder.ts';
+import { engineTypes } from '../build/engine-declarations.ts';
 import { editorPlaces } from '../reference/editor-places.ts';
 
 export const GET: APIRoute = () => jsonOfBuild({

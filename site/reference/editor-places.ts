@@ -1,6 +1,6 @@
 // The reference's addresses for the editor: by the file that declares a name,
 // as the editor's declarations are called.
-import { link } from '../link.ts';
+import { link } from '../client/link.ts';
 import { doorEntries } from './door.ts';
 import { memberName } from './entry.ts';
 

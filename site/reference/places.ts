@@ -1,7 +1,7 @@
 // Where the reference tells of a name, and its texts as markup.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
-import { link } from '../link.ts';
+import { link } from '../client/link.ts';
 import { doorEntries } from './door.ts';
 import type { Piece } from './entry.ts';
 import { memberName } from './entry.ts';

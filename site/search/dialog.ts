@@ -3,7 +3,7 @@
 import MiniSearch from 'minisearch';
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
-import { link } from '../link.ts';
+import { link } from '../client/link.ts';
 import { excerpt, marked } from './excerpt.ts';
 import { find } from './find.ts';
 import type { Found } from './find.ts';

@@ -1,6 +1,6 @@
 // What the parts of a workbench share: the element, the exercise, the editor
 // and the line in which the page speaks.
-import type { WorkbenchData } from '../exercise-page.ts';
+import type { WorkbenchData } from '../build/exercise-page.ts';
 import type { Editor } from './editor.ts';
 import type { Language } from './language.ts';
 

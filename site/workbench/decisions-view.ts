@@ -6,7 +6,7 @@ import type {
 } from '../../grader/parity/decisions/index.ts';
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
-import { capital } from '../capital.ts';
+import { capital } from '../client/capitalize.ts';
 import { glyph } from './glyph.ts';
 
 /** Shows how far the comparison is; undefined: it has not begun to ask. */

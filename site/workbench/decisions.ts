@@ -2,7 +2,7 @@
 // decisions of a real one: its button, its progress and its result.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
-import { isLoadFailure } from '../load-failure.ts';
+import { isLoadFailure } from '../client/load-failure.ts';
 import type { Bench } from './bench.ts';
 import { headView, meterView, wordsView } from './decisions-view.ts';
 import type { Judge } from './judge.ts';

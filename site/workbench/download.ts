@@ -1,6 +1,6 @@
 // What the component logged, as a file of the reader's own.
 import type { Verdict } from '../../grader/verdict/verdict.ts';
-import { saveFile } from '../save-file.ts';
+import { saveFile } from '../client/save-file.ts';
 
 export function downloadLogs(slug: string, logs: Verdict['logs']): void {
   const cut = logs.cutAt === undefined ? [] : [`… cut at ${logs.cutAt}`];

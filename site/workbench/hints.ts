@@ -1,8 +1,8 @@
 // Three tiers for the check that failed first: a question, where to look,
 // almost the code. They cost nothing; how many were seen is kept.
-import { withIdeas } from '../ideas.ts';
-import type { NamedLessons } from '../ideas.ts';
-import { inline } from '../inline.ts';
+import { withIdeas } from '../client/lesson-links.ts';
+import type { NamedLessons } from '../client/lesson-links.ts';
+import { inline } from '../client/inline.ts';
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 

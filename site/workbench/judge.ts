@@ -6,8 +6,8 @@ import type { SideBySide } from '../../grader/judge/side-by-side.ts';
 import type { CheckResult, Progress, Verdict }
   from '../../grader/verdict/verdict.ts';
 import type { LineValues } from '../../grader/debug/line-values.ts';
-import type { PlayerData } from '../player/data.ts';
-import type { ShopRun } from '../triumph/shop-run.ts';
+import type { PlayerData } from '../widgets/player/data.ts';
+import type { ShopRun } from '../pass-demo/shop-run.ts';
 import type { Made } from './language.ts';
 import type { ReplayPoint } from './replay-point.ts';
 

@@ -2,8 +2,8 @@
 // nothing rather than in error when it cannot be had.
 import type { Program, SubmissionError } from '../../grader/sandbox/sandbox.ts';
 import type { Ground, LearnerFile } from '../../grader/sandbox/index.ts';
-import { fetchJson } from '../build-files.ts';
-import { workerFailure } from '../load-failure.ts';
+import { fetchJson } from '../client/versioned-files.ts';
+import { workerFailure } from '../client/load-failure.ts';
 
 export interface Problem {
   readonly from: number;

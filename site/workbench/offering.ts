@@ -1,6 +1,6 @@
 // Links that carry code: one is copied, or one was followed. Code from a link
 // is shown only when the reader says so.
-import { failureLink } from '../link.ts';
+import { failureLink } from '../client/link.ts';
 import { undoing } from './bench.ts';
 import type { Bench } from './bench.ts';
 import { pointOf } from './replay-point.ts';

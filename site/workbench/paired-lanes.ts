@@ -3,7 +3,7 @@
 import type { PairedStep } from '../../grader/verdict/verdict.ts';
 import type {
   Fill, LaneEvent, MarkedLanes, ObjectBar,
-} from '../player/data.ts';
+} from '../widgets/player/data.ts';
 
 export type Side = 'yours' | 'reference';
 

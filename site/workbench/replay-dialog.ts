@@ -1,11 +1,11 @@
 // The dialog in which a failed run is stepped through, beside the reference's:
 // paused before its first wrong step, or played up to it. Loaded when it is
 // asked for.
-import '../player/element.ts';
+import '../widgets/player/element.ts';
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import type { CheckResult, Lens } from '../../grader/verdict/verdict.ts';
-import type { PlayerData } from '../player/data.ts';
+import type { PlayerData } from '../widgets/player/data.ts';
 import type { ReplayPoint } from './replay-point.ts';
 
 export interface Replaying {

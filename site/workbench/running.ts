@@ -2,7 +2,7 @@
 // failed check at once, a provisional verdict after each scenario was played
 // once, and the whole one behind it. Plays one failed trial again.
 import type { CheckResult, Verdict } from '../../grader/verdict/verdict.ts';
-import { isLoadFailure } from '../load-failure.ts';
+import { isLoadFailure } from '../client/load-failure.ts';
 import type { Bench } from './bench.ts';
 import type { Decisions } from './decisions.ts';
 import type { HintPanel } from './hint-panel.ts';
@@ -297,7 +297,7 @@ export class Running {
     const { data: { file }, editor } = this.#bench;
     const [verdict, text, run] = [this.#verdict, this.#judged, this.#run];
     if (verdict === undefined) return;
-    const { goOnDuty } = await import('../triumph/scene.ts');
+    const { goOnDuty } = await import('../pass-demo/scene.ts');
     await goOnDuty({
       bench: this.#bench, verdict, isAsked,
       play: async () => (await this.#judgeForIt()).shop({ [file]: text }),

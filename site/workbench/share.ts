@@ -1,5 +1,5 @@
 // Links that carry code, compressed, in the fragment, which no server sees.
-import { LinkError, packed, unpacked } from '../packed-text.ts';
+import { LinkError, packed, unpacked } from '../client/compressed-fragment.ts';
 import type { ReplayPoint } from './replay-point.ts';
 
 export { LinkError };

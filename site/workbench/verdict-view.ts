@@ -1,6 +1,6 @@
 // A verdict as markup: one line, budgets, then the checks in their order. While
 // a run is under way the parts come one by one, with what is known by then.
-import { capital } from '../capital.ts';
+import { capital } from '../client/capitalize.ts';
 import type {
   BudgetUse, CheckResult, Lens, OtherLine, Progress, Verdict,
 } from '../../grader/verdict/verdict.ts';
@@ -10,11 +10,11 @@ import { awaitedCheck, firstLogs } from '../../grader/verdict/verdict.ts';
 import {
   ERROR_WORDS, GATE_WORDS, thrownText,
 } from '../../grader/verdict/messages.ts';
-import { inline } from '../inline.ts';
-import { link } from '../link.ts';
+import { inline } from '../client/inline.ts';
+import { link } from '../client/link.ts';
 import { html, timeText } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
-import type { WorkbenchData } from '../exercise-page.ts';
+import type { WorkbenchData } from '../build/exercise-page.ts';
 import { glyph } from './glyph.ts';
 import { pairedView } from './paired-view.ts';
 import { pointOf } from './replay-point.ts';

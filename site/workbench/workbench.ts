@@ -2,7 +2,7 @@
 // together and says which button does what. Nothing runs before it is asked
 // to; a link that carries code opens paused.
 import type { Verdict } from '../../grader/verdict/verdict.ts';
-import type { WorkbenchData } from '../exercise-page.ts';
+import type { WorkbenchData } from '../build/exercise-page.ts';
 import type { Bench, Offer } from './bench.ts';
 import { Comparing } from './comparing.ts';
 import { Editor } from './editor.ts';

@@ -180,7 +180,7 @@ async function answer(message: ToCluster): Promise<void> {
     }
     case 'ask-why': {
       const { id, index } = message;
-      const { decisionAt } = await import('../why/matrix.ts');
+      const { decisionAt } = await import('../widgets/why-this-node/matrix.ts');
       const { cluster } = projector;
       const matrix = decisionAt([...cluster.entries()], index,
         cluster.flags['kube-scheduler']?.['config']);

@@ -1,7 +1,7 @@
 // The frames that learner code lives in. The page makes and removes them; it
 // never listens to one.
-import { addressOf, buildOf } from '../build-files.ts';
-import { loadFailure } from '../load-failure.ts';
+import { addressOf, buildOf } from '../client/versioned-files.ts';
+import { loadFailure } from '../client/load-failure.ts';
 
 const FILE = '/sandbox.html';
 

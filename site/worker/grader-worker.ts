@@ -1,6 +1,6 @@
 // A worker of the page with an engine in it, and the frames in which it keeps
 // learner code: only the page itself can make them.
-import { workerFailure } from '../load-failure.ts';
+import { workerFailure } from '../client/load-failure.ts';
 import { Frames } from './frames.ts';
 import type { FromWorker, ToWorker } from './messages.ts';
 import { startWorker } from './start-worker.ts';

@@ -1,6 +1,6 @@
 // Plays a lesson's scenario for a player that asks for it.
-import { playLesson } from '../lesson-run.ts';
-import type { RunSaid, RunWanted } from '../player/again.ts';
+import { playLesson } from '../client/lesson-run.ts';
+import type { RunSaid, RunWanted } from '../widgets/player/again.ts';
 
 function say(said: RunSaid): void {
   postMessage(said);

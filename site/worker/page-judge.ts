@@ -4,12 +4,12 @@ import type { ComparisonWords, TableProgress }
   from '../../grader/parity/decisions/index.ts';
 import type { SideBySide } from '../../grader/judge/side-by-side.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
-import { fetchJson } from '../build-files.ts';
+import { fetchJson } from '../client/versioned-files.ts';
 import { loadGround } from '../grounds/load.ts';
 import type { Prepared } from '../grounds/load.ts';
-import { forgetLoadFailure, loadFailure } from '../load-failure.ts';
-import type { PlayerData } from '../player/data.ts';
-import type { ShopRun } from '../triumph/shop-run.ts';
+import { forgetLoadFailure, loadFailure } from '../client/load-failure.ts';
+import type { PlayerData } from '../widgets/player/data.ts';
+import type { ShopRun } from '../pass-demo/shop-run.ts';
 import type {
   Judge, JudgeTools, Known, Source, Tell, ValuesSeen, ValuesWanted,
 } from '../workbench/judge.ts';

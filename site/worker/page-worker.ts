@@ -11,8 +11,8 @@ import { playSideBySide } from '../../grader/judge/side-by-side.ts';
 import type { SideBySide } from '../../grader/judge/side-by-side.ts';
 import { AT_ONCE, LocalTrialHost } from '../../grader/judge/trial-host.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
-import type { PlayerData } from '../player/data.ts';
-import type { ShopRun } from '../triumph/shop-run.ts';
+import type { PlayerData } from '../widgets/player/data.ts';
+import type { ShopRun } from '../pass-demo/shop-run.ts';
 import type { ValuesSeen } from '../workbench/judge.ts';
 import { AskedFrames } from './asked-frames.ts';
 import { loadExercise, loadPlayed, NotLoaded } from './exercise-parts.ts';
@@ -92,7 +92,7 @@ async function shopOf(wanted: Wanted<'shop'>): Promise<ShopRun> {
   const { exercise } = await loadExercise(wanted.exercise);
   const { made: { program, error } } = wanted;
   if (error !== undefined) throw new Error(error.message);
-  const { shopRun } = await import('../triumph/run.ts');
+  const { shopRun } = await import('../pass-demo/run.ts');
   const sandbox = await sandboxes.open();
   try {
     await sandbox.load(program);

@@ -1,9 +1,9 @@
 // Tells the ways of requests in a lesson's run, which it plays once for all
 // questions about it.
-import { lessonEntries } from '../lesson-run.ts';
-import type { FollowSaid, FollowWanted } from '../player/follow.ts';
-import { RequestLog } from '../requests/request-log.ts';
-import { isWithin } from '../traffic.ts';
+import { lessonEntries } from '../client/lesson-run.ts';
+import type { FollowSaid, FollowWanted } from '../widgets/player/follow.ts';
+import { RequestLog } from '../widgets/requests/request-log.ts';
+import { isWithin } from '../client/traffic.ts';
 
 let played: { readonly key: string; readonly log: Promise<RequestLog> }
   | undefined;

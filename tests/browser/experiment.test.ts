@@ -3,7 +3,7 @@
 import { expect, test } from './setup.ts';
 import { open } from './waiting.ts';
 
-/** Matches the built file of site/experiments/live.ts. */
+/** Matches the built file of site/widgets/experiments/live.ts. */
 const STEPPER = /\/live\.[\w-]+\.js/;
 
 test('a reader loses an update on a phone, and keeps it with a version',

@@ -6,8 +6,8 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { serve } from '../../scripts/serve.mjs';
-import { BUILD_MARK } from '../../site/build-mark.ts';
-import { finishBuild } from '../../site/finish-build.ts';
+import { BUILD_MARK } from '../../site/build/build-id-placeholder.ts';
+import { finishBuild } from '../../site/build/finish-build.ts';
 
 /** Answers a request in a way of its own, or leaves it and says false. */
 export type OwnWay = (

@@ -9,12 +9,12 @@ import { ELECTION_MS, TICK_MS }
 import { majorityOf } from '../../engine/control-plane/etcd/raft/quorum.ts';
 import { milestonesOf, readMilestones }
   from '../../grader/parity/recording/index.ts';
-import { recordedCrash } from '../../site/crash-step.ts';
-import { planeView } from '../../site/figure/plane-view.ts';
-import { sceneAt } from '../../site/figure/scene.ts';
-import { figureView } from '../../site/figure/view.ts';
-import { playLesson } from '../../site/lesson-run.ts';
-import type { RecordedRun } from '../../site/lesson-run.ts';
+import { recordedCrash } from '../../site/client/crash-step.ts';
+import { planeView } from '../../site/widgets/figure/plane-view.ts';
+import { sceneAt } from '../../site/widgets/figure/scene.ts';
+import { figureView } from '../../site/widgets/figure/view.ts';
+import { playLesson } from '../../site/client/lesson-run.ts';
+import type { RecordedRun } from '../../site/client/lesson-run.ts';
 import { load, milestonesText } from '../unit/grader/recording/recordings.ts';
 import { createdAfter, failed } from './availability-outcomes.ts';
 import { LESSONS } from './lessons.ts';

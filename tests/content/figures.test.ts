@@ -3,10 +3,10 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { stopsOf } from '../../engine/entry/drawing.ts';
-import { playLesson } from '../../site/lesson-run.ts';
-import { cardOf } from '../../site/figure/cards.ts';
-import { pictureView } from '../../site/figure/picture.ts';
-import { cardsOf, sceneAt } from '../../site/figure/scene.ts';
+import { playLesson } from '../../site/client/lesson-run.ts';
+import { cardOf } from '../../site/widgets/figure/cards.ts';
+import { pictureView } from '../../site/widgets/figure/picture.ts';
+import { cardsOf, sceneAt } from '../../site/widgets/figure/scene.ts';
 import { all, strings } from './lessons.ts';
 import { SCENARIOS } from './runs.ts';
 

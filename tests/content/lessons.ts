@@ -1,7 +1,7 @@
 // Lessons as a program reads them: front matter, prose, and what they quote.
 import { readFileSync, readdirSync } from 'node:fs';
 import { parse } from 'yaml';
-import { BRACED, INSIDE } from '../../site/tag-patterns.ts';
+import { BRACED, INSIDE } from '../../site/build/tag-patterns.ts';
 
 export interface Component {
   /** 'Cluster' */

@@ -1,7 +1,7 @@
 // Every cluster of a lesson plays to its end, and waits where it says.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { playLesson } from '../../site/lesson-run.ts';
+import { playLesson } from '../../site/client/lesson-run.ts';
 import { all, strings } from './lessons.ts';
 import { SCENARIOS, lessonRun } from './runs.ts';
 

@@ -4,16 +4,17 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import type { v1 } from '@clusterwright/engine';
 import type { RangeResult } from '../../engine/entry/store.ts';
-import { MANIFESTS, SENDERS } from '../../site/door/requests.ts';
-import { refuserOf } from '../../site/door/telling.ts';
-import { visit, visitsOf } from '../../site/door/visits.ts';
-import { shopOf } from '../../site/ledgers/shop.ts';
-import { answersOf } from '../../site/ledgers/view.ts';
-import { lessonCluster } from '../../site/lesson-run.ts';
-import { ask } from '../../site/panel/ask.ts';
-import { yamlLines } from '../../site/player/yaml.ts';
-import { historyOf } from '../../site/store/history.ts';
-import { lookInto, storeOf } from '../../site/store/look.ts';
+import { MANIFESTS, SENDERS }
+  from '../../site/widgets/request-pipeline/requests.ts';
+import { refuserOf } from '../../site/widgets/request-pipeline/telling.ts';
+import { visit, visitsOf } from '../../site/widgets/request-pipeline/visits.ts';
+import { shopOf } from '../../site/widgets/ledgers/shop.ts';
+import { answersOf } from '../../site/widgets/ledgers/view.ts';
+import { lessonCluster } from '../../site/client/lesson-run.ts';
+import { ask } from '../../site/widgets/panel/ask.ts';
+import { yamlLines } from '../../site/widgets/player/yaml.ts';
+import { historyOf } from '../../site/widgets/etcd-store/history.ts';
+import { lookInto, storeOf } from '../../site/widgets/etcd-store/look.ts';
 import { SCENARIOS } from './runs.ts';
 import { TIMETABLE } from './state-outcomes.ts';
 

@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { isPodReady } from '@clusterwright/engine';
 import type { v1 } from '@clusterwright/engine';
 import type { RangeResult } from '../../engine/entry/store.ts';
-import { visitsOf } from '../../site/door/visits.ts';
-import { shopOf } from '../../site/ledgers/shop.ts';
-import { lessonCluster } from '../../site/lesson-run.ts';
-import { ask } from '../../site/panel/ask.ts';
+import { visitsOf } from '../../site/widgets/request-pipeline/visits.ts';
+import { shopOf } from '../../site/widgets/ledgers/shop.ts';
+import { lessonCluster } from '../../site/client/lesson-run.ts';
+import { ask } from '../../site/widgets/panel/ask.ts';
 import { lessonRun, SCENARIOS, writes } from './runs.ts';
 
 type Outcome = () => Promise<string | undefined>;

@@ -4,13 +4,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { APIRoute } from 'astro';
 import { compileGround } from '../../../grader/sandbox/index.ts';
-import { jsonOfBuild } from '../../build-mark.ts';
-import { loadCourse, slugOf } from '../../course.ts';
-import type { Exercise } from '../../course.ts';
+import { jsonOfBuild } from '../../build/build-id-placeholder.ts';
+import { loadCourse, slugOf } from '../../build/course.ts';
+import type { Exercise } from '../../build/course.ts';
 import type { ModulesFile } from '../../grounds/files.ts';
 import { splitGrounds } from '../../grounds/split.ts';
 import type { CompiledExercise } from '../../grounds/split.ts';
-import { ROOT } from '../../root.ts';
+import { ROOT } from '../../build/root.ts';
 
 interface Props extends Record<string, unknown> {
   readonly content: ModulesFile;

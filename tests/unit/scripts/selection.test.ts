@@ -47,14 +47,14 @@ test('a change to the lessons\' browser tests checks every lesson', () => {
 });
 
 test('a site change runs the browser tests that are named after it', () => {
-  assert.deepEqual(select('site/player/element.ts').browserTests,
+  assert.deepEqual(select('site/widgets/player/element.ts').browserTests,
     ['tests/browser/player.test.ts']);
   assert.deepEqual(select('site/styles/tokens.css').browserTests,
     ['tests/browser/pages.test.ts']);
 });
 
 test('a widget without tests of its name runs those that use it', () => {
-  assert.ok(select('site/predict.ts').browserTests
+  assert.ok(select('site/widgets/predict/predict.ts').browserTests
     .includes('tests/browser/player.test.ts'));
 });
 

@@ -1,10 +1,10 @@
 // Checks what stands beside a learner's run: the deed that is missing in it.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { besideStep } from '../../../site/player/beside.ts';
-import type { FigureData } from '../../../site/figure/figure.ts';
-import type { PlayerData } from '../../../site/player/data.ts';
-import { wrongAt } from '../../../site/player/stage.ts';
+import { besideStep } from '../../../site/widgets/player/beside.ts';
+import type { FigureData } from '../../../site/widgets/figure/figure.ts';
+import type { PlayerData } from '../../../site/widgets/player/data.ts';
+import { wrongAt } from '../../../site/widgets/player/stage.ts';
 
 const OURS = {
   steps: [

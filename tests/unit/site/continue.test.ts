@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { goingOn, howFar } from '../../../site/way/continue.ts';
-import type { StepLink } from '../../../site/way/continue.ts';
-import type { StepState } from '../../../site/way/states.ts';
+import { goingOn, howFar } from '../../../site/progress/continue.ts';
+import type { StepLink } from '../../../site/progress/continue.ts';
+import type { StepState } from '../../../site/progress/states.ts';
 
 const STEPS: readonly StepLink[] = [
   'lesson/one', 'exercise/first', 'lesson/two', 'lesson/three',

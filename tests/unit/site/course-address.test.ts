@@ -1,7 +1,7 @@
 // Variables of a build say the course's address.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { courseAddress } from '../../../site/course-address.ts';
+import { courseAddress } from '../../../site/build/course-address.ts';
 
 test('the whole address says where the course lies on its site', () => {
   assert.deepEqual(

@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import vm from 'node:vm';
-import { BUILD_MARK } from '../../../site/build-mark.ts';
-import { finishBuild } from '../../../site/finish-build.ts';
+import { BUILD_MARK } from '../../../site/build/build-id-placeholder.ts';
+import { finishBuild } from '../../../site/build/finish-build.ts';
 
 const PAGE = `<html data-build="${BUILD_MARK}">`;
 

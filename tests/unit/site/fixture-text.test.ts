@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { places } from '../../../cli/course/course.ts';
-import { fixtureText } from '../../../site/fixture-text.ts';
+import { fixtureText } from '../../../site/build/fixture-description.ts';
 
 test('a cluster is told in a sentence, and its date in another', () => {
   const solo = fixtureText('solo');

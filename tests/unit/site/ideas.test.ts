@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fixtureText } from '../../../site/fixture-text.ts';
-import { withIdeas } from '../../../site/ideas.ts';
+import { fixtureText } from '../../../site/build/fixture-description.ts';
+import { withIdeas } from '../../../site/client/lesson-links.ts';
 import { hintsView } from '../../../site/workbench/hints.ts';
 
 const LESSONS = { 'node-death': { title: 'Five minutes', href: '/course/x/' } };

@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { after, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { finishing, offlineFiles } from '../../../site/finish-build.ts';
+import { finishing, offlineFiles } from '../../../site/build/finish-build.ts';
 import { checkOfflineBudget, offlineBudget }
-  from '../../../site/offline-budget.ts';
+  from '../../../site/build/offline-budget.ts';
 
 const top = mkdtempSync(join(tmpdir(), 'clusterwright-budget-'));
 after(() => rmSync(top, { recursive: true }));

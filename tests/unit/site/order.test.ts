@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { inOrder } from '../../../site/way/order.ts';
+import { inOrder } from '../../../site/progress/order.ts';
 
 const lesson = (number: number, slug: string, ...leads: string[]) => (
   { number, slug, leads }

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Stop } from '../../../engine/timeline/drawing/time.ts';
-import type { PlayerData } from '../../../site/player/data.ts';
-import { endsAt, pauseMs } from '../../../site/player/pace.ts';
+import type { PlayerData } from '../../../site/widgets/player/data.ts';
+import { endsAt, pauseMs } from '../../../site/widgets/player/pace.ts';
 
 const STOPS = [0, 100, 60_000].map((at, index) => (
   { at, event: { index } } as unknown as Stop));

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { VERBS } from '../../../cli/verbs.ts';
-import { runnerVerbs } from '../../../site/runner-verbs.ts';
+import { runnerVerbs } from '../../../site/build/cli-commands.ts';
 
 const TABLES = join(import.meta.dirname, '../../../cli/verbs/table');
 

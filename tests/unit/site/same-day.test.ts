@@ -2,12 +2,13 @@
 // them.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { dayOf } from '../../../site/same-day/day.ts';
-import type { Day } from '../../../site/same-day/day.ts';
-import { dayFrame } from '../../../site/same-day/frame.ts';
-import { packed } from '../../../site/same-day/packed.ts';
-import { sideWords } from '../../../site/same-day/picture.ts';
-import { costOf, tellingOf } from '../../../site/same-day/telling.ts';
+import { dayOf } from '../../../site/widgets/scheduler-compare/day.ts';
+import type { Day } from '../../../site/widgets/scheduler-compare/day.ts';
+import { dayFrame } from '../../../site/widgets/scheduler-compare/frame.ts';
+import { packed } from '../../../site/widgets/scheduler-compare/packed.ts';
+import { sideWords } from '../../../site/widgets/scheduler-compare/picture.ts';
+import { costOf, tellingOf }
+  from '../../../site/widgets/scheduler-compare/telling.ts';
 import { SCENARIOS, play } from '../../content/runs.ts';
 
 const scenario = SCENARIOS.get('one-day')!;

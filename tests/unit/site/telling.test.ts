@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { tellingPart } from '../../../site/player/telling.ts';
+import { tellingPart } from '../../../site/widgets/player/telling.ts';
 
 test('a change tells neither versions nor heartbeats', () => {
   const node = {

@@ -5,9 +5,11 @@ import { createCluster, lanesOf } from '../../../engine/index.ts';
 import type { JournalEntry } from '../../../engine/index.ts';
 import {
   answerView, matrixTable, pointsOf,
-} from '../../../site/why/drawing.ts';
-import { decisionsIn, whyMatrix } from '../../../site/why/matrix.ts';
-import { totalsWith, winnerText } from '../../../site/weights/totals.ts';
+} from '../../../site/widgets/why-this-node/drawing.ts';
+import { decisionsIn, whyMatrix }
+  from '../../../site/widgets/why-this-node/matrix.ts';
+import { totalsWith, winnerText }
+  from '../../../site/widgets/score-weights/totals.ts';
 
 function played(): readonly JournalEntry[] {
   const cluster = createCluster({

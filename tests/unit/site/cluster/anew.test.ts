@@ -7,7 +7,7 @@ import {
 } from '../../../../site/cluster/anew.ts';
 import { Playing } from '../../../../site/cluster/playing.ts';
 import { readStory } from '../../../../site/cluster/story.ts';
-import { called } from '../../../../site/figure/names.ts';
+import { called } from '../../../../site/widgets/figure/names.ts';
 import { HOST } from './host.ts';
 
 const SLOTS = new Set(globSync('exercises/*/*/exercise.yaml').map((path) =>

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import type { Shown } from '../../../../site/cluster/messages.ts';
 import { Projector } from '../../../../site/cluster/projector.ts';
 import { readStory } from '../../../../site/cluster/story.ts';
-import { decisionAt } from '../../../../site/why/matrix.ts';
+import { decisionAt } from '../../../../site/widgets/why-this-node/matrix.ts';
 import { HOST } from './host.ts';
 
 const OVERRIDES = JSON.stringify({ spec: { nodeSelector: { disk: 'fast' } } });

@@ -1,7 +1,7 @@
 // A link holds a session and a moment of it, and is refused in words.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { packed } from '../../../../site/packed-text.ts';
+import { packed } from '../../../../site/client/compressed-fragment.ts';
 import { momentHash, momentIn } from '../../../../site/cluster/link.ts';
 import {
   inputOf, readStory, storyText,

@@ -5,7 +5,7 @@ import type { Shown } from '../../../../site/cluster/messages.ts';
 import { Projector } from '../../../../site/cluster/projector.ts';
 import { shopStory } from '../../../../site/cluster/shop.ts';
 import { readStory, storyText } from '../../../../site/cluster/story.ts';
-import { sceneAt } from '../../../../site/figure/scene.ts';
+import { sceneAt } from '../../../../site/widgets/figure/scene.ts';
 import { HOST, WEB } from './host.ts';
 
 const STORY = `cluster trio

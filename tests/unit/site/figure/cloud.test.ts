@@ -1,11 +1,11 @@
 // Figures of a cluster in a cloud: the provider, its machines and its answers.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { listView } from '../../../../site/figure/list.ts';
-import { roomsOf, sceneAt } from '../../../../site/figure/scene.ts';
-import type { Scene } from '../../../../site/figure/scene.ts';
-import { figureView } from '../../../../site/figure/view.ts';
-import { playLesson } from '../../../../site/lesson-run.ts';
+import { listView } from '../../../../site/widgets/figure/list.ts';
+import { roomsOf, sceneAt } from '../../../../site/widgets/figure/scene.ts';
+import type { Scene } from '../../../../site/widgets/figure/scene.ts';
+import { figureView } from '../../../../site/widgets/figure/view.ts';
+import { playLesson } from '../../../../site/client/lesson-run.ts';
 
 /** Plays the commands, and gives the last scene and all sentences. */
 async function shown(...commands: string[]): Promise<{

@@ -4,12 +4,14 @@ import { test } from 'node:test';
 import { lanesOf } from '../../../../engine/index.ts';
 import { censusOf, readScenario, Session, toldOf }
   from '../../../../grader/scenario/index.ts';
-import { figureOf } from '../../../../site/figure/figure-of.ts';
-import type { Change, FigureData } from '../../../../site/figure/figure.ts';
-import { LiveFigure } from '../../../../site/figure/live.ts';
-import { listView } from '../../../../site/figure/list.ts';
-import { podsOn, roomsOf, sceneAt } from '../../../../site/figure/scene.ts';
-import { figureView } from '../../../../site/figure/view.ts';
+import { figureOf } from '../../../../site/widgets/figure/figure-of.ts';
+import type { Change, FigureData }
+  from '../../../../site/widgets/figure/figure.ts';
+import { LiveFigure } from '../../../../site/widgets/figure/live.ts';
+import { listView } from '../../../../site/widgets/figure/list.ts';
+import { podsOn, roomsOf, sceneAt }
+  from '../../../../site/widgets/figure/scene.ts';
+import { figureView } from '../../../../site/widgets/figure/view.ts';
 import { HOST } from '../cluster/host.ts';
 
 async function played(text: string) {

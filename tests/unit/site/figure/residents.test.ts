@@ -3,12 +3,13 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import type { JournalEntry } from '../../../../engine/index.ts';
-import type { FigureData } from '../../../../site/figure/figure.ts';
-import { listView } from '../../../../site/figure/list.ts';
-import { LiveFigure } from '../../../../site/figure/live.ts';
-import { sceneAt } from '../../../../site/figure/scene.ts';
-import { figureView } from '../../../../site/figure/view.ts';
-import { lessonEntries, playLesson } from '../../../../site/lesson-run.ts';
+import type { FigureData } from '../../../../site/widgets/figure/figure.ts';
+import { listView } from '../../../../site/widgets/figure/list.ts';
+import { LiveFigure } from '../../../../site/widgets/figure/live.ts';
+import { sceneAt } from '../../../../site/widgets/figure/scene.ts';
+import { figureView } from '../../../../site/widgets/figure/view.ts';
+import { lessonEntries, playLesson }
+  from '../../../../site/client/lesson-run.ts';
 import { SHOP } from '../requests/scenarios.ts';
 
 function lastWords(figure: FigureData): string {

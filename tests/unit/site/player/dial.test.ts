@@ -1,7 +1,8 @@
 // Changes one number of a scenario by a dial, and nothing else.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { checkDial, dialled, dialView } from '../../../../site/player/dial.ts';
+import { checkDial, dialled, dialView }
+  from '../../../../site/widgets/player/dial.ts';
 
 const dial = { label: 'Passengers', of: 'rate=5/s', values: [1, 5, 40] };
 const scenario = 'cluster solo\nat 5s traffic a to web rate=5/s\nrun for 5s';

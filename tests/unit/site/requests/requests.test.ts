@@ -8,14 +8,15 @@ import { Playing } from '../../../../site/cluster/playing.ts';
 import { QUESTIONS } from '../../../../site/cluster/questions.ts';
 import { Sight } from '../../../../site/cluster/sight.ts';
 import { readStory } from '../../../../site/cluster/story.ts';
-import { lessonEntries, playLesson } from '../../../../site/lesson-run.ts';
-import { requestsView } from '../../../../site/player/requests.ts';
+import { lessonEntries, playLesson }
+  from '../../../../site/client/lesson-run.ts';
+import { requestsView } from '../../../../site/widgets/player/requests.ts';
 import { answerView, followedView }
-  from '../../../../site/requests/followed-view.ts';
-import { RequestLog } from '../../../../site/requests/request-log.ts';
-import { routeOf } from '../../../../site/requests/route.ts';
-import { StripReader } from '../../../../site/requests/strip-reader.ts';
-import { COLUMNS, tallyOf } from '../../../../site/requests/strips.ts';
+  from '../../../../site/widgets/requests/followed-view.ts';
+import { RequestLog } from '../../../../site/widgets/requests/request-log.ts';
+import { routeOf } from '../../../../site/widgets/requests/route.ts';
+import { StripReader } from '../../../../site/widgets/requests/strip-reader.ts';
+import { COLUMNS, tallyOf } from '../../../../site/widgets/requests/strips.ts';
 import { HOST } from '../cluster/host.ts';
 import { CARE, OLD_RULES, rollingUpdate, SHOP } from './scenarios.ts';
 

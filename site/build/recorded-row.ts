@@ -1,0 +1,63 @@
+// A recording's writes as the rows of a timeline, in the words of the
+// engine's own timelines.
+import { changesText, doneBy, objectName } from '../../engine/index.ts';
+import type { Header, RecordedEntry }
+  from '../../grader/parity/recording/index.ts';
+
+export interface Row {
+  /** '0.288 s' */
+  readonly at: string;
+  readonly actor: string;
+  readonly what: string;
+  readonly object: string;
+  readonly detail: string;
+}
+
+export interface Begin {
+  /** Seconds since the recording's beginning. */
+  readonly t: number;
+  /** 'the crash' */
+  readonly name: string;
+}
+
+/** From where a recording's times are counted: the trouble that it is about,
+ *  or the first command. */
+export function beginOf({ steps }: Header): Begin {
+  for (const { kind, t } of steps) {
+    if (kind === 'crash') return { t, name: 'the crash' };
+    if (kind === 'network-plugin') {
+      return { t, name: 'the loss of the network plugin' };
+    }
+  }
+  return { t: 0, name: 'the first command' };
+}
+
+/** One entry as a row; times are counted from `begin`, in seconds. */
+export function recordedRow(entry: RecordedEntry, begin: number): Row {
+  const at = `${(entry.t - begin).toFixed(3)} s`;
+  const { actor } = entry;
+  if (entry.kind === 'event') {
+    const [, kind = '', key = ''] = /^(\S+) (.*)$/.exec(entry.regarding) ?? [];
+    const name = key.slice(key.lastIndexOf('/') + 1);
+    return {
+      at, actor, what: `event ${entry.reason}`,
+      object: `${kind.toLowerCase()}/${name}`, detail: entry.message,
+    };
+  }
+  const { verb, subresource, watch, resource, name, changed = {} } = entry;
+  const { code = 0, reason, message } = entry;
+  if (code >= 400) {
+    return {
+      at, actor, object: objectName(resource, name),
+      what: [verb, subresource].filter(Boolean).join(' '),
+      detail: [code, reason, message].filter(Boolean).join(' '),
+    };
+  }
+  const what = doneBy(verb, subresource, {
+    wasThere: watch !== 'ADDED', isThere: watch !== 'DELETED',
+  });
+  return {
+    at, actor, what, object: objectName(resource, name),
+    detail: changesText(changed),
+  };
+}

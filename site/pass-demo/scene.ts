@@ -1,0 +1,150 @@
+// Puts the learner's component on duty in the ferry shop, from edge to edge and
+// in the place of the workbench, until the learner goes back or on.
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
+import type { Verdict } from '../../grader/verdict/verdict.ts';
+import { Reel } from '../board/reel.ts';
+import { inline } from '../client/inline.ts';
+import { link } from '../client/link.ts';
+import { isLoadFailure } from '../client/load-failure.ts';
+import artStyles from '../styles/art.css?url';
+import ownStyles from '../styles/triumph.css?url';
+import type { Bench } from '../workbench/bench.ts';
+import { glyph } from '../workbench/glyph.ts';
+import { allWork } from '../workbench/store.ts';
+import { choosePanel } from '../workbench/tabs.ts';
+import { countText, hasWork } from '../workbench/verdict-view.ts';
+import { crewView } from './crew.ts';
+import { playIn } from './film.ts';
+import type { ShopRun } from './shop-run.ts';
+import { headlineOf, sentenceOf } from './telling.ts';
+
+export interface Triumph {
+  readonly bench: Bench;
+  readonly verdict: Verdict;
+  readonly play: () => Promise<ShopRun>;
+  /** Tells whether the learner asked for it, and not only passed. */
+  readonly isAsked: boolean;
+  /** Tells whether the text that passed is still the one that counts. */
+  readonly isCurrent: () => boolean;
+}
+
+/** Settles when a style sheet has come, or will not. */
+function styled(href: string): Promise<unknown> {
+  const known = document.head.querySelector(`link[href="${href}"]`);
+  if (known !== null) return Promise.resolve();
+  const sheet = document.createElement('link');
+  sheet.rel = 'stylesheet';
+  sheet.href = href;
+  document.head.append(sheet);
+  return new Promise((done) => {
+    sheet.onload = done;
+    sheet.onerror = done;
+  });
+}
+
+/** Loads the serif before its text comes, which would do without it else. */
+async function lettered(): Promise<void> {
+  await Promise.all(['', 'italic '].map((style) => (
+    document.fonts.load(`${style}1em Literata`))))
+    .catch(() => {
+      // Another serif stands in.
+    });
+}
+
+async function crewOf({ data: { crew, slug } }: Bench): Promise<Html> {
+  const passed = [...await allWork()]
+    .filter(([, { hasPassed }]) => hasPassed === true);
+  return crewView(crew, new Set(passed.map(([name]) => name)).add(slug), slug);
+}
+
+function viewOf({ bench: { data }, verdict }: Triumph, run: ShopRun): Html {
+  const { points, pointsMax } = verdict;
+  const { title, next = { title: 'the whole course', href: link('/course/') } }
+    = data;
+  return html`<div class="wide"><p class="passed">${glyph('pass')}
+    <strong>${title}</strong> <span>${points} of ${pointsMax} points, ${
+    countText(verdict)}</span></p><h1 id="on-duty" tabindex="-1"
+    aria-describedby="on-duty-says">${headlineOf(run)}</h1><p class="says"
+    id="on-duty-says">${inline(sentenceOf(run, new Reel(run.film)))}</p></div>
+    <div class="scene"></div><div class="wide below"><div class="crew"></div>
+    <div class="ways"><a class="button primary large" href="${next.href
+    }">Next: ${next.title}</a><a class="button large" href="${
+    link('/cluster/')}${run.hash}">Run it in your own cluster</a><p><button
+    class="link back" type="button">Back to your code</button> <button
+    class="link share-moment" type="button">Share this moment</button></p><p
+    class="shared" role="status"></p></div></div>`;
+}
+
+/** Plays the run and shows it. What goes wrong is said in the workbench. Who
+ *  does something else by then is left alone, unless they asked for it. */
+export async function goOnDuty(triumph: Triumph): Promise<void> {
+  const { bench, play, isAsked, isCurrent } = triumph;
+  if (!hasWork(bench.data)) return;
+  let isBusy = false;
+  const busy = (): void => { isBusy = !isAsked; };
+  for (const type of ['keydown', 'pointerdown']) {
+    bench.root.addEventListener(type, busy, { once: true });
+  }
+  try {
+    const [run, crew] = await Promise.all([
+      play(), crewOf(bench), lettered(),
+      styled(artStyles), styled(ownStyles),
+    ]);
+    if (isCurrent() && !isBusy) open(triumph, run, crew);
+  } catch (error) {
+    // Pages say by themselves that a file did not arrive.
+    if (isLoadFailure(error)) return;
+    const words = error instanceof Error ? error.message : String(error);
+    bench.notice(`Your file passes, and is not on duty in the ferry shop: ${
+      words}.`);
+  }
+}
+
+function open(triumph: Triumph, run: ShopRun, crew: Html): void {
+  const { bench: { root, editor } } = triumph;
+  const before = document.activeElement;
+  const region = document.createElement('section');
+  region.className = 'triumph';
+  region.setAttribute('aria-labelledby', 'on-duty');
+  region.innerHTML = viewOf(triumph, run).text;
+  region.querySelector('.crew')!.innerHTML = crew.text;
+  root.classList.add('off-duty');
+  root.before(region);
+  const end = playIn(region.querySelector<HTMLElement>('.scene')!, run);
+  const leave = (toCode: boolean): void => {
+    end();
+    removeEventListener('keydown', hearKey);
+    region.remove();
+    root.classList.remove('off-duty');
+    if (toCode) choosePanel(root, 'code');
+    if (toCode || before?.matches('.editor') || !(before instanceof HTMLElement)
+    ) editor.view.focus();
+    else before.focus();
+    // Buttons that had the focus may be gone, or disabled since.
+    if (document.activeElement === document.body) editor.view.focus();
+  };
+  const hearKey = (event: KeyboardEvent): void => {
+    const isElsewhere = document.querySelector('dialog[open]') !== null;
+    if (event.key === 'Escape' && !isElsewhere) leave(false);
+  };
+  addEventListener('keydown', hearKey);
+  region.querySelector('.back')!.addEventListener('click', () => leave(true));
+  region.querySelector('.share-moment')!.addEventListener('click', () => {
+    void share(region, run);
+  });
+  region.querySelector('h1')!.focus();
+}
+
+/** Copies a link to the run's end. It names the learner's file and does not
+ *  carry it: elsewhere the reader's own stands there, or ours. */
+async function share(region: HTMLElement, run: ShopRun): Promise<void> {
+  const says = region.querySelector('.shared')!;
+  const address = `${location.origin}${link('/cluster/')}${run.hash}`;
+  try {
+    await navigator.clipboard.writeText(address);
+    says.textContent = 'Copied. The link opens this shop, without your code.';
+  } catch {
+    says.textContent = 'This browser does not let the page copy.';
+  }
+}

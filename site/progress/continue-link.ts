@@ -1,0 +1,32 @@
+// Turns a page's "Start" link into "Continue" for a reader who comes back.
+import { lastPlace } from '../client/read-lessons.ts';
+import { goingOn, howFar } from './continue.ts';
+import type { StepLink } from './continue.ts';
+import { showStates, stepStates } from './states.ts';
+
+async function show(link: HTMLAnchorElement): Promise<void> {
+  const steps = JSON.parse(link.dataset['steps'] ?? '[]') as StepLink[];
+  const states = await stepStates();
+  showStates(states);
+  const place = lastPlace();
+  if (place === undefined && states.size === 0) return;
+  const next = goingOn(steps, states, place);
+  if (next) {
+    const [, title, href] = next;
+    link.textContent = `Continue: ${title}`;
+    link.href = href;
+  } else {
+    const [first] = steps;
+    link.textContent = `All done. Again from: ${first?.[1] ?? ''}`;
+  }
+  for (const text of document.querySelectorAll('.how-far')) {
+    text.textContent = howFar(steps, states);
+  }
+}
+
+const link = document.querySelector<HTMLAnchorElement>('[data-steps]');
+if (link) void show(link);
+// A page that the back button brings back has not seen what was read since.
+addEventListener('pageshow', ({ persisted }) => {
+  if (persisted && link) void show(link);
+});

@@ -1,0 +1,33 @@
+// What this device knows of each step: which lessons are read, and which
+// exercises are begun or passed. A page's lists of steps show it.
+import { readMarks } from '../client/read-lessons.ts';
+
+export type StepState = 'read' | 'passed' | 'started';
+
+/** By step: 'lesson/one-command', 'exercise/first-loop'. */
+export type StepStates = ReadonlyMap<string, StepState>;
+
+export async function stepStates(): Promise<StepStates> {
+  const states = new Map<string, StepState>();
+  for (const slug of Object.keys(readMarks())) {
+    states.set(`lesson/${slug}`, 'read');
+  }
+  const { allWork } = await import('../workbench/store.ts');
+  for (const [slug, { hasPassed, best, text }] of await allWork()) {
+    const isStarted = best !== undefined || text !== undefined;
+    if (hasPassed === true) states.set(`exercise/${slug}`, 'passed');
+    else if (isStarted) states.set(`exercise/${slug}`, 'started');
+  }
+  return states;
+}
+
+/** Marks every element that stands for a step. */
+export function showStates(states: StepStates): void {
+  for (const item of document.querySelectorAll<HTMLElement>('[data-step]')) {
+    const state = states.get(item.dataset['step'] ?? '');
+    const sign = item.querySelector<HTMLElement>('.step-state');
+    if (!sign) continue;
+    sign.dataset['state'] = state ?? '';
+    sign.textContent = state ?? '';
+  }
+}

@@ -1,4 +1,0 @@
-// Only a reader who comes back has something to continue with.
-import { lastPlace } from '../read-marks.ts';
-
-if (lastPlace() !== undefined) void import('./continue-link.ts');

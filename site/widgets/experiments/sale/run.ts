@@ -1,0 +1,77 @@
+// Plays a shop on three rented machines that loses one of them, and notes when
+// each step towards the replacement of its Pod is taken.
+import { conditionOf, createCluster, readyStatus }
+  from '../../../../engine/index.ts';
+import type { JournalEntry, Millis, v1 } from '../../../../engine/index.ts';
+
+/** 'sold unheard': sold while the provider's API is away. */
+export type Loss = 'crashed' | 'sold' | 'stopped' | 'sold unheard';
+
+/** Times are counted from the loss. */
+export interface Course {
+  readonly loss: Loss;
+  readonly provider: string;
+  /** Time at which the Node became Unknown. */
+  readonly missed: Millis;
+  /** Time of the provider's first whole answer, or of the first error. */
+  readonly asked: Millis;
+  readonly answer: 'runs' | 'stopped' | 'gone' | 'no answer';
+  /** Time at which the Node was deleted; undefined if it stays. */
+  readonly deleted: Millis | undefined;
+  /** Time at which its Pod was given up, and the one who did it. */
+  readonly givenUp: Millis;
+  readonly by: string;
+  /** Time at which the new Pod was ready, and its node. */
+  readonly replaced: Millis;
+  readonly node: string;
+}
+
+export const LOST = 'node-2';
+const SHOP = 'kubectl create deployment web --image=nginx:1.27 --replicas=3';
+const OPEN_MS = 60_000;
+const RUN_MS = 380_000;
+
+/** Gives undefined for an entry that settles nothing about the machine. */
+function answerIn(entry: JournalEntry): Course['answer'] | undefined {
+  if (entry.kind !== 'cloud' || entry.target !== LOST) return undefined;
+  const { op, result, detail } = entry;
+  if (op !== 'instanceExists' && op !== 'instanceShutdown') return undefined;
+  if (result === 'error') return 'no answer';
+  if (op === 'instanceExists') return detail === 'no' ? 'gone' : undefined;
+  return detail === 'yes' ? 'stopped' : 'runs';
+}
+
+export function playLoss(loss: Loss, seed = '1'): Course {
+  const cluster = createCluster({ nodes: 3, cloud: 'cumulus', seed });
+  cluster.shell(SHOP);
+  cluster.run(OPEN_MS);
+  const from = cluster.journal.length;
+  if (loss === 'sold unheard') cluster.crash('cloud');
+  if (loss === 'crashed') cluster.crash(LOST);
+  else if (loss === 'stopped') cluster.shutDown(LOST);
+  else cluster.sell(LOST);
+  cluster.run(RUN_MS);
+  const entries = [...cluster.journal.entries(from)];
+  const writes = entries.filter((entry) => entry.kind === 'stored');
+  const ofNode = writes.filter(({ resource, key }) => (
+    resource === 'nodes' && key === LOST));
+  const ofPods = writes.filter(({ resource }) => resource === 'pods');
+  const missed = ofNode.find(({ after }) => (
+    after !== undefined && readyStatus(after as v1.Node) === 'Unknown'));
+  const asked = entries.find((entry) => answerIn(entry) !== undefined);
+  const deleted = ofNode.find(({ after }) => after === undefined);
+  const givenUp = ofPods.find(({ verb }) => verb === 'delete');
+  const created = ofPods.find(({ before }) => before === undefined);
+  const replaced = ofPods.find(({ key, after }) => key === created?.key
+    && conditionOf(after as v1.Pod, 'Ready')?.status === 'True');
+  if (!missed || !asked || !givenUp || !replaced) {
+    throw new Error(`the Pod of a machine that is ${loss} was not replaced`);
+  }
+  const since = ({ at }: JournalEntry): Millis => at / 1_000 - OPEN_MS;
+  return {
+    loss, provider: cluster.provider!, missed: since(missed),
+    asked: since(asked), answer: answerIn(asked)!,
+    deleted: deleted && since(deleted), givenUp: since(givenUp), by: givenUp.by,
+    replaced: since(replaced), node: (replaced.after as v1.Pod).spec.nodeName!,
+  };
+}

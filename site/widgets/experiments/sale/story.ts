@@ -1,0 +1,195 @@
+// Tells of two shops on one clock: one has a machine that crashed, the other
+// one that its provider has taken away or stopped.
+import type { Millis } from '../../../../engine/index.ts';
+import type { Experiment, Moment, Variant } from '../experiment.ts';
+import { minutesText } from './picture.ts';
+import { LOST, playLoss } from './run.ts';
+import type { Course, Loss } from './run.ts';
+
+/** Wait on the way to the replacement, as far as it is over. */
+export type Wait = readonly [
+  name: 'silence' | 'question' | 'orphan' | 'toleration',
+  from: Millis, until: Millis,
+];
+
+export interface Shop {
+  readonly title: string;
+  readonly provider: string;
+  readonly machine: 'runs' | 'dark' | 'stopped' | 'gone';
+  /** Words of the provider about the machine; absent until it is asked. */
+  readonly answer?: Course['answer'];
+  readonly isProviderAway: boolean;
+  readonly node: 'Ready' | 'Unknown' | 'deleted';
+  readonly pod: 'ready' | 'not ready' | 'has to end' | 'deleted';
+  readonly waits: readonly Wait[];
+  /** Time and node of the new Pod, once it is ready. */
+  readonly replaced?: readonly [after: Millis, node: string];
+}
+
+export interface SaleScene {
+  /** Time since the loss. */
+  readonly now: Millis;
+  readonly shops: readonly Shop[];
+}
+
+interface Told {
+  readonly at: Millis;
+  readonly says: string;
+  readonly because: string;
+  readonly stretch: string;
+  /** Set if each shop is shown at its own answer, which comes some
+   *  milliseconds before or after the other's. */
+  readonly isAnswer?: true;
+}
+
+interface Way {
+  readonly title: string;
+  readonly machine: Shop['machine'];
+  readonly option: readonly string[];
+  /** Words for what becomes of the machine. */
+  readonly is: string;
+}
+
+const WAYS: Readonly<Record<Loss, Way>> = {
+  'crashed': { title: 'Crashed', machine: 'dark', option: [], is: 'crashes' },
+  'sold': {
+    title: 'Sold', machine: 'gone', option: ['sold'], is: 'is sold',
+  },
+  'stopped': {
+    title: 'Stopped', machine: 'stopped', option: ['stopped'], is: 'is stopped',
+  },
+  'sold unheard': {
+    title: 'Sold', machine: 'gone', is: 'is sold',
+    option: ['sold,', 'provider away'],
+  },
+};
+const ANSWERS: Readonly<Record<Course['answer'], readonly [string, string]>> = {
+  'runs': ['it runs', 'It cannot see inside. So the Node stays.'],
+  'gone': ['it is gone', 'That is no guess: nothing runs there any more.'],
+  'stopped': ['it is stopped', 'It may be started again. So the Node stays, '
+    + 'and only gets a mark.'],
+  'no answer': ['no answer', 'No answer is not “gone”. So the Node stays.'],
+};
+const CHOICES: readonly Loss[] = ['sold', 'stopped', 'sold unheard'];
+/** Time between two of the moments at which only the clock moves. */
+const TICK_MS = 15_000;
+const BEFORE: Millis = -1;
+
+function shopAt(course: Course, now: Millis): Shop {
+  const { loss, provider, missed, asked, deleted, givenUp, replaced } = course;
+  const isDeleted = deleted !== undefined && now >= deleted;
+  const waits: readonly Wait[] = [
+    ['silence', 0, missed],
+    ...deleted === undefined ? [['toleration', missed, givenUp]] as const
+      : [['question', missed, deleted], ['orphan', deleted, givenUp]] as const,
+  ];
+  return {
+    title: WAYS[loss].title, provider,
+    machine: now < 0 ? 'runs' : WAYS[loss].machine,
+    isProviderAway: loss === 'sold unheard' && now >= 0,
+    node: isDeleted ? 'deleted' : now >= missed ? 'Unknown' : 'Ready',
+    pod: now < missed ? 'ready' : now < givenUp ? 'not ready'
+      : isDeleted ? 'deleted' : 'has to end',
+    waits: waits.filter(([, from]) => from < now).map(([name, from, until]) => (
+      [name, Math.round(from), Math.round(Math.min(until, now))])),
+    ...(now >= asked && { answer: course.answer }),
+    ...(now >= replaced && { replaced: [Math.round(replaced), course.node] }),
+  };
+}
+
+function beginning(crashed: Course, other: Course): readonly Told[] {
+  const [answer, because] = ANSWERS[other.answer];
+  const stretch = 'silence';
+  return [{
+    at: BEFORE, stretch, says: 'The same shop twice, on three rented machines.',
+    because: 'Each machine has one Pod: A, B and C.',
+  }, {
+    at: 0, stretch,
+    says: `In one shop *${LOST}* crashes. In the other it ${
+      WAYS[other.loss].is}.`,
+    because: 'Neither cluster is told. Both hear the same silence.',
+  }, {
+    at: Math.max(crashed.missed, other.missed), stretch,
+    says: 'Both clusters miss their node, and write *Unknown*.',
+    because: 'Only now is there a reason to ask the provider.',
+  }, {
+    at: Math.max(crashed.asked, other.asked), stretch: 'waiting',
+    says: `The provider is asked. Crashed: *${ANSWERS[crashed.answer][0]}*. ${
+      WAYS[other.loss].title}: *${answer}*.`,
+    because, isAnswer: true,
+  }];
+}
+
+function shortCut(
+  crashed: Course, { deleted, givenUp, replaced }: Course,
+): readonly Told[] {
+  return deleted === undefined ? [] : [{
+    at: Math.max(deleted, crashed.asked), stretch: 'waiting',
+    says: 'Sold: the cloud-controller-manager deletes the *Node*.',
+    because: 'Pod B is an orphan now: written for a node that there is not.',
+  }, {
+    at: givenUp, stretch: 'waiting',
+    says: 'Sold: the pod-garbage-collector removes the orphan.',
+    because: 'It has missed the Node for 40 s. No toleration counts here.',
+  }, {
+    at: replaced, stretch: 'one waits on',
+    says: `Sold: a new Pod sells tickets after *${minutesText(replaced)}*.`,
+    because: 'The crashed machine might still come back, so its Pod waits on.',
+  }];
+}
+
+function end(crashed: Course, other: Course): readonly Told[] {
+  const isShort = other.deleted !== undefined;
+  const [one, two] = [crashed, other].map(({ replaced }) => (
+    minutesText(replaced)));
+  return [{
+    at: Math.max(crashed.givenUp, other.givenUp), stretch: 'end',
+    says: isShort ? 'Crashed: the toleration of Pod B has run out.'
+      : 'In both shops the toleration of Pod B has run out.',
+    because: 'Only now is it deleted, and another one is asked for.',
+  }, {
+    at: Math.max(crashed.replaced, other.replaced), stretch: 'end',
+    says: `Crashed: *${one}*. ${WAYS[other.loss].title}: *${two}*.`,
+    because: isShort ? 'One cluster had to wait. The other was told a fact.'
+      : 'Only the answer “gone” ends the waiting.',
+  }];
+}
+
+function variant(
+  crashed: Course, other: Course,
+): Omit<Variant<SaleScene>, 'chosen'> {
+  const told = [beginning, shortCut, end]
+    .flatMap((tell) => tell(crashed, other));
+  const moments = told.flatMap(({ at, isAnswer, ...words }, index) => {
+    const next = told[index + 1]?.at ?? at;
+    // Sentences stay while the clock runs on to the next one.
+    const ticks = Array.from(
+      { length: Math.max(1, Math.round((next - at) / TICK_MS)) },
+      (_, tick) => at + tick * TICK_MS);
+    return ticks.map((now): Moment<SaleScene> => ({
+      ...words, ...(now > at && { isQuick: true }),
+      scene: {
+        now: Math.round(Math.max(0, now)),
+        shops: [crashed, other].map((course) => (
+          shopAt(course, isAnswer && now === at ? course.asked : now))),
+      },
+    }));
+  });
+  return {
+    outcome: minutesText(other.replaced), moments,
+    isTrouble: other.deleted === undefined,
+  };
+}
+
+export function sale(): Experiment<SaleScene> {
+  const crashed = playLoss('crashed');
+  return {
+    name: 'sale',
+    choices: [{
+      legend: 'The machine of the second shop is',
+      options: CHOICES.map((loss) => WAYS[loss].option),
+    }],
+    variants: CHOICES.map((loss, index) => (
+      { chosen: [index], ...variant(crashed, playLoss(loss)) })),
+  };
+}

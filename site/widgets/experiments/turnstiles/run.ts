@@ -1,0 +1,92 @@
+// Plays two turnstiles that each add one passenger to the same ConfigMap, in a
+// given order of their reads and writes.
+import { createCluster } from '../../../../engine/index.ts';
+import { ApiError, isConflict } from '../../../../engine/realm.ts';
+import type { Component, v1 } from '../../../../engine/realm.ts';
+
+export type Turnstile = 'A' | 'B';
+
+/** 'blind' leaves the version out. The others send it: after a conflict
+ *  'careful' reads again, and 'stubborn' sends the same once more. */
+export type Manner = 'blind' | 'careful' | 'stubborn';
+
+/** Count of passengers, with the resourceVersion that goes with it. */
+export interface Count {
+  readonly count: number;
+  readonly version?: string;
+}
+
+export type Deed = { readonly who: Turnstile } & (
+  | { readonly what: 'read'; readonly stored: Count }
+  | { readonly what: 'wrote'; readonly sent: Count; readonly stored: Count }
+  | { readonly what: 'refused'; readonly sent: Count; readonly code: number });
+
+const KEY = 'default/passengers';
+const MOVE_MS = 1_000;
+const TRIES_MAX = 3;
+
+function countOf({ data, metadata }: v1.ConfigMap): Count {
+  const version = metadata.resourceVersion;
+  return { count: Number(data?.['count']), ...(version ? { version } : {}) };
+}
+
+function withOneMore(read: v1.ConfigMap, manner: Manner): v1.ConfigMap {
+  const data = { count: String(countOf(read).count + 1) };
+  return manner === 'blind'
+    ? { ...read, data, metadata: { ...read.metadata, resourceVersion: '' } }
+    : { ...read, data };
+}
+
+const purser: Component = (ctx) => ctx.spawn('list', function* () {
+  yield* ctx.client.configMaps.create({
+    apiVersion: 'v1', kind: 'ConfigMap', data: { count: '41' },
+    metadata: { namespace: 'default', name: 'passengers' },
+  });
+});
+
+/** Reads at its first place in the order, and writes at its second. */
+function turnstile(
+  who: Turnstile, order: string, manner: Manner, deeds: Deed[],
+): Component {
+  return ({ client: { configMaps }, clock, spawn }) => {
+    const until = (move: number) =>
+      clock.sleep((move + 1) * MOVE_MS - clock.now());
+    function* read() {
+      const object = yield* configMaps.get(KEY);
+      deeds.push({ who, what: 'read', stored: countOf(object) });
+      return object;
+    }
+    spawn('count', function* () {
+      yield* until(order.indexOf(who));
+      let known = yield* read();
+      yield* until(order.lastIndexOf(who));
+      for (let tries = 0; tries < TRIES_MAX; tries += 1) {
+        const next = withOneMore(known, manner);
+        const sent = countOf(next);
+        try {
+          const stored = countOf(yield* configMaps.update(next));
+          deeds.push({ who, what: 'wrote', sent, stored });
+          return;
+        } catch (error) {
+          if (!(error instanceof ApiError && isConflict(error))) throw error;
+          deeds.push({ who, what: 'refused', sent, code: error.code });
+        }
+        if (manner === 'careful') known = yield* read();
+      }
+    });
+  };
+}
+
+/** `order` names who moves: 'ABAB' is two reads, and then two writes. */
+export function playTurnstiles(order: string, manner: Manner): readonly Deed[] {
+  const deeds: Deed[] = [];
+  createCluster({
+    nodes: 0,
+    slots: {
+      'controllers/purser': purser,
+      'controllers/turnstile-a': turnstile('A', order, manner, deeds),
+      'controllers/turnstile-b': turnstile('B', order, manner, deeds),
+    },
+  }).run((order.length + 1) * MOVE_MS);
+  return deeds;
+}

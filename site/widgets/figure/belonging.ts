@@ -1,0 +1,20 @@
+// Words for writes that change to whom a Pod belongs, or how it is found.
+import { controllerOf } from '../../../engine/index.ts';
+import type { v1 } from '../../../engine/index.ts';
+
+export function belongingFact(
+  before: v1.Pod | undefined, pod: v1.Pod,
+): string | undefined {
+  if (before === undefined) return undefined;
+  const owner = controllerOf(pod);
+  if (owner?.uid !== controllerOf(before)?.uid) {
+    return `it belongs to ${owner?.name ?? 'nobody'} now`;
+  }
+  const [was, is] = [before, pod].map(({ metadata }) => metadata.labels ?? {});
+  const changed = Object.keys({ ...was, ...is })
+    .find((name) => was![name] !== is![name]);
+  if (changed === undefined) return undefined;
+  const value = is![changed];
+  return value === undefined ? `it has no label ${changed} any more`
+    : `its label ${changed} is ${value} now`;
+}

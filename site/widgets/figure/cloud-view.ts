@@ -1,0 +1,148 @@
+// Draws the provider as a cloud above the figure. Its cards say what the
+// provider knows, which is neither what is written nor all that there is: it
+// lists a crashed machine as running.
+import { fitted, html } from '../../../engine/entry/drawing.ts';
+import type { Html } from '../../../engine/entry/drawing.ts';
+import { BILLOW, cloud } from '../../art/cloud.ts';
+import { card, cardWidth } from '../../art/counter.ts';
+import type { Field } from '../../art/counter.ts';
+import { hears, isLost, writes } from '../../art/lines.ts';
+import { plate } from '../../art/press.ts';
+import { words } from '../../art/svg.ts';
+import type { Provider, Room, Written } from './figure.ts';
+import { PROVIDER } from './names.ts';
+import { widthOf } from './on-counter.ts';
+import { focusOf } from './places.ts';
+import type { Places } from './places.ts';
+import { isInTrouble, roomsOf } from './scene.ts';
+import type { Named, Scene } from './scene.ts';
+
+/** Room between the cloud and the heads of those who ask it. */
+const SKY = 34;
+const MACHINES_MAX = 4;
+
+function listed({ fate }: Room): string {
+  return fate ?? 'runs';
+}
+
+function isAway({ things }: Scene): boolean {
+  return things.has(`absent/${PROVIDER}`);
+}
+
+/** Gives the fields of each load balancer, the latest first. */
+function balancersOf(
+  scene: Scene, isNarrow = false,
+): readonly (readonly Written[])[] {
+  const provider = scene.things.get(PROVIDER) as Provider | undefined;
+  return (provider?.balancers ?? []).map(({ service, address, avoids }) => {
+    const nodes = avoids.filter((node) => scene.things.has(`node/${node}`));
+    const verdict: Written = nodes.length === 0 ? ['sends to', 'all nodes']
+      : ['avoids', nodes.length > 1 ? `${nodes.length} nodes` : nodes[0]!];
+    const label = isNarrow ? 'balancer' : `balancer of ${fitted(service, 12)}`;
+    return [[label, address], verdict] as const;
+  }).reverse();
+}
+
+function machinesOf(scene: Scene): readonly Written[] {
+  return roomsOf(scene).map(([name, room]) => [name, listed(room)]);
+}
+
+/** Chooses the machine that is drawn whole, and then those in trouble. */
+function chosenMachines(scene: Scene, max: number): readonly string[] {
+  const focus = focusOf(scene);
+  const rank = ([name, room]: Named<Room>): number => (
+    name === focus ? 0 : isInTrouble(room) ? 1 : 2);
+  return [...roomsOf(scene)].sort((a, b) => rank(a) - rank(b)).slice(0, max)
+    .map(([name]) => name);
+}
+
+/** Makes a card's fields, and highlights those that are new since the step
+ *  before. */
+function fieldsOf(
+  now: readonly Written[], before: readonly Written[], letters: number,
+): readonly Field[] {
+  const old = new Set(before.map((field) => field.join()));
+  return now.map(([label, whole]) => {
+    const value = fitted(whole, letters);
+    const isWords = value.includes(' ');
+    return {
+      label, value, isWords, width: widthOf([label, value], isWords),
+      isChanged: !old.has([label, whole].join()),
+      isTrouble: label === 'avoids' || value === 'gone' || value === 'stopped',
+    };
+  });
+}
+
+function cardsView(scene: Scene, { width, isNarrow }: Places): Html {
+  const earlier = { ...scene, things: scene.before };
+  const names = chosenMachines(scene, isNarrow ? 1 : MACHINES_MAX);
+  const machines = fieldsOf(machinesOf(scene).filter(([name]) => (
+    names.includes(name))), machinesOf(earlier), 8);
+  const [first, ...rest] = balancersOf(scene, isNarrow);
+  const balancer = fieldsOf(first ?? [], balancersOf(earlier, isNarrow).flat(),
+    isNarrow ? 12 : 28);
+  const [left, top] = isNarrow ? [22, BILLOW + 38] : [230, BILLOW + 8];
+  const x = Math.max(left + cardWidth(machines) + 8,
+    isNarrow ? 0 : width - 36 - cardWidth(balancer));
+  return html`${machines.length > 0 && card(left, top, machines)}${
+    first && card(x, top, balancer)}${rest.length > 0 && !isNarrow
+    && words(x - 8, top + 29, `${rest.length} more`, 't12 faint end')}`;
+}
+
+/** Draws a question from its desk up to the cloud, and the answer's way. */
+function askView(scene: Scene, places: Places, bottom: number): Html {
+  const { who, travel, sheet = '' } = scene.step;
+  const x = places.people.get(who);
+  if (x === undefined || (travel !== 'asks' && travel !== 'unanswered')) {
+    return html``;
+  }
+  const head = bottom + SKY + places.base - 48;
+  const isLeft = x > places.width / 2;
+  const said = words(x + (isLeft ? -18 : 18), bottom + 22, fitted(sheet, 34),
+    `t14 bold${isLeft ? ' end' : ''}${travel === 'asks' ? '' : ' trouble'}`);
+  return travel === 'unanswered'
+    ? html`${isLost([x, head], [x, bottom - 6])}${said}`
+    : html`<g class="goes up">${writes([x - 6, head], [x - 6, bottom + 1])
+    }</g><g class="comes">${hears([x + 6, bottom + 2], [x + 6, head])}</g>${
+      said}`;
+}
+
+/** Gives the cloud and its height; undefined for a cluster without one. */
+export function cloudView(
+  scene: Scene, places: Places,
+): { readonly view: Html; readonly height: number } | undefined {
+  const provider = scene.things.get(PROVIDER) as Provider | undefined;
+  if (provider === undefined) return undefined;
+  const { width, isNarrow } = places;
+  const height = BILLOW + (isNarrow ? 96 : 64);
+  const { name } = provider;
+  const left = isNarrow ? 34 : 28;
+  const title = scene.press === undefined
+    ? words(left, BILLOW + 27, name, 't15 bold')
+    : plate(left - 2, BILLOW + (isNarrow ? 2 : 6), {
+      object: `part/${PROVIDER}`, name: `${name}, the provider`, text: name,
+      width: 74, isOpen: scene.press.open === `part/${PROVIDER}`,
+    });
+  const about = words(isNarrow ? left + 80 : left,
+    BILLOW + (isNarrow ? 25 : scene.press === undefined ? 45 : 53),
+    isAway(scene) ? 'the provider does not answer'
+      : 'the provider of the machines',
+    isAway(scene) ? 't12 bold trouble' : 't12 soft');
+  return {
+    view: html`${cloud(0, 0, { width, height, isAway: isAway(scene) })}${
+      title}${about}${cardsView(scene, places)}${
+      askView(scene, places, height)}`,
+    height: height + SKY,
+  };
+}
+
+/** Says the same in words; undefined for a cluster without a cloud. */
+export function cloudWords(scene: Scene): string | undefined {
+  const provider = scene.things.get(PROVIDER) as Provider | undefined;
+  if (provider === undefined) return undefined;
+  const cards = [machinesOf(scene), ...balancersOf(scene)].map((fields) => (
+    fields.map((field) => field.join(' ')).join(', ')));
+  return `The provider ${provider.name} ${
+    isAway(scene) ? 'does not answer' : 'answers'}. It lists: ${
+    cards.join('; ')}.`;
+}

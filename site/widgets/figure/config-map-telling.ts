@@ -1,0 +1,18 @@
+// Words for a write of a ConfigMap: they name the number that it was given.
+import type { EntryOf } from '../../../engine/index.ts';
+import { CONFIG_MAPS, shortKey } from './cards.ts';
+import type { Telling } from './figure.ts';
+
+/** `who`: 'the scheduler'. Gives undefined for other kinds. */
+export function configMapTelling(
+  { resource, key, before, rv }: EntryOf<'stored'>, who: string,
+): Telling | undefined {
+  if (resource !== CONFIG_MAPS) return undefined;
+  const name = shortKey(key);
+  const verb = before === undefined ? 'create' : 'change';
+  return {
+    travel: 'writes', sheet: `${verb} ${name}`, doing: `${verb}s ${name}`,
+    says: `*${name}* is ${verb}d. Its resourceVersion is now *${rv}*.`,
+    because: `The store gave it that number when it took the write of ${who}.`,
+  };
+}

@@ -1,0 +1,16 @@
+// Puts a step into a page: the picture in a wide and in a narrow frame,
+// of which a window shows one, and the same in words.
+import { html } from '../../../engine/entry/drawing.ts';
+import type { Html } from '../../../engine/entry/drawing.ts';
+import type { FigureData } from './figure.ts';
+import { listView } from './list.ts';
+import { sceneAt } from './scene.ts';
+import { figureView } from './view.ts';
+
+export function pictureView(
+  data: FigureData, step: number, now?: number,
+): Html {
+  const scene = sceneAt(data, step, now);
+  if (scene === undefined) return html`<p class="nothing">Nothing happens.</p>`;
+  return html`${figureView(scene)}${figureView(scene, true)}${listView(scene)}`;
+}

@@ -1,0 +1,53 @@
+// Words for what replicas do: members of etcd, and those who hold a Lease.
+import { SAID } from '../../../engine/index.ts';
+import type { EntryOf } from '../../../engine/index.ts';
+import { capital } from '../../client/capitalize.ts';
+import type { Telling } from './figure.ts';
+import { called } from './names.ts';
+
+export function raftTelling(entry: EntryOf<'raft'>): Telling {
+  const { actor, change, role, term, leader, lastIndex, commit } = entry;
+  const tell = (says: string, because: string): Telling =>
+    ({ travel: 'alone', doing: '', says: `*${actor}* ${says}.`, because });
+  if (change === 'log') {
+    return tell(`has ${lastIndex} entries, and knows ${commit} as committed`,
+      'An entry is committed once a majority has it on its disks.');
+  }
+  if (role === 'leader') {
+    return tell(`leads in term ${term}`,
+      'A majority has voted for it. Every write goes through it now.');
+  }
+  if (role === 'candidate') {
+    return tell(`asks for votes in term ${term}`,
+      'Each member has one vote in a term.');
+  }
+  if (role === 'pre-candidate') {
+    return tell('hears no leader',
+      'It asks whether a majority would vote for it, before it begins a term.');
+  }
+  return leader === undefined
+    ? tell(`has no leader in term ${term}`, 'It can commit nothing by itself.')
+    : tell(`follows *${leader}*`, 'It copies the log of its leader.');
+}
+
+const SAYINGS: readonly (readonly [string, string, string, string])[] = [
+  [SAID.leads, 'leads', 'takes over',
+    'Its name is in the Lease now, and it begins to work.'],
+  [SAID.standsBy, 'stands by', 'stands by',
+    'It reads the Lease, and waits until that stands still for 15 s.'],
+  [SAID.lost, 'gives up', 'gives up',
+    'It could not renew its Lease for 10 s, so another may lead by now.'],
+  [SAID.serves, 'serves', '', 'API servers need no leader: all of them work.'],
+];
+
+/** Gives undefined for a line that is not about a replica's part. */
+export function replicaTelling(
+  { actor, text }: EntryOf<'says'>,
+): Telling | undefined {
+  const found = SAYINGS.find(([said]) => text.startsWith(said));
+  if (found === undefined) return undefined;
+  const [, does, doing, because] = found;
+  return {
+    travel: 'alone', says: `${capital(called(actor))} ${does}.`, doing, because,
+  };
+}

@@ -1,0 +1,66 @@
+// Draws the components that work in a machine's room beside its kubelet, such
+// as kube-proxy. One is seen if it acts in the story, or does not work.
+import { fitted, html } from '../../../engine/entry/drawing.ts';
+import type { Html } from '../../../engine/entry/drawing.ts';
+import { person } from '../../art/people.ts';
+import type { Doing } from '../../art/people.ts';
+import { words } from '../../art/svg.ts';
+import type { Absent } from './figure.ts';
+import { AWAY, RESIDENTS, runsYours } from './names.ts';
+import type { Scene } from './scene.ts';
+
+/** Middle of the first one's desk; whoever acts sits there. */
+export const RESIDENT_X = 120;
+/** Width of one with its words, and of the room's name beside them. */
+const DESK = 132;
+const NAME = 70;
+
+export interface Resident {
+  /** 'kube-proxy' */
+  readonly role: string;
+  readonly doing: Doing;
+  readonly says: string;
+}
+
+const ORDER: readonly Doing[] = ['acts', 'hears', 'crashed', 'nothing'];
+
+/** Gives who acts first, then who does not work. */
+export function residentsOn(
+  { data, step, things }: Scene, node: string,
+): readonly Resident[] {
+  return RESIDENTS.flatMap((role): Resident[] => {
+    const name = `${role}/${node}`;
+    const absent = things.get(`absent/${name}`) as Absent | undefined;
+    if (absent) return [{ role, doing: 'crashed', says: AWAY[absent.why] }];
+    if (step.who === name && step.travel !== 'fault') {
+      const doing = step.travel === 'hears' ? 'hears' : 'acts';
+      return [{ role, doing, says: step.doing }];
+    }
+    return data.yours === name || data.steps.some(({ who }) => who === name)
+      ? [{ role, doing: 'nothing', says: 'nothing to do' }] : [];
+  }).sort((a, b) => ORDER.indexOf(a.doing) - ORDER.indexOf(b.doing));
+}
+
+export function absentOn(scene: Scene, node: string): readonly Resident[] {
+  return residentsOn(scene, node).filter(({ doing }) => doing === 'crashed');
+}
+
+/** Draws them along the ceiling of a room that is `width` wide. Those who do
+ *  not work and have no desk there are counted below the kubelet. */
+export function residentsView(
+  scene: Scene, node: string, width: number,
+): Html {
+  const all = residentsOn(scene, node);
+  const desks = Math.max(1, Math.floor((width - RESIDENT_X - NAME) / DESK));
+  const unseen = all.slice(desks).filter(({ doing }) => doing === 'crashed');
+  return html`${all.slice(0, desks).map(({ role, doing, says }, place) => {
+    const x = RESIDENT_X + place * DESK;
+    const isYours = runsYours(`${role}/${node}`, scene.data.yours);
+    const looks = isYours ? ' yours' : doing === 'nothing' ? ' soft' : '';
+    return html`${person(x, 34, { doing, isYours, scale: 0.62 })}${
+      words(x + 16, 18, role.replace(/-controller$/, ''), `t12 bold${looks}`)}${
+      words(x + 16, 33, fitted(says, 17),
+        doing === 'crashed' ? 't12 bold trouble' : 't12 soft')}`;
+  })}${unseen.length > 0 && words(52, 172, `${unseen.length} more down`,
+    't12 mid bold trouble')}`;
+}

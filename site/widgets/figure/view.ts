@@ -1,0 +1,162 @@
+// Draws one step: who works stands above the counter, what is written
+// lies on it, what there is lies below.
+import { fitted, html } from '../../../engine/entry/drawing.ts';
+import type { Html } from '../../../engine/entry/drawing.ts';
+import { hears, isLost, sheet, silence, writes } from '../../art/lines.ts';
+import { person } from '../../art/people.ts';
+import type { Doing } from '../../art/people.ts';
+import { plate } from '../../art/press.ts';
+import { INK, moved, words, YOURS } from '../../art/svg.ts';
+import type { Point } from '../../art/svg.ts';
+import { cloudView } from './cloud-view.ts';
+import type { Absent } from './figure.ts';
+import { AWAY, homeOf, machineOf, roleOf } from './names.ts';
+import { counterView } from './on-counter.ts';
+import { placesOf } from './places.ts';
+import type { Places } from './places.ts';
+import { planeView } from './plane-view.ts';
+import { RESIDENT_X } from './residents.ts';
+import { KUBELET_X, roomsView } from './rooms.ts';
+import { isInTrouble } from './scene.ts';
+import type { Scene } from './scene.ts';
+
+function doingOf(
+  { step, things, number, data }: Scene, name: string,
+): { readonly doing: Doing; readonly says: string } {
+  const isManaged = /^(?!controllers\/).*(-controller|-collector)$/.test(name);
+  const absent = (things.get(`absent/${name}`) ?? (isManaged
+    ? things.get('absent/kube-controller-manager') : undefined)
+  ) as Absent | undefined;
+  if (absent) return { doing: 'crashed', says: AWAY[absent.why] };
+  if (step.who === name && step.travel !== 'fault') {
+    return {
+      doing: step.travel === 'hears' ? 'hears' : 'acts', says: step.doing,
+    };
+  }
+  const hasGone = name === 'kubectl' && data.steps.slice(0, number)
+    .some(({ who }) => who === name);
+  return { doing: 'nothing', says: hasGone ? 'has gone' : 'nothing to do' };
+}
+
+function peopleView(scene: Scene, places: Places): readonly Html[] {
+  const { base, people, isNarrow, others, width } = places;
+  const desks = [...people.values()];
+  const views = [...people].map(([name, x], place) => {
+    const { doing, says } = doingOf(scene, name);
+    // Words end before the next person, or at the picture's edge.
+    const room = Math.floor(((desks[place + 1] ?? width + 16) - x - 45) / 6.6);
+    const isYours = scene.data.yours === name;
+    const isIdle = doing === 'nothing';
+    const label = `${isYours ? 'your ' : ''}${roleOf(name)}`;
+    // Two people share the width of a phone, so long names lose their end.
+    const letters = isNarrow ? 16 : 30;
+    const text = label.length > letters
+      ? `${label.slice(0, letters - 1)}…` : label;
+    const title = scene.press === undefined
+      ? words(x + 27, base - 22, text,
+        `t14 bold${isYours ? ' yours' : isIdle ? ' soft' : ''}`)
+      : plate(x + 25, base - 50, {
+        object: `part/${name}`, name: label, text, isYours,
+        width: 18 + text.length * 7.1,
+        isOpen: scene.press.open === `part/${name}`,
+      });
+    return html`${person(x, base, { doing, isYours, ground: 'var(--bg)' })}${
+      title}${
+      words(x + 27, base - 4, isNarrow && says.length > 21
+        ? `${says.slice(0, 20)}…` : isNarrow ? says : fitted(says, room),
+      doing === 'crashed' ? 't13 bold trouble' : 't13 soft')}`;
+  });
+  // Sheets that the last of them hands in lie there.
+  const isTaken = people.get(scene.step.who) === Math.max(...people.values())
+    && scene.step.sheet !== undefined;
+  const rest = others > 0 && !isTaken && words(width - 4, base + 32,
+    `${others} more, nothing to do`, 't12 faint end');
+  return [...views, html`${rest}`];
+}
+
+interface Way {
+  readonly from: Point;
+  readonly to: Point;
+}
+
+/** Finds the line from whoever acts to the counter. */
+function wayOf(scene: Scene, places: Places): Way | undefined {
+  const { counter, base, people, rooms } = places;
+  const { who } = scene.step;
+  const x = people.get(who);
+  if (x !== undefined) return { from: [x, base + 3], to: [x, counter.y] };
+  const home = homeOf(who);
+  const machine = machineOf(who) ?? home;
+  const room = rooms.find(({ name, size }) => (
+    name === machine && size === 'whole'));
+  if (room === undefined) return undefined;
+  const middle = room.spot.x + (home === undefined ? KUBELET_X : RESIDENT_X);
+  return {
+    from: [middle, room.spot.y + (home === undefined ? 34 : 6)],
+    to: [middle, counter.y + counter.height + 2],
+  };
+}
+
+function travelView(scene: Scene, places: Places): Html {
+  const way = wayOf(scene, places);
+  const { travel, sheet: paper = '' } = scene.step;
+  if (way === undefined) return html``;
+  const { from, to } = way;
+  const isUp = from[1] > to[1];
+  const colour = scene.step.who === scene.data.yours ? YOURS : INK;
+  // Sheets lie between counter and ceiling, or half way to the desk.
+  const middle = isUp ? to[1] + 21 : (from[1] + to[1]) / 2 - 2;
+  const said = words(from[0] + 18, middle + 5, paper.length > 34
+    ? `${paper.slice(0, 33)}…` : paper, 't14 bold');
+  switch (travel) {
+    case 'writes': return html`<g class="goes ${isUp ? 'up' : 'down'}">${
+      writes(from, to, colour)}${sheet(from[0], middle, colour)}</g>${said}`;
+    case 'hears': return html`<g class="comes">${
+      hears([to[0], to[1] - 1], [from[0], from[1] + (isUp ? -2 : 1)],
+        colour)}</g>`;
+    case 'lost': return html`${isLost(from, to)}${said}`;
+    case 'refused': return html`${isLost(from, to)}${
+      words(from[0] + 18, middle + 5, 'refused', 't14 bold trouble')}`;
+    case 'times out': return html`${silence(from, to)}${
+      words(from[0] + 18, middle + 5, 'timed out', 't14 bold trouble')}`;
+    default: return html``;
+  }
+}
+
+/** Draws silence where messages are due and none come. */
+function silences(
+  { things }: Scene, { rooms, counter }: Places,
+): readonly Html[] {
+  return rooms.flatMap(({ name, size, room, spot }) => {
+    if (size !== 'whole' || !isInTrouble(room)) return [];
+    // Words are no longer due from a machine whose Node is deleted.
+    if (room.fate === 'gone' && !things.has(`node/${name}`)) return [];
+    const x = spot.x + KUBELET_X;
+    const [from, to]: Way['from'][] = [
+      [x, spot.y - 3], [x, counter.y + counter.height + 6]];
+    return [room.isCutOff
+      ? html`${isLost(from!, to!)}${words(x + 18, spot.y - 18,
+        'the line is cut', 't13 bold trouble')}`
+      : html`${silence(from!, to!)}${words(x + 18, spot.y - 18, 'silence',
+        't13 bold trouble')}`];
+  });
+}
+
+/** Draws a whole picture, for the build and for a page that renews it. */
+export function figureView(scene: Scene, isNarrow = false): Html {
+  const places = placesOf(scene, isNarrow);
+  const { width } = places;
+  const band = planeView(scene, width);
+  const sky = cloudView(scene, places);
+  const height = places.height + (band?.height ?? 0) + (sky?.height ?? 0);
+  const place = html`${peopleView(scene, places)}${counterView(scene, places)}${
+    roomsView(scene, places)}${silences(scene, places)}${
+    travelView(scene, places)}`;
+  const rest = sky === undefined ? place
+    : html`${sky.view}${moved(0, sky.height, place)}`;
+  return html`<svg class="art ${isNarrow ? 'in-narrow' : 'in-wide'}"
+    viewBox="0 0 ${width} ${Math.round(height)}"${scene.press === undefined
+    ? html` aria-hidden="true"` : html` role="group"
+    aria-label="The cluster"`}>${band === undefined ? rest
+    : html`${band.view}${moved(0, band.height, rest)}`}</svg>`;
+}

@@ -1,0 +1,61 @@
+// Draws the app's users in a room: who was served just now has a ticket, who
+// asked a machine that cannot answer waits in vain.
+import { html } from '../../../engine/entry/drawing.ts';
+import type { Html } from '../../../engine/entry/drawing.ts';
+import { passenger, QUEUE_MAX, queue } from '../../art/passengers.ts';
+import { words } from '../../art/svg.ts';
+import type { Scene } from './scene.ts';
+
+/** Time for which a request is seen after it was sent. */
+const SEEN_MS = 4_000;
+/** Time for which those who got no answer wait on. */
+const IN_VAIN_MS = 60_000;
+const SERVED_MAX = 3;
+const SCALE = 1.15;
+
+export function hasVisitors({ data }: Scene): boolean {
+  return data.asks !== undefined;
+}
+
+/** Place of the users: their feet stand at `y`, from `x` to `right`. */
+interface Standing {
+  readonly x: number;
+  readonly y: number;
+  readonly right: number;
+  readonly isDark: boolean;
+}
+
+/** Lets a press on a passenger open the way of its request. */
+function asking(fate: string, sent: number, view: Html): Html {
+  return html`<g data-ask="${fate}" data-sent="${sent}">${view}</g>`;
+}
+
+export function visitorsIn(
+  { data: { asks = [] }, now }: Scene, node: string,
+  { x, y, right, isDark }: Standing,
+): readonly Html[] {
+  const here = asks.flatMap((ask, index) => {
+    const [sent, over, machine, isAnswered, count = 1] = ask;
+    const until = isAnswered === 1 ? Math.max(over, sent + SEEN_MS)
+      : over + IN_VAIN_MS;
+    return machine === node && sent <= now && until > now
+      ? Array.from({ length: count }, (_, more) => (
+        { index: index + more, sent, isAnswered })) : [];
+  });
+  const served = isDark ? [] : here.filter(({ isAnswered }) => isAnswered === 1)
+    .slice(-SERVED_MAX);
+  const lost = here.filter(({ isAnswered }) => isAnswered === 0);
+  return [
+    ...served.map(({ index, sent }, place) => asking('answered', sent,
+      passenger(right - 24 - place * 34, y, {
+        who: index, fate: 'served', scale: SCALE,
+      }))),
+    ...queue(x + 14 + Math.min(lost.length, QUEUE_MAX) * 17, y, {
+      length: lost.length, fate: 'in-vain', scale: SCALE, gap: 15,
+      first: lost[0]?.index ?? 0,
+    }).map((view, place) => asking('lost', lost[place]!.sent, view)),
+    ...lost.length === 0 ? [] : [words(right - 12,
+      y - (served.length === 0 ? 12 : 36), `${lost.length} in vain`,
+      isDark ? 't12 bold unlit end' : 't12 bold trouble end')],
+  ];
+}

@@ -1,0 +1,70 @@
+// Follows a request of a lesson's run. The page holds no request's way: a
+// worker plays the run once more, and answers from its journal.
+import type { LessonRun } from '../../client/lesson-run.ts';
+import { workerFailure } from '../../client/load-failure.ts';
+import { RequestPanel, wantedBy } from '../requests/panel.ts';
+import type { Followed, Wanted } from '../requests/request-log.ts';
+import { startWorker } from '../../worker/start-worker.ts';
+import type { PlayerData } from './data.ts';
+
+export interface FollowWanted {
+  readonly id: number;
+  readonly run: LessonRun;
+  readonly seed: string;
+  readonly wanted: Wanted;
+}
+
+export interface FollowSaid {
+  readonly id: number;
+  readonly followed?: Followed;
+  readonly failed?: string;
+}
+
+/** Worker of all players of the page; it keeps the run asked about last. */
+let worker: Worker | undefined;
+let asked = 0;
+
+function follow(
+  run: LessonRun, seed: string, wanted: Wanted,
+): Promise<Followed | undefined> {
+  const own = worker ??= startWorker('requests');
+  const id = asked += 1;
+  const over = new AbortController();
+  return new Promise<Followed | undefined>((resolve, reject) => {
+    own.addEventListener('error', (event) => {
+      own.terminate();
+      worker = undefined;
+      reject(workerFailure(event));
+    }, { signal: over.signal });
+    own.addEventListener('message', ({ data }: MessageEvent<FollowSaid>) => {
+      if (data.id !== id) return;
+      if (data.failed === undefined) resolve(data.followed);
+      else reject(new Error(data.failed));
+    }, { signal: over.signal });
+    own.postMessage({ id, run, seed, wanted } satisfies FollowWanted);
+  }).finally(() => over.abort());
+}
+
+export class Following {
+  readonly #panel: RequestPanel;
+
+  constructor(player: HTMLElement) {
+    this.#panel = new RequestPanel(player);
+  }
+
+  /** Answers a press on a `[data-ask]` of a player that stands at `step`. */
+  async press(
+    pressed: HTMLElement, event: MouseEvent, data: PlayerData, step: number,
+  ): Promise<void> {
+    const { again, seed, figure, from } = data;
+    if (again === undefined) return;
+    const told = figure.steps[step];
+    const wanted = told?.isRequest && pressed.matches('.follow')
+      ? { index: told.index } : wantedBy(pressed, event, told?.t ?? from);
+    await this.#panel.open(wanted, (each) => follow(again, seed, each));
+  }
+
+  close(): void {
+    this.#panel.close();
+  }
+}

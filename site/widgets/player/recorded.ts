@@ -1,0 +1,46 @@
+// Shows what a real cluster did beside the run: the recording's time for each
+// step that both took, in the row of the run's own event.
+import { html, stopsOf, timeText } from '../../../engine/entry/drawing.ts';
+import type { Html } from '../../../engine/entry/drawing.ts';
+import type { PlayerData, RecordedStep } from './data.ts';
+
+/** Times come from one journal, and only rounding lies between them. */
+const SAME_MS = 1;
+
+/** Recorded steps by the event that took them; those without one come after the
+ *  event before. */
+export interface Beside {
+  readonly with: ReadonlyMap<number, RecordedStep>;
+  readonly after: ReadonlyMap<number, readonly RecordedStep[]>;
+}
+
+export function besideOf(data: PlayerData): Beside {
+  const stops = stopsOf(data);
+  const matched = new Map<number, RecordedStep>();
+  const after = new Map<number, RecordedStep[]>();
+  let last = -1;
+  for (const step of data.recorded?.steps ?? []) {
+    const index = stops.findIndex(({ event }, at) => !matched.has(at)
+      && step.at !== undefined && Math.abs(event.arrives - step.at) < SAME_MS);
+    if (index !== -1) {
+      matched.set(index, step);
+      last = Math.max(last, index);
+      continue;
+    }
+    const at = step.at === undefined ? last
+      : stops.findLastIndex(({ event }) => event.arrives <= step.at!);
+    after.set(at, [...after.get(at) ?? [], step]);
+  }
+  return { with: matched, after };
+}
+
+export function recordedCell(step: RecordedStep | undefined): Html {
+  return html`<td class="real mono">${step && html`<span title="${step.label}"
+    >${timeText(step.t)}</span>`}</td>`;
+}
+
+/** Writes a step that the run's own rows do not have. */
+export function recordedRow(step: RecordedStep): Html {
+  return html`<tr class="real-row"><td></td><td colspan="5">in the recording: ${
+    step.label}</td><td class="real mono">${timeText(step.t)}</td></tr>`;
+}

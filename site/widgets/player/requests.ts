@@ -1,0 +1,33 @@
+// Writes what a player says about requests at a step: a strip for each client,
+// and the button that opens one request's way.
+import { html } from '../../../engine/entry/drawing.ts';
+import type { Html } from '../../../engine/entry/drawing.ts';
+import { renew } from '../figure/patch.ts';
+import { offerOf, stripsView } from '../requests/strip-view.ts';
+import type { PlayerData } from './data.ts';
+
+function inside(data: PlayerData, step: number, now: number): Html {
+  const { traffic, events, figure, from } = data;
+  const { strips } = traffic!;
+  // Counts all requests at the last step, so that it tells the whole price.
+  const until = step >= events.length - 1 ? Infinity : now;
+  return html`<div class="strips">${stripsView(strips, until, from)}</div
+    ><button class="button follow" type="button" data-ask="lost">${
+    figure.steps[step]?.isRequest ? 'Follow this request' : offerOf(strips)
+  }</button>`;
+}
+
+export function requestsView(
+  data: PlayerData, step: number, now: number,
+): Html {
+  return html`${data.traffic
+    && html`<div class="requests">${inside(data, step, now)}</div>`}`;
+}
+
+/** Renews them in place, so that a press which has begun is not lost. */
+export function showRequests(
+  player: Element, data: PlayerData, step: number, now: number,
+): void {
+  const place = player.querySelector('.requests');
+  if (place !== null) renew(place, inside(data, step, now).text);
+}

@@ -1,0 +1,90 @@
+// Sends each request that readers can put together to the API server of a
+// lesson's run. This file needs the engine, so pages do not load it.
+import type { Cluster, Followed, Passage } from '../../../engine/index.ts';
+import { lessonCluster } from '../../client/lesson-run.ts';
+import { ask } from '../panel/ask.ts';
+import { markedLines } from '../player/change.ts';
+import { yamlLines } from '../player/yaml.ts';
+import { MANIFESTS, SENDERS } from './requests.ts';
+import type { Manifest, Sender } from './requests.ts';
+import type { Line, Visit, Visits } from './visit.ts';
+
+const SERVER = 'kube-apiserver';
+/** Letters of a token that the page shows. */
+const TOKEN_SHOWN = 16;
+
+async function tokenOf(
+  cluster: Cluster, { account, madeUp }: Sender,
+): Promise<string | undefined> {
+  if (account === undefined) return madeUp;
+  const api = {
+    verb: 'create', group: '', version: 'v1', resource: 'serviceaccounts',
+    subresource: 'token', namespace: 'default', name: account,
+    body: { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest' },
+  };
+  const { status } = await ask<{ readonly status: { readonly token: string } }>(
+    cluster, SERVER, { api });
+  return status.token;
+}
+
+/** Follows the lines of a body from guard to guard, noting who added each. */
+function linesOf(body: object, passages: readonly Passage[]): readonly Line[] {
+  let lines: readonly Line[] | undefined;
+  for (const { guard: by, object } of passages) {
+    if (object === undefined) continue;
+    const old = lines ?? yamlLines(body).map((text) => ({ text }));
+    let next = 0;
+    lines = markedLines(old.map(({ text }) => text), yamlLines(object))
+      .flatMap(({ mark, text }): Line[] => {
+        if (mark === '+') return [{ text, by }];
+        next += 1;
+        return mark === '-' ? [] : [old[next - 1]!];
+      });
+  }
+  return lines ?? [];
+}
+
+function sentLines({ path, body }: Manifest, token?: string): string[] {
+  const shown = token !== undefined && token.length > TOKEN_SHOWN
+    ? `${token.slice(0, TOKEN_SHOWN)}…` : token;
+  const headers = shown === undefined ? [] : [`Authorization: Bearer ${shown}`];
+  return [`POST ${path}`, ...headers, '', ...yamlLines(body)];
+}
+
+export async function visit(
+  cluster: Cluster, sender: Sender, manifest: Manifest,
+): Promise<Visit> {
+  const { path, body } = manifest;
+  const token = await tokenOf(cluster, sender);
+  const headers = {
+    'Content-Type': 'application/json',
+    ...(token !== undefined && { Authorization: `Bearer ${token}` }),
+  };
+  const { passages, response } = await ask<Followed>(
+    cluster, SERVER, { follow: { method: 'POST', path, headers, body } });
+  const passed = passages.map(({ guard }) => guard);
+  const user = passages.find((each) => each.user)?.user?.username;
+  const { reason, message } = response.body as NonNullable<Visit['refusal']>;
+  return {
+    sent: sentLines(manifest, token), passed, code: response.code,
+    lines: linesOf(body, passages),
+    ...(user !== undefined && { user }),
+    ...(!passed.includes('store') && { refusal: { reason, message } }),
+  };
+}
+
+/** Gives each request a cluster in which no other has stored anything. */
+export async function visitsOf(scenario: string): Promise<Visits> {
+  let cluster = await lessonCluster(scenario);
+  const visits: Visit[][] = [];
+  for (const sender of SENDERS) {
+    const own: Visit[] = [];
+    for (const manifest of MANIFESTS) {
+      const each = await visit(cluster, sender, manifest);
+      own.push(each);
+      if (each.refusal === undefined) cluster = await lessonCluster(scenario);
+    }
+    visits.push(own);
+  }
+  return visits;
+}

@@ -1,0 +1,7 @@
+// Words for what becomes of a request.
+import type { Trace } from '../../../engine/index.ts';
+
+export const FATES: Readonly<Record<Trace['outcome'], string>> = {
+  ok: 'is answered', refused: 'is refused', timeout: 'gets no answer',
+  error: 'ends in an error',
+};

@@ -1,0 +1,131 @@
+// Draws a scheduler's decision as a table: a column for each node; rows for
+// filters, then for scores, then the total. Lessons and the figure share it.
+import { html } from '../../../engine/entry/drawing.ts';
+import type { Html } from '../../../engine/entry/drawing.ts';
+import { totalsWith } from '../score-weights/totals.ts';
+import type { Points } from '../score-weights/totals.ts';
+
+/** Points from 0 to 100, and the number that the plugin counted first; null:
+ *  the node was out by then. */
+export type Cell = readonly [normalized: number, raw: number] | null;
+
+/** Plain data, so that a page can carry it. */
+export interface WhyMatrix {
+  readonly pod: string;
+  readonly nodes: readonly {
+    readonly name: string;
+    /** '2 of 4 CPU free' */
+    readonly room: string;
+    /** Says in plain words why it may not take the Pod. */
+    readonly whyNot?: string;
+  }[];
+  readonly filters: readonly {
+    readonly plugin: string;
+    /** Reason of each node; '' where it passes, null where nobody asked. */
+    readonly cells: readonly (string | null)[];
+  }[];
+  readonly scores: readonly {
+    readonly plugin: string;
+    readonly weight: number;
+    readonly cells: readonly Cell[];
+  }[];
+  /** Node that the Pod got; absent: none. */
+  readonly chosen?: string;
+  /** Sentence of the scheduler about a Pod without a node. */
+  readonly said: string;
+  readonly why: readonly string[];
+  readonly ways: readonly string[];
+}
+
+const WEIGHT_MAX = 5;
+
+/** Points of the nodes that were compared, for whoever adds them up. */
+export function pointsOf({ pod, nodes, scores }: WhyMatrix): Points {
+  const isScored = (at: number): boolean => scores[0]?.cells[at] != null;
+  return {
+    pod, nodes: nodes.filter((_, at) => isScored(at)).map(({ name }) => name),
+    plugins: scores.map(({ plugin, weight, cells }) => ({
+      plugin, weight, points: cells.flatMap((cell) => cell?.[0] ?? []),
+    })),
+  };
+}
+
+/** 'NodeResourcesFit' may break before each of its words. */
+function wordsOf(plugin: string): Html {
+  return html`${plugin.split(/(?=[A-Z])/).map((word) =>
+    html`${word}<wbr>`)}`;
+}
+
+function filterCell(cell: string | null, isChosen: boolean): Html {
+  const chosen = isChosen && ' chosen';
+  if (cell === null) return html`<td class="not-run${chosen}">not run</td>`;
+  if (cell !== '') {
+    return html`<td class="rejects${chosen}"><b>rejects</b> ${cell}</td>`;
+  }
+  return html`<td class="passes${chosen}"><span class="dot"></span><span
+    >passes</span></td>`;
+}
+
+function headOf({ nodes, chosen }: WhyMatrix): Html {
+  return html`<thead><tr><th scope="col">Filter</th>${nodes.map(
+    ({ name, room }) => html`<th scope="col" class="${name === chosen
+      && 'chosen'}"><span class="mono">${name}</span>${name === chosen
+      && html`<span class="tag">chosen</span>`}<span class="room">${room
+    }</span></th>`)}</tr></thead>`;
+}
+
+/** `hasSliders`: the reader may change the weights. */
+export function matrixTable(matrix: WhyMatrix, hasSliders = false): Html {
+  const { nodes, filters, scores, chosen, pod } = matrix;
+  return html`<div class="matrix-scroll" tabindex="0" role="region"
+    aria-label="What the scheduler asked about ${pod}"><table class="matrix"
+    ><caption class="hidden">Filters and scores for ${pod}, node by node
+    </caption>${headOf(matrix)}<tbody>${filters.map(({ plugin, cells }) =>
+    html`<tr><th scope="row">${wordsOf(plugin)}</th>${cells.map((cell, at) =>
+      filterCell(cell, nodes[at]!.name === chosen))}</tr>`)}</tbody>${
+    scores.length > 0 && scoreRows(matrix, hasSliders)}</table></div>`;
+}
+
+function scoreRows(matrix: WhyMatrix, hasSliders: boolean): Html {
+  const { nodes, scores, chosen } = matrix;
+  const points = pointsOf(matrix);
+  const { totals, best } = totalsWith(points);
+  const cellOf = (name: string, text: Html): Html =>
+    html`<td class="${name === chosen && 'chosen'}">${text}</td>`;
+  const rows = scores.map(({ plugin, weight, cells }) => html`<tr><th
+    scope="row">${wordsOf(plugin)} <span class="weight">${
+    weightView(plugin, weight, hasSliders)}</span></th>${cells.map((cell, at) =>
+    cellOf(nodes[at]!.name, scoreText(cell)))}</tr>`);
+  const sums = nodes.map(({ name }) => {
+    const total = totals[points.nodes.indexOf(name)];
+    return cellOf(name, total === undefined ? OUT : html`<span
+      class="${best.includes(name) && 'best'}" data-total="${name}">${
+      total}</span>`);
+  });
+  return html`<tbody class="scores"><tr class="part"><th scope="row"
+    colspan="${nodes.length + 1}">Points, 0 to 100</th></tr>${rows}</tbody>
+    <tfoot><tr><th scope="row">Total of points × weight</th>${sums}</tr
+    ></tfoot>`;
+}
+
+const OUT = html`<span class="not-run">not run</span>`;
+
+function scoreText(cell: Cell): Html {
+  if (cell === null) return OUT;
+  const [points, raw] = cell;
+  return html`${points}${raw !== points
+    && html` <small>raw ${raw}</small>`}`;
+}
+
+function weightView(plugin: string, weight: number, hasSlider: boolean): Html {
+  return hasSlider ? html`<input type="range" min="0" max="${WEIGHT_MAX}"
+    value="${weight}" aria-label="Weight of ${plugin}" disabled> weight <b>${
+    weight}</b>` : html`weight ${weight}`;
+}
+
+/** Shows the answer in sentences, and what would have helped. */
+export function answerView({ why, ways }: WhyMatrix): Html {
+  return html`<ul class="because">${why.map((text) => html`<li>${text}</li>`)
+  }</ul>${ways.length > 0 && html`<p class="would">What would have helped:</p>
+    <ul class="because">${ways.map((text) => html`<li>${text}.</li>`)}</ul>`}`;
+}
