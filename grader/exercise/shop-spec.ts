@@ -5,8 +5,8 @@ import { z } from 'zod';
 import type { ScenarioSpec } from './exercise.ts';
 import { parseDuration } from '../scenario/duration.ts';
 import { readStep } from '../scenario/read.ts';
-import { DEED_NAMES } from '../shop/deed-names.ts';
-import { SHOP_FILES } from '../shop/files.ts';
+import { DEED_NAMES } from './shop-actions.ts';
+import { SHOP_FILES } from './shop-manifests.ts';
 
 const duration = z.string().refine(
   (text) => parseDuration(text) !== undefined,

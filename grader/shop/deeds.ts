@@ -3,7 +3,7 @@
 
 import { isTerminating, readyStatus } from '@clusterwright/engine';
 import type { appsv1, EntryOf, v1 } from '@clusterwright/engine';
-import type { Deed } from './deed-names.ts';
+import type { Deed } from '../exercise/shop-actions.ts';
 
 type Stored = EntryOf<'stored'>;
 type Rules = EntryOf<'rules'>;

@@ -2,7 +2,7 @@
 // exercise is passed.
 
 export { DEEDS } from './deeds.ts';
-export type { Deed } from './deed-names.ts';
+export type { Deed } from '../exercise/shop-actions.ts';
 export { playShop, ShopError, spanOf } from './play.ts';
 export type { Done, ShopPlayed } from './play.ts';
 export { shopSchema, shopText } from '../exercise/shop-spec.ts';

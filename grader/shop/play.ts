@@ -6,7 +6,7 @@ import type { Exercise } from '../exercise/exercise.ts';
 import { parseDuration } from '../scenario/duration.ts';
 import { readStep } from '../scenario/read.ts';
 import { playTrial } from '../judge/trial.ts';
-import type { Deed } from './deed-names.ts';
+import type { Deed } from '../exercise/shop-actions.ts';
 import { DEEDS, deedAfter } from './deeds.ts';
 import type { Write } from './deeds.ts';
 import { SEED, shopScenario } from '../exercise/shop-spec.ts';

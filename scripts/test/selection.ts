@@ -62,6 +62,15 @@ function mirrorOf(path: string, tests: readonly TestFile[]): string {
   return folder;
 }
 
+/** The names that a site file's browser tests may have: that of its folder, and
+ *  in site/widgets/ and site/client/ also that of the widget or file. */
+function siteNamesOf(path: string): string[] {
+  const [, folder = '', entry = ''] = path.split('/');
+  const own = posix.parse(entry).name;
+  if (folder === 'widgets') return [folder, own];
+  return [folder === 'client' ? own : posix.parse(folder).name];
+}
+
 /** The browser tests named after a part of the site, or else those that use its
  *  custom element, or else the test of every kind of page. */
 function testsFor(name: string, tests: readonly string[]): readonly string[] {
@@ -121,7 +130,7 @@ class Change {
   /** Changed tests, and the tests for each changed folder or file of site/. */
   browserTests(): string[] {
     const names = this.#paths.filter((path) => isWithin(path, ['site']))
-      .map((path) => posix.parse(path.split('/')[1]!).name);
+      .flatMap(siteNamesOf);
     const { browserTests } = this.#all;
     const forSite = names.flatMap((name) => testsFor(name, browserTests));
     return browserTests.filter((test) => forSite.includes(test)

@@ -22,7 +22,8 @@ export class Following {
       .closest<HTMLElement>('[data-ask]');
     if (pressed === null) return;
     channel.post({ kind: 'pause' });
-    const { RequestPanel, wantedBy } = await import('../widgets/requests/panel.ts');
+    const { RequestPanel, wantedBy } =
+      await import('../widgets/requests/panel.ts');
     this.#panel ??= new RequestPanel(this.#frame);
     const wanted = wantedBy(pressed, event, this.#screen.shown.at);
     await this.#panel.open(wanted, async (each) => {

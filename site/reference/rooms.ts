@@ -46,7 +46,8 @@ export const ROOMS: readonly Room[] = [
     about: 'A local copy that keeps itself up to date, and the queue of keys '
       + 'that are to be looked at.',
     files: [
-      'machinery/cache/informer.ts', 'machinery/cache/cache.ts', 'machinery/workqueue/workqueue.ts',
+      'machinery/cache/informer.ts', 'machinery/cache/cache.ts',
+      'machinery/workqueue/workqueue.ts',
     ],
   },
   {

@@ -7,7 +7,7 @@ import { assertTidy, file, wholeTree } from './tree.ts';
 /** [importing file, what it imports] */
 const WRONG = [
   ['engine/kernel/clock.ts', '../machinery/journal.ts'],
-  ['engine/machinery/client/client.ts', '../control-plane/apiserver/index.ts'],
+  ['engine/machinery/client.ts', '../control-plane/apiserver/index.ts'],
   ['engine/node/kubelet/a.ts', '../container-runtime/index.ts'],
   ['engine/node/container-runtime/a.ts', '../kubelet/pleg.ts'],
   ['engine/control-plane/etcd/a.ts', '../apiserver/index.ts'],
@@ -21,8 +21,8 @@ const WRONG = [
   ['engine/index.ts', '../grader/index.ts'],
   ['engine/index.ts', 'lodash'],
   ['engine/kernel/a.ts', 'yaml'],
-  ['grader/verdict/verdict.ts', '../engine/kernel/clock.ts'],
-  ['grader/verdict/verdict.ts', 'node:fs'],
+  ['grader/verdict.ts', '../engine/kernel/clock.ts'],
+  ['grader/verdict.ts', 'node:fs'],
   ['exercises/01-a/b/starter.ts', '../../02-c/d/starter.ts'],
   ['exercises/01-a/b/starter.ts', '../../../engine/kernel/clock.ts'],
   ['exercises/01-a/b/starter.ts', 'yaml'],
@@ -32,22 +32,28 @@ const WRONG = [
   ['site/page.ts', '../grader/scenario/read.ts'],
   ['cli/main.ts', '../tests/harness/read.ts'],
   ['site/pages/index.ts', '../../cli/main.ts'],
+  ['engine/machinery/api/a.ts', '../cache/informer.ts'],
+  ['engine/cluster/faults/a.ts', '../running-cluster.ts'],
+  ['engine/assembly/a.ts', '../entry/client.ts'],
+  ['grader/kit/a.ts', '../judge/judge.ts'],
+  ['cli/main.ts', '../engine/assembly/full-cluster.ts'],
+  ['site/widgets/a/b.ts', '../../build/course.ts'],
 ] as const;
 
 const RIGHT = [
-  ['engine/machinery/client/client.ts', '../kernel/call.ts'],
+  ['engine/machinery/client.ts', '../kernel/call.ts'],
   ['engine/node/container-runtime/a.ts', '../kubelet/cri.ts'],
   ['engine/control-plane/etcd/a.ts', '../apiserver/store/storage.ts'],
   ['engine/control-plane/apiserver/verbs/a.ts', '../kinds/kind.ts'],
   ['engine/cluster/slots.ts', '../node/kubelet/index.ts'],
   ['engine/kubectl/files.ts', 'yaml'],
-  ['grader/verdict/verdict.ts', '@clusterwright/engine'],
-  ['grader/verdict/verdict.ts', '../engine/realm.ts'],
+  ['grader/verdict.ts', '@clusterwright/engine'],
+  ['grader/verdict.ts', '../engine/realm.ts'],
   ['exercises/01-a/b/starter.ts', '#engine'],
-  ['cli/main.ts', '../engine/client.ts'],
+  ['cli/main.ts', '../engine/entry/client.ts'],
   ['cli/verbs/run.ts', '../judging/judging.ts'],
   ['site/page.ts', '../grader/scenario/index.ts'],
-  ['site/page.ts', '../grader/verdict.ts'],
+  ['site/page.ts', '../grader/verdict/verdict.ts'],
   ['tests/unit/a.test.ts', '../../cli/main.ts'],
 ] as const;
 

@@ -1,5 +1,6 @@
 // Imports point downwards only (the picture in ARCHITECTURE.md).
 import { importsOf } from './imports.ts';
+import type { Import } from './imports.ts';
 import { isScript } from './tree.ts';
 import type { Finding, SourceFile } from './tree.ts';
 
@@ -40,13 +41,17 @@ const PACKAGES_IN_ENGINE: Readonly<Record<string, readonly string[]>> = {
 const DOORS = ['engine/index.ts', 'engine/realm.ts'];
 /** What a page loads when a line needs it. */
 const LATER = 'engine/kubectl/verbs/index.ts';
-/** What hosts see of the engine, and of the grader: what stands directly in
- *  its folder, and each room's own door. */
+/** What cli/ and site/ may import from the engine and the grader. The larger
+ *  folders of the grader are reached only through their index files. */
 const HOSTS_SEE = [
-  ...DOORS, LATER, 'engine/entry/client.ts', 'engine/entry/drawing.ts',
-  'engine/entry/machine.ts', 'engine/entry/serving.ts', 'engine/entry/store.ts', 'engine/entry/wire.ts',
-  /^grader\/([^/]+|[^/]+\/index)\.ts$/,
+  ...DOORS, LATER, 'engine/entry/',
+  /^grader\/(.+\/)?index\.ts$/,
+  /^grader\/(base|checks|debug|exercise|judge|kit|verdict)\//,
+  'grader/sandbox/link-ground.ts', 'grader/sandbox/sandbox.ts',
 ];
+
+/** In FLOORS, stands for the files of a folder that are not listed by name. */
+const OTHER_FILES = '*';
 
 /** Rooms of folders that have many, from the ground up: each sees those
  *  below. So there is no circle among them. */
@@ -75,7 +80,53 @@ const FLOORS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ['server.ts'],
     ['index.ts'],
   ],
+  'engine/machinery/': [
+    ['base'],
+    ['api'],
+    ['contract', 'dns', 'formats', 'packets'],
+    ['cache', 'client', 'leader-election', 'workqueue'],
+    ['events'],
+    ['context', 'volumes'],
+  ],
+  'engine/cluster/': [
+    [
+      'contexts.ts', 'flags.ts', 'options.ts', 'store-slot.ts', 'untrusted.ts',
+    ],
+    ['slots.ts'],
+    ['faults', 'ha', 'journal', OTHER_FILES],
+    ['cloud.ts', 'commands.ts'],
+    ['running-cluster.ts'],
+    ['create-cluster.ts'],
+  ],
+  'engine/': [
+    ['kernel', 'version.ts'],
+    ['machinery'],
+    ['control-plane', 'kubectl', 'node', 'timeline'],
+    ['world'],
+    ['addons'],
+    ['cluster', 'terminal'],
+    ['assembly'],
+    ['entry', 'realm.ts', 'seams.ts'],
+    ['index.ts'],
+  ],
+  'grader/': [
+    ['base', 'sandbox'],
+    ['kit', 'parity'],
+    ['debug', 'scenario', 'verdict'],
+    ['exercise', 'outcomes'],
+    ['checks', 'writers'],
+    ['judge', 'progress'],
+    ['shop'],
+    ['index.ts'],
+  ],
 };
+
+/** In these folders, FLOORS applies only to imports that load code. Their
+ *  interfaces refer to each other's types. */
+const TYPES_MAY_POINT_UP = ['engine/machinery/', 'engine/cluster/', 'grader/'];
+
+/** Folders of the site that are shipped to the browser. */
+const IN_BROWSER = /^site\/(client|cluster|widgets|workbench|worker)\/.*\.ts$/;
 
 interface Layer {
   /** Which paths may be imported: files, or folders ending in a slash. */
@@ -204,16 +255,22 @@ function packageProblem(path: string, specifier: string): string | undefined {
 }
 
 /** Says what is wrong with an import within a folder of FLOORS, if anything. */
-function floorProblem(path: string, target: string): string | undefined {
+function floorProblem(
+  path: string, target: string, isTypeOnly: boolean,
+): string | undefined {
   const found = Object.entries(FLOORS).find(([folder]) =>
     path.startsWith(folder) && target.startsWith(folder));
   if (found === undefined) return undefined;
   const [folder, floors] = found;
+  if (isTypeOnly && TYPES_MAY_POINT_UP.includes(folder)) return undefined;
   const [own, other] = [path, target].map((each) =>
     each.slice(folder.length).split('/')[0]!) as [string, string];
   if (own === other) return undefined;
-  const floorOf = (room: string): number =>
-    floors.findIndex((rooms) => rooms.includes(room));
+  const floorOf = (room: string): number => {
+    const floor = floors.findIndex((rooms) => rooms.includes(room));
+    return floor < 0 && room.endsWith('.ts')
+      ? floorOf(OTHER_FILES) : floor;
+  };
   if (floorOf(own) < 0) {
     return `${own} is no room of ${folder}: add it to FLOORS`;
   }
@@ -222,16 +279,20 @@ function floorProblem(path: string, target: string): string | undefined {
     + 'need as a parameter, or move what both share down';
 }
 
-function problem(path: string, specifier: string, target?: string) {
+function problem(path: string, { specifier, target, isTypeOnly }: Import) {
   if (target === undefined) return packageProblem(path, specifier);
-  const floor = floorProblem(path, target);
-  if (floor !== undefined) return floor;
+  if (IN_BROWSER.test(path) && target.startsWith('site/build/')
+    && !isTypeOnly) {
+    return `imports ${specifier}; site/build/ runs only during the build: `
+      + 'move what the browser needs to site/client/';
+  }
   const layer = layerOf(path);
   const isSeen = layer === undefined || layer.sees.some((seen) => {
     if (seen instanceof RegExp) return seen.test(target);
     return seen.endsWith('/') ? target.startsWith(seen) : target === seen;
   });
-  return isSeen ? undefined : `imports ${specifier}; ${layer.advice}`;
+  return isSeen ? floorProblem(path, target, isTypeOnly)
+    : `imports ${specifier}; ${layer.advice}`;
 }
 
 const NEEDS_TS = ['engine/', 'grader/', 'cli/', 'exercises/'];
@@ -239,8 +300,8 @@ const NEEDS_TS = ['engine/', 'grader/', 'cli/', 'exercises/'];
 /** Every import that points sideways or upwards. */
 export function wrongArrows(files: readonly SourceFile[]): Finding[] {
   return files.flatMap((file) => importsOf(file).flatMap((found) => {
-    const { line, specifier, target } = found;
-    const message = problem(file.path, specifier, target);
+    const { line } = found;
+    const message = problem(file.path, found);
     return message === undefined ? [] : [{ path: file.path, line, message }];
   }));
 }

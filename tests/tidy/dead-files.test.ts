@@ -21,10 +21,10 @@ test('follows workers, globs, pages and package scripts', () => {
       `<script>const parts = import.meta.glob('../parts/*.ts');</script>`,
     ),
     file(
-      'site/widgets/player/a.ts',
+      'site/player/a.ts',
       `new Worker(new URL('./worker.ts', import.meta.url));`,
     ),
-    file('site/widgets/player/worker.ts'),
+    file('site/player/worker.ts'),
     file('site/parts/b.ts'),
     file('scripts/start.mjs'),
     file('package.json', '{"scripts":{"start":"node scripts/start.mjs"}}'),
