@@ -1,26 +1,26 @@
-// The flag --controllers of kube-controller-manager: which controllers run in
-// a cluster already, and how one of them is switched off.
+// Reads the --controllers flag of kube-controller-manager, to find out which
+// controllers a cluster already runs and how to disable one of them.
 // Upstream: IsControllerEnabled in controller-manager/app/helper.go, and
 // names/controller_names.go in cmd/kube-controller-manager.
 
 interface Name {
-  /** The first version of Kubernetes 1 that knows it. */
+  /** The first minor version of Kubernetes 1.x that accepts this name. */
   readonly since: number;
-  /** What it was called before. */
+  /** The controller's name in earlier versions. */
   readonly old?: string;
 }
 
-/** What --controllers calls them. */
+/** The controller names that --controllers accepts. */
 const NAMES: Readonly<Record<string, Name>> = {
   'node-lifecycle-controller': { since: 28, old: 'nodelifecycle' },
   'deployment-controller': { since: 28, old: 'deployment' },
-  // Before, it was a part of nodelifecycle.
+  // Before 1.29, this controller was part of nodelifecycle.
   'taint-eviction-controller': { since: 29 },
   'replicaset-controller': { since: 28, old: 'replicaset' },
 };
 
-/** How --controllers names a slot in this version; undefined if it cannot be
- *  switched off by itself. */
+/** Returns the name that --controllers uses for a slot's controller in this
+ *  Kubernetes version, or undefined if it cannot be disabled separately. */
 export function controllerName(
   slot: string,
   version: string | undefined,
@@ -30,8 +30,8 @@ export function controllerName(
   return name === undefined || minor >= name.since ? slot : name.old;
 }
 
-/** All lists of --controllers together, in either form of the flag;
- *  undefined if there is none. */
+/** Returns the entries of all --controllers flags, written as `--flag=value` or
+ *  `--flag value`. Returns undefined if the flag is absent. */
 export function controllersOf(
   args: readonly string[],
 ): string[] | undefined {
@@ -43,8 +43,8 @@ export function controllersOf(
   return lists.length === 0 ? undefined : lists.join(',').split(',');
 }
 
-/** As kube-controller-manager reads its --controllers: of a name and its
- *  opposite the first counts. */
+/** Whether these kube-controller-manager arguments enable the slot's
+ *  controller. If both `name` and `-name` are listed, the first one wins. */
 export function runsController(
   args: readonly string[],
   slot: string,
@@ -55,7 +55,7 @@ export function runsController(
   return choice === undefined ? list.includes('*') : !choice.startsWith('-');
 }
 
-/** The cluster's own --controllers without this one. */
+/** Returns the cluster's --controllers value with this controller disabled. */
 export function controllersWithout(
   list: string | undefined,
   name: string,

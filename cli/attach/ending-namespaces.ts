@@ -1,12 +1,12 @@
-// Namespaces that are being deleted. Nothing can be made there any more, so
-// whoever tries again and again is told so here, and the server is left alone.
-// Upstream: the controllers look for this cause, and do not try again.
+// Remembers which creates failed because their namespace is terminating.
+// Retries get the same error locally, so they do not flood the API server.
+// Upstream: the controllers check for this error cause and do not retry.
 
 import { fieldsOf, groupResource } from '../../engine/entry/client.ts';
 import type { ApiRequest, Micros, Outcome } from '../../engine/entry/client.ts';
 
 const CAUSE = 'NamespaceTerminating';
-/** Then the server is asked once more, whatever was seen. */
+/** How long an error is cached before a retry goes to the server again. */
 const QUIET: Micros = 30_000_000;
 const KNOWN_MAX = 1_000;
 
@@ -17,15 +17,14 @@ interface Refusal {
 
 export class EndingNamespaces {
   readonly #now: () => Micros;
-  /** By namespace, then by what was to be made there. */
+  /** Cached errors by namespace, then by the object to be created. */
   readonly #refusals = new Map<string, Map<string, Refusal>>();
 
   constructor(now: () => Micros) {
     this.#now = now;
   }
 
-  /** What the server would say to this request; undefined if that is not
-   *  known. */
+  /** Returns the cached server error for this request, if there is one. */
   outcomeOf(request: ApiRequest): Outcome | undefined {
     const { verb, namespace = '' } = request;
     const refusal = verb === 'create'
@@ -48,7 +47,8 @@ export class EndingNamespaces {
     known.set(nameOf(request), { outcome, until });
   }
 
-  /** Something new is there, so the namespace is a new one. */
+  /** Clears a namespace's cached errors. Call this when a new object appears in
+   *  the namespace, which proves that it has been recreated. */
   added(namespace: string): void {
     this.#refusals.delete(namespace);
   }

@@ -1,38 +1,38 @@
-// How old is what a component knows of the cluster? Each cache of its is a
-// list and the watches after it. While one of them is not kept up to date no
-// write may leave, and after 10 s all that a controller knows is given up. A
-// kubelet goes on with what it knows: its containers are its own.
-// Upstream: a kube-controller-manager that could not renew its Lease for 10 s
-// ends itself (OnStoppedLeading in cmd/kube-controller-manager/app) and is
-// started again with empty caches; a kubelet has no such end.
+// Tracks how stale a component's caches are. Each cache is filled by a list and
+// kept current by watches. While any watch is down, writes are blocked, and
+// after 10 s a controller restarts with empty caches. A kubelet keeps running
+// on its cached state, because it owns its containers.
+// Upstream: a kube-controller-manager that cannot renew its Lease for 10 s
+// exits (OnStoppedLeading in cmd/kube-controller-manager/app) and restarts with
+// empty caches; a kubelet does not.
 
 import { groupResource } from '../../engine/entry/client.ts';
 import type { ApiRequest, Micros } from '../../engine/entry/client.ts';
 import type { HostClock } from './wall-clock.ts';
 
-/** Why a component has to begin anew. */
+/** The reason why a component must restart with empty caches. */
 export type Loss =
-  /** A cache was not kept up to date for as long as is bearable. */
+  /** A cache received no updates for longer than the allowed time. */
   | { readonly kind: 'deaf' }
-  /** This process, or the machine that it is on, stood still. */
+  /** This process was paused, or its machine was suspended. */
   | { readonly kind: 'asleep'; readonly pause: Micros }
-  /** Its Lease may be somebody else's by now. */
+  /** Another instance may have acquired the component's Lease. */
   | { readonly kind: 'replaced' };
 
 const SECOND: Micros = 1_000_000;
-/** Upstream's --leader-elect-renew-deadline. */
+/** How long a cache may be stale. Upstream's --leader-elect-renew-deadline. */
 export const BEARABLE: Micros = 10 * SECOND;
-/** What a watch has missed comes right after it is open again. */
+/** The time allowed for a reopened watch to deliver the events it missed. */
 const CATCH_UP: Micros = SECOND;
 
 interface Cache {
-  /** 'nodes' */
+  /** The plural resource name, such as 'nodes'. */
   readonly what: string;
-  /** Whether its first list has arrived. */
+  /** Whether the cache's initial list has arrived. */
   readonly isFilled: boolean;
-  /** Since when it hears of no change; undefined while it does. */
+  /** When the watch went down, or undefined while the watch is healthy. */
   readonly deafSince: Micros | undefined;
-  /** When it had time to catch up after it had been deaf. */
+  /** When the cache counts as current again after its watch was reopened. */
   readonly caughtUpAt: Micros;
 }
 
@@ -42,14 +42,14 @@ export class Freshness {
   readonly #isLasting: boolean;
   readonly #caches = new Map<string, Cache>();
   #loss: Loss | undefined;
-  /** When this process was last seen to run, by both of its clocks: of a
-   *  machine that sleeps, some systems stop the one and some neither. */
+  /** When this process was last seen running, by the monotonic and the wall
+   *  clock. Some systems stop the monotonic clock during a suspend. */
   #ranAt: Micros;
   #ranAtWall: Micros;
   #stopLooking = (): void => {};
 
-  /** `lose` is called at most once. Who is lasting does without a server,
-   *  once it knows what it has to do. */
+  /** `lose` is called at most once. With `isLasting`, the component survives an
+   *  API server outage once its caches are filled, as a kubelet does. */
   constructor(
     clock: HostClock,
     lose: (loss: Loss) => void,
@@ -63,13 +63,13 @@ export class Freshness {
     this.#lookAgain();
   }
 
-  /** Whether it was given up. */
+  /** Whether the caches were declared too stale to use. */
   get isLost(): boolean {
     this.look();
     return this.#loss !== undefined;
   }
 
-  /** Nobody needs to know any more. */
+  /** Stops the periodic staleness check. */
   stop(): void {
     this.#stopLooking();
   }
@@ -79,8 +79,8 @@ export class Freshness {
     return [...this.#caches.values()].every(({ isFilled }) => isFilled);
   }
 
-  /** Why a write that was decided at this moment may rest on an old state;
-   *  undefined if it cannot. */
+  /** Returns the reason why a write decided now might be based on stale state,
+   *  or undefined if all caches are current. */
   get doubt(): string | undefined {
     this.look();
     if (this.#loss !== undefined) return 'what was known is too old';
@@ -92,11 +92,12 @@ export class Freshness {
 
   // ---- what happens to a cache ----
 
-  /** A list is asked for that fills a cache, or fills it anew. */
+  /** Records the start of a list request that fills or refills a cache. */
   listing(request: ApiRequest): void {
     const known = this.#caches.get(keyOf(request));
     if (known === undefined) this.#set(request, { isFilled: false });
-    // A list does not tell a kubelet that a Pod gave its name to another one.
+    // A relist would not tell a kubelet that a Pod was replaced by another Pod
+    // with the same name, so the kubelet has to restart.
     else if (known.isFilled && this.#isLasting) this.#give({ kind: 'deaf' });
     else if (known.isFilled) this.#deafen(request);
   }
@@ -113,13 +114,13 @@ export class Freshness {
     this.#set(request, { deafSince: undefined, caughtUpAt });
   }
 
-  /** A watch broke. One that ended in order is opened again at once, and
-   *  that shows whether the server is still there. */
+  /** Records that a watch failed. A watch that closed normally is not reported
+   *  here: it is reopened at once, which shows whether the server is up. */
   broke(request: ApiRequest): void {
     this.#deafen(request);
   }
 
-  /** The component wants no more of it. */
+  /** Stops tracking a cache that the component no longer needs. */
   dropped(request: ApiRequest): void {
     this.#caches.delete(keyOf(request));
   }
@@ -148,7 +149,8 @@ export class Freshness {
     });
   }
 
-  /** Finds out whether it has to be given up. */
+  /** Checks whether the caches have become too stale, and if so calls
+   *  `lose`. */
   look(): void {
     if (this.#loss !== undefined) return;
     const now = this.#clock.now();
@@ -171,7 +173,7 @@ export class Freshness {
   }
 }
 
-/** The same for a list and for the watches after it. */
+/** Returns the cache key, which a list and its subsequent watches share. */
 function keyOf(request: ApiRequest): string {
   const { namespace = '', options = {} } = request;
   const { labelSelector = '', fieldSelector = '' } = options;

@@ -1,7 +1,7 @@
-// The last net below a learner's mistake: no file may empty a cluster. What
-// the real controllers would never do is held back, whatever a file asks for.
-// Upstream: the limits of pkg/controller/nodelifecycle (one node in 10 s of a
-// zone, none where most are dark) and of pkg/controller/tainteviction (only
+// Guards a real cluster against bugs in a learner's controller that could evict
+// every Pod. Blocks writes that the real controllers would never make.
+// Upstream: the limits of pkg/controller/nodelifecycle (one node per zone every
+// 10 s, none if most nodes are down) and of pkg/controller/tainteviction (only
 // Pods that do not tolerate a taint).
 
 import type { v1 } from '@clusterwright/engine';
@@ -19,34 +19,34 @@ const RATES = {
   primary: 0.1, secondary: 0.01, largeThreshold: 50, unhealthyThreshold: 0.55,
 };
 const SECOND: Micros = 1_000_000;
-/** Two writes that were decided 10 s apart may arrive a little closer. */
+/** Tolerance for jitter: writes decided 10 s apart may arrive closer. */
 const SLACK: Micros = SECOND;
-/** What a kubelet writes into its Lease. */
+/** The leaseDurationSeconds that a kubelet sets on its Lease by default. */
 const LEASE_SECONDS = 40;
 
 interface Renewal {
   readonly renewTime: string | undefined;
-  /** When it was seen, by the clock of this machine alone. */
+  /** When the renewal was observed, by the local clock. */
   readonly seenAt: Micros;
   readonly seconds: number;
 }
 
-/** Knows what may never leave, whatever a component asks for. */
+/** A guard that blocks unsafe writes before they reach the API server. */
 export interface Net {
-  /** An object as the server tells of it. */
+  /** Records an object that the server returned or reported in a watch. */
   see(request: ApiRequest, object: unknown, isGone?: boolean): void;
-  /** Why this write is held back; undefined if it may go. */
+  /** Returns the reason for blocking this write, or undefined to allow it. */
   objection(request: ApiRequest): string | undefined;
 }
 
 export class LastNet implements Net {
   readonly #clock: HostClock;
-  /** Also those that are gone: their Pods are still evicted. */
+  /** Includes deleted nodes, because their Pods are still evicted. */
   readonly #nodes = new Map<string, v1.Node>();
   readonly #gone = new Set<string>();
   readonly #pods = new Map<string, v1.Pod>();
   readonly #renewals = new Map<string, Renewal>();
-  /** When a node of a zone was last given up. */
+  /** When a node in each zone last received a NoExecute taint. */
   readonly #givenUpAt = new Map<ZoneKey, Micros>();
   readonly #rollouts = new RolloutNet();
 
@@ -96,7 +96,7 @@ export class LastNet implements Net {
     return verb === 'delete' ? this.#toEvict(request) : undefined;
   }
 
-  /** A node becomes Unknown. */
+  /** Checks a write that sets a node's Ready condition to Unknown. */
   #toSilence({ name = '', body }: ApiRequest): string | undefined {
     if (readyOf(body) !== 'Unknown') return undefined;
     const renewal = this.#renewals.get(name);
@@ -108,7 +108,7 @@ export class LastNet implements Net {
       : `node ${name} has a Lease that is still valid`;
   }
 
-  /** A node gets a NoExecute taint: its Pods will go. */
+  /** Checks a write that adds a NoExecute taint, which evicts a node's Pods. */
   #toGiveUp(request: ApiRequest): string | undefined {
     const { name = '', body, patchType } = request;
     if (patchType === 'json') return 'a JSON patch of a node cannot be checked';
@@ -116,7 +116,7 @@ export class LastNet implements Net {
     const { taints } = fieldsOf(fieldsOf(body)['spec']);
     if (!Array.isArray(taints) || !taints.some(isNoExecute)) return undefined;
     if (node === undefined) return `node ${name} was never looked at`;
-    // Whose Pods go already may be told another reason.
+    // The node's Pods are already being evicted, so the taint may change.
     if (node.spec?.taints?.some(isNoExecute)) return undefined;
     if (readyOf(node) === 'True') return `node ${name} is ready`;
     const zone = zoneKeyOf(node);
@@ -131,7 +131,7 @@ export class LastNet implements Net {
     return undefined;
   }
 
-  /** A Pod that is ready becomes not ready: traffic leaves it. */
+  /** Checks a write that marks a ready Pod not ready, stopping its traffic. */
   #toUnready({ namespace = '', name = '', body }: ApiRequest) {
     const pod = this.#pods.get(`${namespace}/${name}`);
     const isNews = pod !== undefined && readyOf(pod) === 'True'
@@ -191,7 +191,7 @@ function isNoExecute(taint: unknown): boolean {
   return fieldsOf(taint)['effect'] === 'NoExecute';
 }
 
-/** Of what may have any form. */
+/** Returns the status of the Ready condition of an unvalidated object. */
 function readyOf(object: unknown): unknown {
   const { conditions } = fieldsOf(fieldsOf(object)['status']);
   const ready = Array.isArray(conditions) && conditions.find((each) =>

@@ -1,12 +1,13 @@
-// The wire of whoever seeks or holds a Lease. It waits for each answer, even
-// when nobody else does any more: the server may grant what was asked for.
+// The API connection for acquiring and renewing a Lease. It waits for each
+// response even if the caller has canceled, because the server may still grant
+// the Lease.
 
 import { fieldsOf } from '../../engine/entry/client.ts';
 import type { ApiRequest, Lease, Outcome } from '../../engine/entry/client.ts';
 import type { Patience } from './connection.ts';
 import type { Wire } from './wall-host.ts';
 
-/** What a Lease belongs to: it goes when that goes. */
+/** An owner reference: the Lease is garbage collected with its owner. */
 export interface Owner {
   readonly apiVersion: string;
   readonly kind: string;
@@ -18,9 +19,9 @@ const TIMEOUT_MS = 5_000;
 
 export class LeaseWire implements Wire {
   readonly #inner: Wire;
-  /** Undefined leaves the Lease's owners as they are. */
+  /** The owner references to write. Undefined keeps the existing ones. */
   #owners: readonly Owner[] | undefined;
-  /** As the server last told it. */
+  /** The Lease as the server last returned it. */
   #latest: Lease | undefined;
   #underWay: Promise<unknown> = Promise.resolve();
   readonly #end = new AbortController();
@@ -40,11 +41,11 @@ export class LeaseWire implements Wire {
     return outcome;
   }
 
-  /** Nobody follows a Lease. */
+  /** Passes watches through unchanged, since Leases are never watched. */
   watch: Wire['watch'] = (...asked) => this.#inner.watch(...asked);
 
-  /** Each write says so from now on; one is sent at once if the Lease would
-   *  otherwise go too soon. */
+  /** Sets the Lease's owner for all future writes. Removing the owner is
+   *  written at once, so that the Lease is not garbage collected too early. */
   async belongTo(owner: Owner | undefined): Promise<void> {
     const had = this.#owners ?? [];
     this.#owners = owner === undefined ? [] : [owner];
@@ -53,7 +54,7 @@ export class LeaseWire implements Wire {
     if (this.#latest !== undefined) await this.#update(this.#latest);
   }
 
-  /** Gives it back if it was granted to somebody who has gone. */
+  /** Releases the Lease if `identity`, which has stopped, still holds it. */
   async release(identity: string): Promise<void> {
     await this.#underWay;
     const lease = this.#latest;
@@ -62,7 +63,7 @@ export class LeaseWire implements Wire {
     await this.#update({ ...lease, spec });
   }
 
-  /** At once: nothing is waited for. */
+  /** Aborts pending requests without waiting for their responses. */
   end(): void {
     this.#end.abort();
   }

@@ -1,7 +1,8 @@
-// Limits for a scheduler that may evict: it sends a Pod away for a more
-// important one that waits for it, and says so there. Otherwise it keeps to
-// Pods that name it.
-// Upstream: no such net; the scheduler's role lets it delete every Pod.
+// Guards the writes of a scheduler that may preempt. It may evict a Pod, and
+// report that in the Pod's status and events, only while one of its own Pods
+// with a higher priority is pending. Otherwise it may only touch Pods that name
+// it in `schedulerName`.
+// Upstream: no such guard; the scheduler's role lets it delete every Pod.
 
 import { isFinished, isTerminating } from '@clusterwright/engine';
 import type { v1 } from '@clusterwright/engine';

@@ -1,17 +1,17 @@
-// Batch files of Windows, which only its cmd.exe can run. What cmd.exe is given
-// is one line, and it would take parts of an argument for commands of their
-// own, or put a variable's value there, if they were not quoted for it. Node
-// leaves that to its callers.
+// Quotes arguments for Windows batch files, which only cmd.exe can run. cmd.exe
+// receives a single command line, and without quoting it would run parts of an
+// argument as commands or expand variables in it. Node leaves this quoting to
+// the caller.
 // Upstream: Rust's standard library quotes by the same rules, in
 // library/std/src/sys/args/windows.rs.
 
 export function isBatchFile(path: string): boolean {
-  // Windows overlooks dots and blanks at the end of a name.
+  // Windows ignores trailing dots and spaces in a file name.
   return /\.(?:bat|cmd)[. ]*$/i.test(path);
 }
 
-/** The arguments of cmd.exe, to be handed over as they are. Throws if there is
- *  no safe way to say them. */
+/** Returns the cmd.exe arguments that run the batch file, to be passed
+ *  verbatim. Throws if the path or an argument cannot be quoted safely. */
 export function batchArguments(
   file: string,
   args: readonly string[],
@@ -23,21 +23,21 @@ export function batchArguments(
   if (args.some((arg) => /[\r\n\0]/.test(arg))) {
     throw new Error('a batch file takes no argument of several lines');
   }
-  // It takes the outermost quotes away. The two switches are what the way to
-  // write a percent sign needs, and what lets ! be written at all.
+  // cmd.exe strips the outermost quotes. /e:ON is needed by the escape for
+  // percent signs, and /v:OFF makes `!` a literal character.
   const line = [`"${file}"`, ...args.map(quoted)].join(' ');
   return ['/e:ON', '/v:OFF', '/d', '/s', '/c', `"${line}"`];
 }
 
-/** These mean nothing to cmd.exe, and neither do letters and digits. */
+/** Matches arguments with no characters that are special to cmd.exe. */
 const HARMLESS = /^[\p{L}\p{N}#$*+\-./:?@\\_]+$/u;
 
 function quoted(arg: string): string {
-  // The value of a part of `cd` that has no length is nothing, and the percent
-  // sign before it begins no other variable any more.
+  // `%cd:~,%` expands to an empty string. Inserting it keeps a percent sign
+  // from starting a variable reference.
   const text = arg.replace(/%/g, '%%cd:~,%');
   if (HARMLESS.test(arg) && !arg.endsWith('\\')) return text;
-  // A backslash counts double before a quote, and a quote is written twice.
+  // Double each quote, and any backslashes that come before a quote.
   const inner = text.replace(/(\\*)"/g, '$1$1""').replace(/\\+$/, '$&$&');
   return `"${inner}"`;
 }

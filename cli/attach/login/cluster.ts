@@ -1,4 +1,4 @@
-// A kubeconfig's cluster: where its server is, and by what it is known.
+// Parses a kubeconfig's cluster entry: the server's address and TLS settings.
 // Upstream: client-go/tools/clientcmd/client_config.go and rest/url_utils.go.
 
 import { X509Certificate } from 'node:crypto';
@@ -11,18 +11,19 @@ import { isLoopback, proxyFor } from './proxy-choice.ts';
 
 export interface ClusterInfo {
   readonly url: URL;
-  /** What the server's certificate has to be for; by default its address. */
+  /** The name to verify the server's certificate against. Defaults to the host
+   *  in `url`. */
   readonly serverName: string | undefined;
-  /** False: any certificate will do. */
+  /** Whether the server's certificate is verified. */
   readonly isChecked: boolean;
-  /** As PEM. Undefined: those that this machine trusts. */
+  /** The CA certificate as PEM. If undefined, the system's CAs are used. */
   readonly authority: string | undefined;
   readonly proxy: URL | undefined;
-  /** What a login plugin is told, if the kubeconfig wants that. */
+  /** The cluster info for a login plugin that sets provideClusterInfo. */
   readonly forPlugin: object;
 }
 
-/** Unable: the entry leads to no server that may be talked to. */
+/** Parses a cluster entry. Throws `Unable` if it has no usable server. */
 export function clusterInfo(
   entry: Entry,
   env: NodeJS.ProcessEnv,
@@ -56,8 +57,8 @@ function serverOf(entry: Entry): URL {
     + `"${entry.name}"`);
 }
 
-/** An address without a scheme is of HTTP, which serves this machine alone: on
- *  any other way everybody could read and change what is sent. */
+/** Parses a server address, defaulting to HTTP if it has no scheme. HTTP is
+ *  allowed only on loopback, because it could be read or altered in transit. */
 export function safeUrl(address: string): URL {
   const full = /^[a-z][a-z\d+.-]*:\/\//i.test(address)
     ? address : `http://${address}`;
@@ -71,7 +72,8 @@ export function safeUrl(address: string): URL {
     + 'for everybody to read and to change');
 }
 
-/** Undefined: the entry names none. Unable: it names what is none. */
+/** Returns the CA certificate in a field as PEM, or undefined if the field is
+ *  unset. Throws `Unable` if the value is not a certificate. */
 export function authorityIn(entry: Entry, field: string): string | undefined {
   const authority = materialIn(entry, field)?.read();
   if (authority === undefined) return undefined;

@@ -1,10 +1,11 @@
-// What a request carries so that the server knows who sends it.
+// The credentials that authenticate a request, and the interface to get them.
 
-/** Frozen: as long as nothing changes, it is the same object. */
+/** An immutable credential. A login returns the same object until it
+ *  changes. */
 export interface Credential {
-  /** The header: 'Bearer …' or 'Basic …'. */
+  /** The Authorization header: 'Bearer …' or 'Basic …'. */
   readonly authorization?: string | undefined;
-  /** As PEM. */
+  /** The client certificate and its key, as PEM. */
   readonly certificate?: KeyPair | undefined;
 }
 
@@ -13,14 +14,14 @@ export interface KeyPair {
   readonly key: string;
 }
 
-/** One of a kubeconfig's ways to log in. */
+/** One of the authentication methods that a kubeconfig supports. */
 export interface Login {
-  /** Unable: the login failed. */
+  /** Returns the current credential. Throws `Unable` if the login fails. */
   credential(): Promise<Credential>;
-  /** The server refused the credential. False: there is no other one. Unable:
-   *  the new login failed. */
+  /** Gets a new credential after the server rejected the current one. Returns
+   *  false if there is no other. Throws `Unable` if the login fails. */
   renew(): Promise<boolean>;
-  /** Ends what the login has started. */
+  /** Stops anything the login started, such as a plugin process. */
   close(): void;
 }
 

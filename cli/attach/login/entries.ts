@@ -1,6 +1,5 @@
-// The entries of kubeconfig files, by their names. Only an entry that the
-// chosen context leads to is looked at closely, so that whatever else a file
-// has may be incomplete.
+// Loads the entries of kubeconfig files by name. Only the entries that the
+// selected context uses are validated, so the others may be incomplete.
 // Upstream: client-go/tools/clientcmd/loader.go.
 
 import { readFileSync } from 'node:fs';
@@ -13,11 +12,11 @@ import { Unable } from '../unable.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** A context, a cluster or a user. */
+/** A context, cluster or user entry of a kubeconfig. */
 export interface Entry {
   readonly name: string;
   readonly fields: Fields;
-  /** The kubeconfig that it stands in. */
+  /** The path of the kubeconfig file that defines the entry. */
   readonly file: string;
 }
 
@@ -25,15 +24,15 @@ const KINDS = ['context', 'cluster', 'user'] as const;
 type Kind = typeof KINDS[number];
 
 export interface Entries {
-  /** The name of the context that the files call current. */
+  /** The value of `current-context`. */
   readonly current: string | undefined;
   readonly context: ReadonlyMap<string, Entry>;
   readonly cluster: ReadonlyMap<string, Entry>;
   readonly user: ReadonlyMap<string, Entry>;
 }
 
-/** Of several files, the first that has a name decides what it means.
- *  Unable: a file is no kubeconfig. */
+/** Merges kubeconfig files. The first file that defines a name wins. Throws
+ *  `Unable` if a file is not a valid kubeconfig. */
 export function readEntries(paths: readonly string[]): Entries {
   const all = {
     context: new Map<string, Entry>(),
@@ -59,20 +58,20 @@ function readConfig(path: string): Fields {
     if (text === undefined) throw new Error('it is neither UTF-8 nor UTF-16');
     return parsedYaml(text);
   } catch (error) {
-    // Below it the reader draws the place.
+    // Keep only the first line: the YAML parser appends a source excerpt.
     const [why = ''] = (error as Error).message.split('\n');
     throw new Unable(`${path} cannot be read as a kubeconfig: ${
       why.replace(/:$/, '')}`);
   }
 }
 
-/** Of equal keys the last counts, and `<<` merges, as in Go's YAML. JSON is
- *  YAML, too. */
+/** Parses YAML (or JSON) as Go does: the last duplicate key wins, and `<<`
+ *  merges maps. */
 export function yamlDocuments(text: string): readonly Document[] {
   return parseAllDocuments(text, { merge: true, uniqueKeys: false });
 }
 
-/** Only the first document counts. */
+/** Parses the first YAML document and ignores the rest. */
 export function parsedYaml(text: string): Fields {
   const [first] = yamlDocuments(text);
   const error = first?.errors[0];
@@ -94,8 +93,8 @@ function entriesOf(config: Fields, kind: Kind, path: string): Entry[] {
   });
 }
 
-/** A text field; '' counts as missing. Unable: the field holds something else,
- *  whose digits YAML may have read as another number than was written. */
+/** Returns a string field, treating '' as missing. Throws `Unable` for other
+ *  types, since YAML may have changed the digits of an unquoted number. */
 export function textIn(
   { name, fields }: Pick<Entry, 'name' | 'fields'>,
   field: string,
@@ -106,12 +105,12 @@ export function textIn(
     + 'text: put quotes around it');
 }
 
-/** Relative paths begin at the kubeconfig that names them. */
+/** Resolves a path relative to the kubeconfig file that contains it. */
 export function pathFrom({ file }: Pick<Entry, 'file'>, path: string): string {
   return resolve(dirname(file), path);
 }
 
-/** Go's YAML has more words for true than YAML 1.2. */
+/** Parses a boolean as Go's YAML does, which also accepts y, yes and on. */
 export function isOn(value: unknown): boolean {
   return value === true
     || (typeof value === 'string' && /^(y|yes|on|true)$/i.test(value));

@@ -1,4 +1,4 @@
-// The headers by which a user acts as another one.
+// Builds the Impersonate-* headers, which let a user act as another user.
 // Upstream: client-go/transport/round_trippers.go.
 
 import { fieldsOf } from '../../../engine/entry/client.ts';
@@ -8,7 +8,8 @@ import type { Entry } from './entries.ts';
 
 type Headers = Readonly<Record<string, string | string[]>>;
 
-/** Unable: it is not said who is meant. */
+/** Returns the impersonation headers for a user entry. Throws `Unable` if it
+ *  sets a uid, groups or extra fields without a user name in `as`. */
 export function impersonation(user: Entry): Headers {
   const name = textIn(user, 'as');
   const uid = textIn(user, 'as-uid');
@@ -28,12 +29,12 @@ export function impersonation(user: Entry): Headers {
   };
 }
 
-/** Node writes a header's signs as one byte each. */
+/** Encodes a header value as UTF-8, as Node writes one byte per character. */
 function utf8(text: string): string {
   return Buffer.from(text).toString('latin1');
 }
 
-/** What may not stand in a header's name, as %2F. */
+/** Percent-encodes the characters that a header name may not contain. */
 function escaped(key: string): string {
   return utf8(key).replace(/[^!#$&'*+.^_`|~\w-]/g, (sign) =>
     `%${sign.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`);

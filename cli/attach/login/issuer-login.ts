@@ -1,6 +1,6 @@
-// The auth provider "oidc": a token of an OpenID Connect issuer, which renews
-// it. What it gives is written back into the kubeconfig, because an issuer may
-// take each refresh token only once, and kubectl needs the next one.
+// The "oidc" auth provider: logs in with an OpenID Connect token and refreshes
+// it at the issuer. New tokens are written back to the kubeconfig, because a
+// refresh token may be single-use and kubectl needs the next one.
 // Upstream: client-go/plugin/pkg/client/auth/oidc/oidc.go.
 
 import { request as plainRequest } from 'node:http';
@@ -18,11 +18,12 @@ import { writeUserFields } from './written-back.ts';
 import { connectionsTo } from './transport.ts';
 
 const TIMEOUT_MS = 30_000;
-/** A token that ends sooner counts as expired: clocks differ. */
+/** A token that expires this soon counts as expired, to allow for clock
+ *  skew. */
 const LEEWAY_MS = 10_000;
 
-/** Undefined: the user has no auth provider. Unable: it is one that kubectl
- *  has no longer, or not described well. */
+/** Returns the user's OIDC login, or undefined if it has no auth provider.
+ *  Throws `Unable` for other providers, which kubectl has dropped too. */
 export function issuerLogin(
   user: Entry,
   env: NodeJS.ProcessEnv,
@@ -40,7 +41,7 @@ export function issuerLogin(
 
 class IssuerLogin implements Login {
   readonly #env: NodeJS.ProcessEnv;
-  /** Its fields are the provider's. */
+  /** The user entry, with the auth provider's config as its fields. */
   #entry: Entry;
   #credential: Credential = {};
   #underWay: Promise<Credential> | undefined;
@@ -103,7 +104,8 @@ class IssuerLogin implements Login {
     return this.#credential;
   }
 
-  /** Issuers want the client's secret as a header or in the form. */
+  /** Exchanges the refresh token for new tokens. Sends the client secret in a
+   *  header first and then in the form, because issuers differ. */
   async #tokensOf(
     endpoint: string,
     refreshToken: string,
@@ -128,7 +130,8 @@ class IssuerLogin implements Login {
     return { idToken, refreshToken: textOf(answer['refresh_token']) };
   }
 
-  /** The answer's fields, none if it is no JSON. */
+  /** Sends a request to the issuer and returns the response's JSON fields, or
+   *  an empty object if the response is not JSON. */
   async #ask(
     address: string,
     form?: Readonly<Record<string, string>>,
@@ -166,7 +169,7 @@ class IssuerLogin implements Login {
   }
 }
 
-/** When a token expires, by the wall clock in ms; 0 if it does not say. */
+/** Returns a JWT's expiry as Unix time in ms, or 0 if it has no `exp` claim. */
 function endOf(token: string): number {
   const [, payload = ''] = token.split('.');
   const claims = parsedJson(Buffer.from(payload, 'base64url').toString());

@@ -1,4 +1,4 @@
-// kubectl's own settings, as far as they are about login plugins.
+// Reads the login plugin settings from kuberc, kubectl's preferences file.
 // Upstream: kubectl/pkg/kuberc/kuberc.go and marshal.go, and the types in
 // kubectl/pkg/config.
 
@@ -13,14 +13,14 @@ import type { Fields } from './entries.ts';
 
 export interface Kuberc {
   readonly file: string;
-  /** '' where it says none. */
+  /** The credentialPluginPolicy, or '' if it is unset. */
   readonly policy: string;
-  /** The commands; '' for an entry without one. */
+  /** The allowed commands. An entry without a command is ''. */
   readonly allowlist: readonly string[] | undefined;
 }
 
-/** Undefined: there are none, or kubectl goes on without them, too. Unable: the
- *  file that KUBERC names has none. */
+/** Returns the settings, or undefined if kubectl would run without any. Throws
+ *  `Unable` if $KUBERC names a file that cannot be loaded. */
 export function readKuberc(
   env: NodeJS.ProcessEnv,
   say: (line: string) => void,
@@ -34,7 +34,7 @@ export function readKuberc(
   } catch (error) {
     const { message, code } = error as NodeJS.ErrnoException;
     if (named !== '') throw new Unable(`kuberc: ${message}`);
-    // As with kubectl, one that is there by default must not stop anybody.
+    // As in kubectl, a broken file at the default path only causes a warning.
     if (code !== 'ENOENT') {
       say(`kuberc: no preferences loaded from ${file}: ${message}`);
     }
@@ -42,8 +42,8 @@ export function readKuberc(
   }
 }
 
-/** The first document that can be read counts. Undefined: there is none at all.
- *  Throws if there are some, and none can be read. */
+/** Returns the settings from the first valid YAML document, or undefined if the
+ *  file is empty. Throws if no document is valid. */
 function settingsIn(
   bytes: Buffer,
   file: string,
@@ -72,13 +72,13 @@ function settingsIn(
 
 const POLICY = 'credentialPluginPolicy';
 const ALLOWLIST = 'credentialPluginAllowlist';
-/** What each version knows of plugins. */
+/** The plugin-related fields that each API version supports. */
 const FIELDS: Readonly<Record<string, readonly string[]>> = {
   'kubectl.config.k8s.io/v1alpha1': [],
   'kubectl.config.k8s.io/v1beta1': [POLICY, ALLOWLIST],
 };
 
-/** Undefined: a value is of another type than it should be. */
+/** Extracts the plugin settings, or undefined if a value has the wrong type. */
 function settingsOf(
   fields: Fields,
   known: readonly string[],
@@ -94,7 +94,8 @@ function settingsOf(
     ? undefined : { policy, allowlist: allowlist as string[] };
 }
 
-/** Before 1.36 the field was called `name`. Undefined: the entry is none. */
+/** Returns an allowlist entry's `command` (called `name` before 1.36), or
+ *  undefined if the entry is invalid. */
 function commandOf(entry: unknown): string | undefined {
   if (entry === null) return '';
   if (typeof entry !== 'object' || Array.isArray(entry)) return undefined;

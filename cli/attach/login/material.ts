@@ -1,5 +1,5 @@
-// A certificate, a key or a token: it stands in the kubeconfig itself, or in a
-// file that something else renews.
+// Reads a certificate, key or token that is either inline in the kubeconfig or
+// in a separate file that another program may rotate.
 
 import { readFileSync } from 'node:fs';
 import { unicodeText } from '../../progress/text.ts';
@@ -9,12 +9,12 @@ import type { Entry } from './entries.ts';
 
 export interface Material {
   read(): string;
-  /** The next `read` looks at the file again. */
+  /** Drops the cached value, so that the next `read` rereads the file. */
   forget(): void;
 }
 
-/** `field-data` in base64, or else the file at the path `field`. Unable: the
- *  file cannot be read. */
+/** Loads the base64 in `<field>-data`, or else the file whose path is in
+ *  `<field>`. Throws `Unable` if the file cannot be read. */
 export function materialIn(entry: Entry, field: string): Material | undefined {
   const data = textIn(entry, `${field}-data`);
   if (data !== undefined) {
@@ -30,7 +30,7 @@ export function fileIn(entry: Entry, field: string): Material | undefined {
   return new MaterialFile(pathFrom(entry, path), field);
 }
 
-/** As client-go's token source: a minute, and ten seconds before its end. */
+/** How long a file is cached. As in client-go, a minute less a 10 s margin. */
 const FRESH_MS = 50_000;
 
 class MaterialFile implements Material {
@@ -51,15 +51,15 @@ class MaterialFile implements Material {
     throw new Unable(`the kubeconfig's ${field} is empty: ${path}`);
   }
 
-  /** A file that is just being replaced may be gone or empty. What it said
-   *  before holds until it can be read again. */
+  /** Returns the file's contents. A file may be missing or empty while it is
+   *  being replaced, so the last value is kept until a read succeeds. */
   read(): string {
     const age = Date.now() - this.#readAt;
     if (age >= 0 && age < FRESH_MS) return this.#text;
     try {
       this.#text = textAt(this.#path) || this.#text;
       this.#readAt = Date.now();
-    } catch { /* It holds. */ }
+    } catch { /* Keep the last value. */ }
     return this.#text;
   }
 

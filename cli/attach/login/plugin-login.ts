@@ -1,5 +1,6 @@
-// A login plugin: a command of the kubeconfig that prints a credential. It may
-// ask for a password or show a code, and so has the terminal.
+// Runs a login (exec) plugin: a command in the kubeconfig that prints a
+// credential. It gets the terminal, as it may prompt for a password or show a
+// code.
 // Upstream: client-go/plugin/pkg/client/auth/exec/exec.go.
 
 import { spawn } from 'node:child_process';
@@ -22,9 +23,9 @@ import type { Machine } from './program.ts';
 
 export interface PluginHost {
   readonly env: NodeJS.ProcessEnv;
-  /** A line for the one who waits. */
+  /** Prints a status line for the user. */
   readonly say: (line: string) => void;
-  /** What a plugin may be told about the cluster. */
+  /** The cluster info passed to plugins that set provideClusterInfo. */
   readonly cluster: object;
 }
 
@@ -42,8 +43,8 @@ const GROUP = 'client.authentication.k8s.io';
 const VERSIONS = [`${GROUP}/v1`, `${GROUP}/v1beta1`];
 const MODES = ['Never', 'IfAvailable', 'Always'];
 
-/** Undefined: the user has no plugin. Unable: it is not described well, or
- *  kubectl's settings cannot say whether it may run. */
+/** Returns the user's plugin login, or undefined if it has none. Throws
+ *  `Unable` if the plugin's config or the kuberc plugin policy is invalid. */
 export function pluginLogin(
   user: Entry,
   host: PluginHost,
@@ -82,7 +83,7 @@ function pluginOf(entry: Entry): Plugin {
 
 interface Issued {
   readonly credential: Credential;
-  /** By the wall clock, in ms. */
+  /** The credential's expiry, as Unix time in milliseconds. */
   readonly expiresAt: number;
 }
 
@@ -92,7 +93,7 @@ class PluginLogin implements Login {
   readonly #machine: Machine;
   readonly #policy: PluginPolicy;
   #issued: Issued | undefined;
-  /** One at a time: it may be talking with a person. */
+  /** The login in progress. Only one runs at a time, as it may prompt. */
   #underWay: Promise<Credential> | undefined;
   #child: ChildProcess | undefined;
 
@@ -135,7 +136,8 @@ class PluginLogin implements Login {
     const output = await this.#outputOf(path, isInteractive);
     try {
       const issued = readIssued(output, apiVersion);
-      // A connection is for one certificate, and a credential for both.
+      // Reuse an unchanged credential's object, so that the connections opened
+      // with its certificate can be kept.
       const old = this.#issued?.credential;
       const isOld = old !== undefined && isSame(old, issued.credential);
       this.#issued = isOld ? { ...issued, credential: old } : issued;
@@ -146,14 +148,15 @@ class PluginLogin implements Login {
     }
   }
 
-  /** What is looked at is what is started: the program is not sought again. */
+  /** Resolves the plugin's path and checks it against the policy. The caller
+   *  runs exactly this path, so a second lookup cannot bypass the check. */
   #allowedPath(): string {
     const { command } = this.#plugin;
     const path = programAt(command, this.#machine);
     const refusal = this.#policy(command, path);
     if (refusal !== undefined) throw new Unable(refusal);
     if (path !== undefined) return path;
-    // Of a file that was named, the system says what is wrong with it.
+    // For an explicit path, let the operating system report the error.
     if (command.includes(sep)) return command;
     throw this.#notStarted('it is not installed');
   }
@@ -195,7 +198,7 @@ class PluginLogin implements Login {
     return output;
   }
 
-  /** No shell reads the arguments, except where Windows has no other way. */
+  /** Spawns the plugin without a shell, unless it is a Windows batch file. */
   #start(path: string, options: SpawnOptions): ChildProcess {
     const { command, args } = this.#plugin;
     if (!this.#machine.isWindows || !isBatchFile(path)) {
@@ -218,7 +221,7 @@ class PluginLogin implements Login {
   }
 }
 
-/** Throws what is wrong with the output. */
+/** Parses a plugin's ExecCredential output. Throws if it is invalid. */
 function readIssued(output: string, expected: string): Issued {
   const { kind, apiVersion, status } = parsedYaml(output);
   if (kind !== 'ExecCredential' || apiVersion !== expected) {

@@ -1,5 +1,5 @@
-// Which login plugins may run. kubectl's own settings say it, in a file called
-// kuberc. What kubectl would refuse is refused here, in its words.
+// Decides which login plugins may run, according to kubectl's kuberc file.
+// Rejects the same plugins as kubectl, with the same messages.
 // Upstream: kubectl/pkg/kuberc, and checkAllowlistLocked and
 // ValidatePluginPolicy in client-go/plugin/pkg/client/auth/exec/exec.go.
 
@@ -10,15 +10,15 @@ import type { Kuberc } from './kuberc.ts';
 import { programAt } from './program.ts';
 import type { Machine } from './program.ts';
 
-/** Says why a plugin may not run; undefined: it may. `path` is where its
- *  program is, if it is anywhere. */
+/** Returns the reason why a plugin may not run, or undefined if it may. `path`
+ *  is the resolved path of its executable, if one was found. */
 export type PluginPolicy = (
   command: string,
   path: string | undefined,
 ) => string | undefined;
 
-/** Unable: the settings contradict themselves, or the file that KUBERC names
- *  has none. */
+/** Loads the policy from kuberc. Throws `Unable` if the settings are
+ *  inconsistent or $KUBERC names a file that cannot be loaded. */
 export function pluginPolicy(
   machine: Machine,
   say: (line: string) => void,
@@ -34,10 +34,11 @@ export function pluginPolicy(
   };
 }
 
-/** Go's %q, for what a path may hold. */
+/** Quotes a path like Go's %q. */
 const quoted = (text: string): string => JSON.stringify(text);
 
-/** Whoever misspells one of these settings must not believe to be safe. */
+/** Returns an error message if the settings are invalid, so that a typo does
+ *  not silently disable the policy. */
 function faultIn(
   { policy, allowlist }: Kuberc,
   machine: Machine,
@@ -65,8 +66,8 @@ function faultIn(
       quoted(cleaned(odd, machine))}`;
 }
 
-/** Says why kubectl would not run this command. Its allowlist may name a plugin
- *  as the kubeconfig does, or by another way to the same program. */
+/** Returns the reason why kubectl would not run this command, if any. An
+ *  allowlist entry matches the command itself or its resolved path. */
 function refusalOf(
   { policy, allowlist = [] }: Kuberc,
   command: string,
@@ -89,7 +90,7 @@ function refusalOf(
     + 'by the credential plugin allowlist';
 }
 
-/** Go's filepath.Clean. */
+/** Normalizes a path like Go's filepath.Clean. */
 function cleaned(path: string, { isWindows }: Machine): string {
   const { normalize, parse } = isWindows ? win32 : posix;
   const normal = normalize(path);

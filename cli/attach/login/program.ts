@@ -1,15 +1,15 @@
-// Where the program of a command is, as Go looks for it: kubectl starts login
-// plugins that way, and compares such places with its allowlist.
+// Finds a command's executable as Go's exec.LookPath does. kubectl starts login
+// plugins that way and compares the result with its allowlist.
 // Upstream: Go's os/exec, lp_unix.go and lp_windows.go.
 
 import { accessSync, constants, statSync } from 'node:fs';
 import { posix, win32 } from 'node:path';
 
-/** What is asked of the machine that a program is to run on. */
+/** The facts about the operating system that the lookup depends on. */
 export interface Machine {
   readonly isWindows: boolean;
   readonly env: NodeJS.ProcessEnv;
-  /** Whether a file is there that may be run. */
+  /** Whether an executable file exists at the path. */
   readonly isProgram: (path: string) => boolean;
 }
 
@@ -20,7 +20,7 @@ export function thisMachine(env: NodeJS.ProcessEnv): Machine {
 
 function isProgramHere(path: string): boolean {
   try {
-    // Windows has no such mark, and any file passes.
+    // Windows has no execute permission bit, so any file passes there.
     accessSync(path, constants.X_OK);
     return statSync(path).isFile();
   } catch {
@@ -28,8 +28,8 @@ function isProgramHere(path: string): boolean {
   }
 }
 
-/** Undefined: there is none, or it was found by a relative folder of PATH,
- *  where anybody may have put it. */
+/** Returns the path of a command's executable. Returns undefined if there is
+ *  none, or if it was found through a relative PATH entry, which is unsafe. */
 export function programAt(
   command: string,
   machine: Machine,
@@ -39,7 +39,7 @@ export function programAt(
   if ((isWindows ? /[:\\/]/ : /\//).test(command)) {
     return withEnding(command, machine);
   }
-  // An empty folder means this one, except on Windows.
+  // An empty PATH entry means the current directory, except on Windows.
   const folders = (variable('PATH', machine) ?? '').split(path.delimiter)
     .filter((folder) => !isWindows || folder !== '');
   for (const folder of folders) {
@@ -49,7 +49,7 @@ export function programAt(
   return undefined;
 }
 
-/** On Windows a command need not say how its file's name ends. */
+/** Returns the executable at `file`, trying PATHEXT extensions on Windows. */
 function withEnding(
   file: string,
   machine: Machine,
@@ -67,7 +67,8 @@ function endings(machine: Machine): readonly string[] {
     .map((ending) => (ending.startsWith('.') ? ending : `.${ending}`));
 }
 
-/** Windows does not tell 'Path' from 'PATH'; a copy of its variables does. */
+/** Reads an environment variable. On Windows the name is case-insensitive,
+ *  which a plain copy of process.env does not handle by itself. */
 export function variable(
   name: string,
   { isWindows, env }: Pick<Machine, 'isWindows' | 'env'>,

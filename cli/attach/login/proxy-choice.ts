@@ -1,6 +1,6 @@
-// Which proxy leads to a server: the kubeconfig's, or else the environment's.
-// Node reads the same variables, but knows no networks like 10.0.0.0/8 in
-// NO_PROXY, and that is where clusters live.
+// Chooses the proxy for a server, from the kubeconfig or else the environment.
+// Node reads the same variables, but does not support CIDR ranges such as
+// 10.0.0.0/8 in NO_PROXY, which are common for clusters.
 // Upstream: golang.org/x/net/http/httpproxy.
 
 import { BlockList, isIP } from 'node:net';
@@ -8,7 +8,7 @@ import { Unable } from '../unable.ts';
 
 const KNOWN = ['http:', 'https:', 'socks5:', 'socks5h:'];
 
-/** Undefined: none. Unable: the proxy's address is none. */
+/** Returns the proxy for a URL, if any. Throws `Unable` if it is invalid. */
 export function proxyFor(
   url: URL,
   configured: string | undefined,
@@ -39,7 +39,7 @@ function withoutPassword(address: string): string {
   return address.replace(/\/\/[^/]*@/, '//');
 }
 
-/** This machine always is. */
+/** Whether a URL bypasses the proxy: it is loopback or matches NO_PROXY. */
 function isExempt(url: URL, noProxy: string): boolean {
   const host = url.hostname.replace(/^\[|\]$/g, '');
   const port = url.port || (url.protocol === 'https:' ? '443' : '80');
@@ -48,9 +48,9 @@ function isExempt(url: URL, noProxy: string): boolean {
     .some((rule) => rule !== '' && matches(rule, host, port));
 }
 
-/** A rule is *, a network, an address or a domain, the last two also with a
- *  port. A domain holds for those below it, too, and `.domain` for them
- *  alone. */
+/** Matches a NO_PROXY rule: `*`, a CIDR range, or an IP address or domain with
+ *  an optional port. A domain also matches its subdomains, and `.domain`
+ *  matches only subdomains. */
 function matches(rule: string, host: string, port: string): boolean {
   if (rule === '*') return true;
   if (rule.includes('/')) return isWithin(rule, host);
@@ -76,7 +76,7 @@ function isWithin(network: string, host: string): boolean {
   return list.check(host, type);
 }
 
-/** Of a URL, whose host is in its one spelling. */
+/** Whether a hostname, as normalized by `URL`, is a loopback address. */
 export function isLoopback(hostname: string): boolean {
   const host = hostname.replace(/^\[|\]$/g, '');
   return host === 'localhost' || host === '::1'

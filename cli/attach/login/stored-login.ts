@@ -1,5 +1,5 @@
-// A login that the kubeconfig has in store: a token, a name with its password,
-// a client certificate, or nothing at all.
+// Logs in with static credentials from the kubeconfig: a token, a user name and
+// password, a client certificate, or none at all.
 // Upstream: client-go/transport/token_source.go and cert_rotation.go.
 
 import { Unable } from '../unable.ts';
@@ -10,8 +10,8 @@ import type { Entry } from './entries.ts';
 import { fileIn, materialIn } from './material.ts';
 import type { Material } from './material.ts';
 
-/** Undefined: the user has nothing in store. Unable: what there is cannot be
- *  read, or is ambiguous. */
+/** Returns the user's static login, or undefined if it has no credentials.
+ *  Throws `Unable` if they are unreadable, incomplete or conflicting. */
 export function storedLogin(user: Entry): Login | undefined {
   const cert = materialIn(user, 'client-certificate');
   const key = materialIn(user, 'client-key');
@@ -70,7 +70,7 @@ class StoredLogin implements Login {
     return Promise.resolve(this.#credential);
   }
 
-  /** Somebody may have put another token or certificate into the files. */
+  /** Rereads the files, in case the token or certificate was rotated. */
   async renew(): Promise<boolean> {
     const refused = this.#credential;
     for (const material of this.#materials) material?.forget();
@@ -80,6 +80,5 @@ class StoredLogin implements Login {
   close(): void {}
 }
 
-/** Of a user who has no way to log in: the server decides what strangers may
- *  do. */
+/** The anonymous login, for a user entry without credentials. */
 export const NO_LOGIN: Login = new StoredLogin([], () => ({}));

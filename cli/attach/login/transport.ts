@@ -1,5 +1,5 @@
-// The connections to one server. They are kept between requests, also those
-// through a proxy.
+// Creates the HTTP agent for an API server. Connections are kept alive between
+// requests, including those through a proxy.
 
 import { Agent as PlainAgent } from 'node:http';
 import { Agent } from 'node:https';
@@ -13,7 +13,7 @@ export type Peer = Pick<
   ClusterInfo, 'url' | 'proxy' | 'isChecked' | 'serverName' | 'authority'
 >;
 
-/** Connections that show this certificate, if any. */
+/** Returns an agent that presents this client certificate, if one is given. */
 export async function connectionsTo(
   cluster: Peer,
   certificate: KeyPair | undefined,
@@ -29,8 +29,8 @@ export async function connectionsTo(
   };
   if (proxy?.protocol.startsWith('socks5') === true) {
     const { SocksProxyAgent } = await import('socks-proxy-agent');
-    // As in Go, the proxy looks the server's name up. The agent finds a kept
-    // connection again only if it is told which are secure.
+    // As in Go, the proxy resolves the server's name. The agent only reuses
+    // connections if `secureEndpoint` is set.
     return new SocksProxyAgent(proxy.href.replace(/^socks5:/, 'socks5h:'),
       { ...options, ...{ secureEndpoint: url.protocol === 'https:' } });
   }
@@ -49,7 +49,7 @@ function secureContext(
     return createSecureContext({
       ...certificate,
       ...isChecked ? { ca: authority ?? trustedHere() } : {},
-      // As in Go, whoever is trusted need not show who trusts them in turn.
+      // As in Go, a trusted intermediate CA is enough without its root.
       allowPartialTrustChain: true,
     });
   } catch (error) {
@@ -58,7 +58,8 @@ function secureContext(
   }
 }
 
-/** Go asks the system alone; a container may have no list of its own. */
+/** Returns the system's CAs plus Node's defaults. Go uses only the system's,
+ *  but a container may have none. */
 function trustedHere(): string[] {
   return [...new Set([
     ...getCACertificates('default'), ...getCACertificates('system'),

@@ -1,5 +1,4 @@
-// Fields of a kubeconfig that a login has changed, written into the file for
-// the next one who logs in with it.
+// Writes refreshed credentials back to the kubeconfig for the next login.
 // Upstream: client-go/tools/clientcmd/config.go, PersisterForUser.
 
 import {
@@ -11,8 +10,8 @@ import { unicodeText } from '../../progress/text.ts';
 import { Unable } from '../unable.ts';
 import type { Entry } from './entries.ts';
 
-/** Changes these fields below `path` in the user's entry, and leaves all else
- *  as it was, with its comments. Unable: the file cannot be changed. */
+/** Sets these fields under `path` in the user's entry, preserving the rest of
+ *  the file and its comments. Throws `Unable` if the write fails. */
 export function writeUserFields(
   { name, file }: Pick<Entry, 'name' | 'file'>,
   path: readonly string[],
@@ -20,7 +19,7 @@ export function writeUserFields(
 ): void {
   try {
     const real = realpathSync(file);
-    // Who holds this file changes the kubeconfig: kubectl looks for it, too.
+    // kubectl takes the same lock file before it changes a kubeconfig.
     const lock = `${real}.lock`;
     writeFileSync(lock, '', { flag: 'wx' });
     try {
@@ -31,7 +30,7 @@ export function writeUserFields(
         config!.setIn(['users', at, 'user', ...path, field], value);
       }
       const text = documents.map((each) => each.toString({ lineWidth: 0 }));
-      // Whoever reads it meanwhile finds the old file or the new one.
+      // Replace the file atomically, so that readers never see a partial write.
       const next = `${real}.new`;
       writeFileSync(next, text.join(''), { mode: statSync(real).mode });
       renameSync(next, real);

@@ -1,5 +1,5 @@
-// Keeps a kernel's time at the clock of this machine: what is due runs when it
-// is due, and what comes from outside is let in between two entries.
+// Runs a simulation kernel in real time: scheduled events fire when they are
+// due, and external input is injected between events.
 
 import type { Kernel, Step } from '../../../engine/entry/machine.ts';
 import type { HostClock } from '../wall-clock.ts';
@@ -7,9 +7,9 @@ import type { HostClock } from '../wall-clock.ts';
 export interface FollowerOptions {
   readonly kernel: Kernel<object>;
   readonly clock: HostClock;
-  /** Told after each run, when the kernel stands still for a moment. */
+  /** Called after each run, while the kernel is idle. */
   readonly rested: () => void;
-  /** A component did what no component may. The kernel goes on. */
+  /** Called when a component causes a kernel error. The kernel continues. */
   readonly failed: (error: unknown) => void;
 }
 
@@ -26,13 +26,13 @@ export class Follower {
 
   constructor(options: FollowerOptions) {
     this.#options = options;
-    // What is older than this clock's beginning has never been.
+    // Start simulated time at the clock's current reading.
     options.kernel.now = options.clock.now();
     void this.#run();
   }
 
-  /** Does something to the kernel while it stands still, in the order of the
-   *  calls. Resolves once that is done, or never will be. */
+  /** Queues an action to run while the kernel is idle, in call order. Resolves
+   *  when the action has run, or when the follower has ended. */
   do(run: () => Step): Promise<void> {
     if (this.#isOver) return Promise.resolve();
     return new Promise((done) => {
@@ -41,7 +41,7 @@ export class Follower {
     });
   }
 
-  /** The kernel's time ends here. */
+  /** Stops running the kernel and discards the queued actions. */
   end(): void {
     this.#isOver = true;
     for (const { done } of this.#jobs.splice(0)) done();
@@ -52,7 +52,7 @@ export class Follower {
     const { kernel, clock, rested, failed } = this.#options;
     const isWanted = (): boolean => this.#jobs.length > 0 || this.#isOver;
     while (!this.#isOver) {
-      // Somebody may have set this machine's clock.
+      // Recompute the offset, in case the system clock was changed.
       const wallOffset = clock.wall() - clock.now();
       for (const machine of kernel.machines.values()) {
         machine.wallOffset = wallOffset;

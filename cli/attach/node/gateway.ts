@@ -1,5 +1,5 @@
-// Stands where a simulated machine finds kube-apiserver, and hands each
-// request on to the real one. To the kernel it is a component like any other.
+// A component that takes the place of kube-apiserver in the simulation and
+// forwards each request to the real API server.
 
 import type { Effect, RealmEnd, Turn } from '@clusterwright/engine';
 import type { Input, Outcome } from '../../../engine/entry/client.ts';
@@ -9,21 +9,21 @@ type Served = Extract<Input, { readonly kind: 'serve' }>;
 
 export interface GatewayOptions {
   readonly address: string;
-  /** Makes the gateway's component say this, in a turn of its own. Resolves
-   *  when that is on its way. */
+  /** Emits effects from the gateway component, in a separate turn. Resolves
+   *  once they have been submitted. */
   readonly say: (effects: readonly Effect[]) => Promise<void>;
-  /** A message without an answer reached nobody. */
+  /** Called when a fire-and-forget request did not reach the server. */
   readonly unsent: (request: unknown) => void;
 }
 
-/** A kubelet's own time-outs are shorter. */
+/** An upper bound on a request. The kubelet's own timeouts are shorter. */
 const TIMEOUT_MS = 60_000;
 
 export class Gateway {
   readonly #options: GatewayOptions;
-  /** Requests and streams under way, by the kernel's number. */
+  /** In-flight requests and streams, by the kernel's request ID. */
   readonly #calls = new Map<number, AbortController>();
-  /** Of messages that nobody waits for. */
+  /** Aborts the in-flight fire-and-forget requests. */
   #sent = new AbortController();
   #sends = 0;
   #wire: Wire | undefined;
@@ -32,18 +32,18 @@ export class Gateway {
     this.#options = options;
   }
 
-  /** How many requests are under way. */
+  /** The number of requests in flight. */
   get underWay(): number {
     return this.#calls.size + this.#sends;
   }
 
-  /** From now on requests take this wire. */
+  /** Starts forwarding requests over this connection. */
   open(wire: Wire): void {
     this.#wire = wire;
     this.#sent = new AbortController();
   }
 
-  /** Gives up all that is under way. */
+  /** Stops forwarding and aborts all requests in flight. */
   close(): void {
     this.#wire = undefined;
     this.#sent.abort();
@@ -75,7 +75,7 @@ export class Gateway {
     }
   }
 
-  /** What `say` was given comes back as a request from outside. */
+  /** Emits the effects passed to `say`, which arrive as an external request. */
   #own({ id, request }: Served): readonly Effect[] {
     const effects = request as readonly Effect[];
     return [...effects, { kind: 'answer', id, value: null }];
@@ -114,13 +114,14 @@ export class Gateway {
     this.#sends += 1;
     const outcome = await wire.call(request, { timeoutMs: TIMEOUT_MS, signal });
     this.#sends -= 1;
-    // What the server itself refuses it has read.
+    // Only a transport error means that the request was lost. Any other error
+    // came from the server, which therefore received it.
     const isLost = !outcome.ok && 'kernel' in (outcome.error as object);
     if (isLost && !signal.aborted) this.#options.unsent(request);
   }
 }
 
-/** How the kernel names who asks by `Kernel.ask`. */
+/** The sender name that the kernel gives to requests made with `Kernel.ask`. */
 const OUTSIDE = 'outside';
 
 function answerOf(id: number, outcome: Outcome): Effect {

@@ -1,7 +1,7 @@
-// A watch that outlasts the server. While nobody answers it asks again and
-// again, from where it had come to, and the kubelet does not notice: its own
-// client would wait ever longer, and up to a minute after the server is back.
-// Upstream: the reflector of client-go, whose waits grow to 30 s.
+// A watch that survives an API server outage by retrying from its last
+// resourceVersion, without the kubelet noticing. The kubelet's own client would
+// back off, and could take up to a minute to reconnect afterward.
+// Upstream: the reflector of client-go, whose backoff grows to 30 s.
 
 import type { ApiObject, WatchEvent } from '@clusterwright/engine';
 import { fieldsOf } from '../../../engine/entry/client.ts';
@@ -18,9 +18,9 @@ export class LastingWatch {
   readonly #request: ApiRequest;
   readonly #listener: WatchListener;
   #version: string | undefined;
-  /** Whether the component believes it to be open. */
+  /** Whether the component has been told that the watch is open. */
   #isOpen = false;
-  /** Whether nobody answered the last time. */
+  /** Whether the server was unreachable on the last attempt. */
   #isAlone = false;
 
   constructor(request: ApiRequest, listener: WatchListener) {
@@ -29,7 +29,7 @@ export class LastingWatch {
     this.#version = request.options?.resourceVersion;
   }
 
-  /** As the wire's own `watch`, but for connections that fail. */
+  /** Works like `Wire.watch`, but retries when the connection fails. */
   async run(
     wire: Wire,
     patience: Patience,
@@ -63,7 +63,8 @@ export class LastingWatch {
       return await this.#listener.opened(
         this.#isOpen ? { ok: true, value: {} } : outcome);
     }
-    // What the server refuses now ends a watch that was open.
+    // The server rejected a retry. The component thinks that the watch is still
+    // open, so deliver the rejection as an ERROR event.
     if (outcome.ok || this.#isAlone) return;
     await this.#listener.deliver([{ type: 'ERROR', object: outcome.error }]);
   }
@@ -75,7 +76,7 @@ export class LastingWatch {
   }
 }
 
-/** Nobody answered, or no longer. */
+/** Whether an error means that the server is unreachable or disconnected. */
 function isAbsence(error: unknown): boolean {
   return 'kernel' in fieldsOf(error);
 }

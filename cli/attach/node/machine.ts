@@ -1,7 +1,6 @@
-// The machine below a kubelet that is attached: its container runtime, the
-// programs in its containers and a registry, all simulated, on a kernel whose
-// time is everybody's. The kubelet may end and begin anew; what runs in
-// containers goes on, as on a real machine.
+// The simulated machine under an attached kubelet: a container runtime, the
+// programs in its containers and a registry, all running in real time. As on a
+// real machine, containers keep running when the kubelet restarts.
 
 import type { Effect, JournalEntry, RealmEnd, Turn }
   from '@clusterwright/engine';
@@ -17,15 +16,15 @@ import { Gateway } from './gateway.ts';
 
 export interface MachineOptions {
   readonly node: NodeSpec;
-  /** Names its chance. */
+  /** The seed for the simulation's random numbers. */
   readonly seed: string;
   readonly clock: HostClock;
-  /** Told what happened to containers, in order. */
+  /** Called with each journal entry, such as a container start, in order. */
   readonly happened: (entry: JournalEntry) => void;
 }
 
 const GATEWAY = 'kube-apiserver';
-/** What was told is not needed any more. */
+/** Journal entries are reported as they happen, so keep only recent ones. */
 const RETENTION = { lastMs: 10_000 };
 
 export class Machine {
@@ -35,7 +34,7 @@ export class Machine {
   readonly #journal: Builder['kernel']['journal'];
   readonly #follower: Follower;
   readonly #gateway: Gateway;
-  /** The journal's entries before this one have been told. */
+  /** The index of the first journal entry that has not been reported yet. */
   #told = 0;
   #host: KubeletHost | undefined;
 
@@ -80,7 +79,7 @@ export class Machine {
     }
   }
 
-  /** One start of the kubelet; the one before has ended. */
+  /** Returns the host for a new kubelet run. The previous run must be over. */
   kubelet(options: HostOptions): Host {
     const name = this.#kubelet;
     const host: KubeletHost = new KubeletHost(options, {
@@ -98,7 +97,7 @@ export class Machine {
     return host;
   }
 
-  /** Power off: nothing of it runs again. */
+  /** Powers the machine off for good. */
   end(): void {
     this.#gateway.close();
     this.#follower.end();
@@ -116,7 +115,7 @@ export class Machine {
   }
 }
 
-/** What a start does to the machine. */
+/** Starts, gracefully stops or kills the kubelet on the simulated machine. */
 interface Power {
   readonly start: () => void;
   readonly stop: () => void;
@@ -124,7 +123,7 @@ interface Power {
 }
 
 class KubeletHost implements Host {
-  /** Settles once, and never rejects. */
+  /** Resolves when this kubelet run ends. Never rejects. */
   readonly ended: Promise<HostEnd>;
   readonly realm: RealmEnd;
   readonly #options: HostOptions;
@@ -132,7 +131,7 @@ class KubeletHost implements Host {
   readonly #timers = new Set<number>();
   #isOver = false;
   #settle!: (end: HostEnd) => void;
-  /** A turn under way is not waited for any longer. */
+  /** Stops waiting for the turn that is in progress. */
   #release!: (effects: readonly Effect[]) => void;
 
   constructor(options: HostOptions, power: Power) {
@@ -171,7 +170,7 @@ class KubeletHost implements Host {
     this.#settle(end);
   }
 
-  /** What the kernel does not do for whoever looks on. */
+  /** Reports a turn's logs, errors and exit, and enforces the timer limit. */
   #hear({ input }: Turn, effects: readonly Effect[]): void {
     const { observer } = this.#options;
     if (input.kind === 'timer') this.#timers.delete(input.id);

@@ -1,5 +1,5 @@
-// The Node of a kubelet that is attached, as the cluster is to see it. Nothing
-// may come here by accident, and nobody may be sent here.
+// Builds the Node object that an attached kubelet registers in a real cluster.
+// No Pod may be scheduled on it by accident, and no traffic routed to it.
 // Upstream: the taint and the label `type` of virtual-kubelet, which many
 // DaemonSets of managed clusters know.
 
@@ -7,26 +7,27 @@ import { fieldsOf } from '../../../engine/entry/client.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The label and the taint have one name and one value. */
+/** The key of both the label and the taint, which also share their value. */
 const PROVIDER = 'virtual-kubelet.io/provider';
 const OURS = 'clusterwright';
 
 export const TAINT = { key: PROVIDER, value: OURS, effect: 'NoSchedule' };
-/** 'virtual-kubelet.io/provider=clusterwright:NoSchedule' */
+/** The taint in kubectl's `key=value:effect` notation. */
 export const TAINT_TEXT = `${PROVIDER}=${OURS}:NoSchedule`;
 
-/** A kubelet's usual labels are missing. DaemonSets tolerate every taint, and
- *  nearly all choose nodes by kubernetes.io/os. Pods that are to be spread
- *  over kubernetes.io/hostname would wait for one of them to be here. */
+/** The usual kubelet labels are left out on purpose. DaemonSets tolerate every
+ *  taint, but nearly all select on kubernetes.io/os. With
+ *  kubernetes.io/hostname, topology spread would wait for a Pod on this
+ *  node. */
 const LABELS = {
   'node.kubernetes.io/exclude-from-external-load-balancers': 'true',
   'type': 'virtual-kubelet',
   [PROVIDER]: OURS,
 };
 
-/** What a kubelet creates, with what attach wants to be true of it. It has no
- *  address, since the API server would look for a kubelet's port there, and
- *  no annotations, since one asks for volumes to be attached. */
+/** Rewrites the Node that a kubelet creates, adding the taint and labels. Drops
+ *  its addresses, where the API server would look for a kubelet port, and its
+ *  annotations, one of which enables volume attachment. */
 export function virtualNode(node: unknown): Fields {
   const { metadata, status, ...rest } = fieldsOf(node);
   const { nodeInfo } = fieldsOf(status);
@@ -41,7 +42,7 @@ export function virtualNode(node: unknown): Fields {
   };
 }
 
-/** Whether an attached kubelet made it. */
+/** Whether a Node was created by an attached kubelet. */
 export function isVirtual(node: unknown): boolean {
   const { labels } = fieldsOf(fieldsOf(node)['metadata']);
   return fieldsOf(labels)[PROVIDER] === OURS;
@@ -49,14 +50,14 @@ export function isVirtual(node: unknown): boolean {
 
 const ADDRESSES = ['hostIP', 'hostIPs', 'podIP', 'podIPs'];
 
-/** A Pod's status without the addresses that its simulated machine gave it:
- *  Services would send requests there. */
+/** Removes the simulated IP addresses from a Pod status patch, because Services
+ *  would otherwise route real traffic to them. */
 export function withoutAddresses(patch: unknown): Fields {
   const { status, ...rest } = fieldsOf(patch);
   return { ...rest, status: without(status, ADDRESSES) };
 }
 
-/** Whether nothing is left of a patch that had addresses alone. */
+/** Whether a status patch is empty apart from the uid precondition. */
 export function saysNothing(patch: unknown): boolean {
   const { metadata, status, ...rest } = fieldsOf(patch);
   const more = { ...rest, ...fieldsOf(status), ...without(metadata, ['uid']) };
@@ -68,7 +69,7 @@ export function hasAddress(patch: unknown): boolean {
   return ADDRESSES.some((name) => name in status);
 }
 
-/** The other fields of what may have any form. */
+/** Returns the fields of an unvalidated value, except for the named ones. */
 export function without(value: unknown, names: readonly string[]): Fields {
   return Object.fromEntries(Object.entries(fieldsOf(value))
     .filter(([name]) => !names.includes(name)));

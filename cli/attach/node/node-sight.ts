@@ -1,5 +1,5 @@
-// What the cluster says of a kubelet's own node: whether it is there, and
-// which one it is. Somebody may delete it at any time.
+// Tracks whether the kubelet's Node exists in the cluster, and with which uid.
+// A user may delete the Node at any time.
 
 import type { ApiObject, WatchEvent } from '@clusterwright/engine';
 import { fieldsOf } from '../../../engine/entry/client.ts';
@@ -9,27 +9,28 @@ export class NodeSight {
   readonly #name: string;
   readonly #changed: (uid: string | undefined) => void;
   #uid: string | undefined;
-  /** Of the cluster, when the node was last seen. */
+  /** The resourceVersion at which the Node was last seen. */
   #version = 0;
 
-  /** `changed` is told the node's uid, and undefined when it has gone. */
+  /** `changed` receives the Node's uid, or undefined when it is deleted. */
   constructor(name: string, changed: (uid: string | undefined) => void) {
     this.#name = name;
     this.#changed = changed;
   }
 
-  /** What a request was answered. */
+  /** Records the response to a request. */
   answered({ resource, verb }: ApiRequest, value: unknown): void {
     if (resource !== 'nodes') return;
     if (verb !== 'list') return this.#see(value);
     const items = fieldsOf(value)['items'] as readonly unknown[];
     items.forEach((node) => this.#see(node));
-    // One that was asked for before the node was made may arrive later.
+    // Ignore an empty list that was requested before the Node was created but
+    // arrived afterward.
     const isNews = versionOf(value) > this.#version;
     if (items.length === 0 && isNews) this.#note(undefined);
   }
 
-  /** What a watch brought. */
+  /** Records events from a watch. */
   heard({ resource }: ApiRequest, items: readonly unknown[]): void {
     if (resource !== 'nodes') return;
     for (const { type, object } of items as readonly WatchEvent<ApiObject>[]) {
