@@ -1,7 +1,7 @@
-// One at a time: whoever attaches a file in the place of a component holds a
-// Lease of that place, renews it, and gives it back at the end.
-// Upstream: the Leases of kube-controller-manager and kube-scheduler, with
-// the same times.
+// Leader election for attach. A process that replaces a component acquires that
+// slot's Lease, renews it and releases it on exit, so only one runs at a time.
+// Upstream: the Leases of kube-controller-manager and kube-scheduler, with the
+// same durations.
 
 import {
   apiErrors, createContext, fieldsOf, humanDuration, LeaderElector, localRealm,
@@ -18,13 +18,13 @@ import type { LeaseName } from './rights.ts';
 import type { HostClock } from './wall-clock.ts';
 import { WallHost } from './wall-host.ts';
 
-/** Why a Lease is not ours yet. */
+/** The reason why a Lease has not been acquired yet. */
 export interface Hindrance {
-  /** 'a@lab is attached here' */
+  /** A message for the user, such as 'a@lab is attached here'. */
   readonly why: string;
-  /** Whether somebody else has it, or had it last. */
+  /** Whether another process holds the Lease, or was its last holder. */
   readonly isTaken: boolean;
-  /** How long it takes at most, if that is known. */
+  /** The longest possible wait, if known. */
   readonly seconds?: number;
 }
 
@@ -32,19 +32,21 @@ export interface OwnLeaseOptions {
   readonly connection: Connection;
   readonly clock: HostClock;
   readonly lease: LeaseName;
-  /** Unique, and tells other people who it is. */
+  /** The holderIdentity: unique, and recognizable to the cluster's other
+   *  users. */
   readonly identity: string;
-  /** The same may be told several times. */
+  /** Called while the Lease is unavailable. A reason may be repeated. */
   readonly waits: (hindrance: Hindrance) => void;
-  /** It is ours no longer. */
+  /** Called when the Lease is lost. */
   readonly lost: () => void;
 }
 
-/** A Lease of 15 s is free after that and one more look. */
+/** The longest wait for an abandoned Lease: its 15 s duration plus one
+ *  retry. */
 const FREE_SECONDS = 20;
 
 export class OwnLease {
-  /** Resolves once it is ours. */
+  /** Resolves once the Lease is acquired. */
   readonly held: Promise<void>;
   readonly #options: OwnLeaseOptions;
   readonly #host: WallHost;
@@ -66,7 +68,7 @@ export class OwnLease {
     this.#wire = new LeaseWire(new ApiWire({
       connection, slot, rights: leaseRights(lease), isDry: false,
       observer: this.#observer(), now: clock.now,
-      // Six requests in ten seconds need nobody to hold them back.
+      // No rate limit is needed for about six requests every ten seconds.
       turnstile: () => Promise.resolve(),
     }));
     this.#host = new WallHost({
@@ -77,19 +79,20 @@ export class OwnLease {
     this.#host.start();
   }
 
-  /** It goes when its owner goes; without one it stays. */
+  /** Sets the Lease's owner. Without one, it is never garbage collected. */
   belongTo(owner: Owner | undefined): Promise<void> {
     return this.#wire.belongTo(owner);
   }
 
-  /** Gives it back, so that nobody has to wait for its end. */
+  /** Releases the Lease, so that the next holder need not wait for it to
+   *  expire. */
   async release(): Promise<void> {
     this.#host.stop();
     await this.#host.ended;
     await this.#wire.release(this.#options.identity);
   }
 
-  /** At once: it runs out by itself. */
+  /** Stops renewing at once and lets the Lease expire. */
   abandon(): void {
     this.#host.end({ how: 'stopped' });
     this.#wire.end();
@@ -100,15 +103,15 @@ export class OwnLease {
     const elector = new LeaderElector(ctx, {
       lease: `${namespace}/${name}`, identity,
       onStartedLeading: () => this.#hold(),
-      // Whoever is told may end this realm, which is in a turn.
+      // Deferred, because the callback may kill this realm in mid-turn.
       onStoppedLeading: () => queueMicrotask(lost),
     });
     ctx.spawn('election', () => elector.run());
     ctx.onStop(() => elector.release());
   }
 
-  /** Tells who has the Lease, or that it cannot be had for another reason:
-   *  its namespace is not there, or its like are forbidden. */
+  /** Returns an observer that reports why the Lease is unavailable: another
+   *  holder, or an error such as a missing namespace or permission. */
   #observer(): WireObserver {
     const { lease: { namespace, name }, waits } = this.#options;
     return {
@@ -116,7 +119,7 @@ export class OwnLease {
       answered({ verb }, outcome) {
         if (outcome.ok) return;
         const { code, message } = fieldsOf(outcome.error);
-        // Others are quicker, or there is none yet.
+        // Expected: another candidate won, or the Lease does not exist yet.
         if (code === 409 || (code === 404 && verb === 'get')) return;
         const reason = textOf(message) ?? 'no reason given';
         const why = `the Lease ${namespace}/${name} cannot be had: ${reason}`;
@@ -125,8 +128,8 @@ export class OwnLease {
     };
   }
 
-  /** Clocks differ, and whoever was killed gave nothing back: only a renewal
-   *  that comes in proves that somebody is there. */
+  /** Reports another holder. Clocks differ and a killed process releases
+   *  nothing, so only an observed renewal proves that the holder is alive. */
   #see({ spec }: Lease): void {
     const { clock, identity, lease, waits } = this.#options;
     const { holderIdentity: holder = '', renewTime = '' } = spec;

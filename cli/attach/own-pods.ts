@@ -1,6 +1,7 @@
-// Limits for a scheduler that stands beside the cluster's own: it places Pods
-// that name it, and tells of them. What it does not look at, it must not place.
-// Upstream: no such net; each scheduler leaves others' Pods alone by itself.
+// Guards the writes of a scheduler that runs next to the cluster's own. It may
+// bind and report on only the Pods that name it, and may not bind Pods with
+// constraints that the exercises do not cover.
+// Upstream: no such guard; each scheduler ignores other schedulers' Pods.
 
 import type { v1 } from '@clusterwright/engine';
 import { fieldsOf, textOf } from '../../engine/entry/client.ts';
@@ -34,7 +35,7 @@ export class OwnPods implements Net {
       + 'exercise looks at');
   }
 
-  /** Events are about Pods that it may write to, or that are gone. */
+  /** Allows an Event if it is about this scheduler's Pod or a deleted Pod. */
   #toTell({ body }: ApiRequest): string | undefined {
     const { namespace, name } = fieldsOf(fieldsOf(body)['regarding']);
     const pod = this.#pods.get(`${textOf(namespace) ?? ''}/${String(name)}`);
@@ -48,8 +49,8 @@ export class OwnPods implements Net {
   }
 }
 
-/** Names what the cluster's own scheduler would have to see to: without it the
- *  Pod might never start. */
+/** Names a constraint of the Pod that only the cluster's own scheduler handles,
+ *  if any. Ignoring it could leave the Pod unable to start. */
 function needBeyond({ spec }: v1.Pod): string | undefined {
   const { volumes = [], affinity = {} } = spec;
   const isClaimed = volumes.some(({ persistentVolumeClaim, ephemeral }) =>

@@ -1,7 +1,7 @@
-// Limits for a ReplicaSet controller: it makes Pods for sets that have too few,
-// deletes those of sets that have too many, and changes who owns a Pod. A
-// mistake may cost a set some Pods, and nobody else one.
-// Upstream: no such net; the controller's role lets it delete every Pod.
+// Guards the writes of a ReplicaSet controller. It may create Pods for a
+// ReplicaSet with too few, delete Pods of one with too many, and change a Pod's
+// owner. A bug can cost a ReplicaSet some Pods, but affects no other workload.
+// Upstream: no such guard; the controller's role lets it delete every Pod.
 
 import { controllerOf, isActive, isTerminating } from '@clusterwright/engine';
 import type { appsv1, v1 } from '@clusterwright/engine';
@@ -9,14 +9,15 @@ import { fieldsOf, textOf } from '../../engine/entry/client.ts';
 import type { ApiRequest } from '../../engine/entry/client.ts';
 import type { Net } from './last-net.ts';
 
-/** Fields of a Pod's metadata that a patch may have. */
+/** The Pod metadata fields that a patch may contain. */
 const OWNERS = ['uid', 'resourceVersion', 'ownerReferences'];
 
 export class OwnSets implements Net {
-  /** Sets by their uid. */
+  /** ReplicaSets by uid. */
   readonly #sets = new Map<string, appsv1.ReplicaSet>();
   readonly #pods = new Map<string, v1.Pod>();
-  /** Uids of Pods whose delete was let through, until they are seen again. */
+  /** The uids of Pods whose delete was allowed but has not been observed
+   *  yet. */
   readonly #leaving = new Set<string>();
 
   see({ resource }: ApiRequest, object: unknown, isGone = false): void {
@@ -79,7 +80,8 @@ export class OwnSets implements Net {
   }
 }
 
-/** Refuses JSON patches, too, because they could change anything. */
+/** Blocks a patch that changes more than a Pod's owners. Also blocks JSON
+ *  patches, because they could change anything. */
 function toChangeMore({ body, patchType }: ApiRequest): string | undefined {
   const { metadata, ...more } = fieldsOf(body);
   const isMore = patchType === 'json' || Object.keys(more).some((name) =>

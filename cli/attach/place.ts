@@ -1,5 +1,5 @@
-// The place of a component in a cluster. One at a time stands there: whoever
-// holds its Lease. Who only looks on needs none.
+// Exclusive use of a component's slot in a real cluster, which belongs to the
+// holder of the slot's Lease. A process that only reads needs no Lease.
 
 import type { Connection } from './connection.ts';
 import type { Owner } from './lease-wire.ts';
@@ -12,9 +12,9 @@ export interface PlaceOptions {
   readonly connection: Connection;
   readonly clock: HostClock;
   readonly lease: LeaseName;
-  /** Without one no Lease is held. */
+  /** The holderIdentity. If undefined, no Lease is acquired. */
   readonly identity: string | undefined;
-  /** Somebody else may stand there from now on. */
+  /** Called when the Lease is lost and another process may take the slot. */
   readonly lost: () => void;
 }
 
@@ -22,19 +22,19 @@ export class Place {
   readonly #options: PlaceOptions;
   #lease: OwnLease | undefined;
   #isHeld = false;
-  /** Null: nothing may own the Lease. Undefined: whatever does. */
+  /** The Lease's owner. Null removes any owner, and undefined keeps it. */
   #owner: Owner | null | undefined;
 
   constructor(options: PlaceOptions) {
     this.#options = options;
   }
 
-  /** Whether nobody else can stand there. */
+  /** Whether this process has exclusive use of the slot. */
   get isHeld(): boolean {
     return this.#isHeld;
   }
 
-  /** Resolves once it is ours. `waits` is told what is in the way. */
+  /** Resolves once the Lease is acquired. `waits` receives each obstacle. */
   async take(waits: (hindrance: Hindrance) => void): Promise<void> {
     this.abandon();
     const { identity, lost, ...options } = this.#options;
@@ -53,24 +53,24 @@ export class Place {
     this.#lease = lease;
     if (this.#owner !== undefined) void this.belongTo(this.#owner);
     await lease.held;
-    // It may have been given up meanwhile.
+    // The Lease may have been abandoned during the wait.
     if (this.#lease === lease) this.#isHeld = true;
   }
 
-  /** The Lease goes when its owner does, if nobody gives it back. */
+  /** Sets the owner with which an unreleased Lease is garbage collected. */
   async belongTo(owner: Owner | null): Promise<void> {
     this.#owner = owner;
     await this.#lease?.belongTo(owner ?? undefined);
   }
 
-  /** At once: the Lease runs out by itself. */
+  /** Stops renewing at once and lets the Lease expire. */
   abandon(): void {
     this.#isHeld = false;
     this.#lease?.abandon();
     this.#lease = undefined;
   }
 
-  /** Resolves once the next one can stand there. */
+  /** Releases the Lease, and resolves once another process can acquire it. */
   async release(): Promise<void> {
     this.#isHeld = false;
     await this.#lease?.release();

@@ -1,4 +1,4 @@
-// What is said again and again is said once, and then how often it came.
+// Suppresses repeated messages and counts how often each was suppressed.
 
 import type { Micros } from '../../engine/entry/client.ts';
 
@@ -6,7 +6,7 @@ const KNOWN_MAX = 1_000;
 
 interface Known {
   readonly saidAt: Micros;
-  /** Since then. */
+  /** The number of times the message was suppressed since `saidAt`. */
   readonly more: number;
 }
 
@@ -14,13 +14,13 @@ export class Repeats {
   readonly #quiet: Micros;
   readonly #known = new Map<string, Known>();
 
-  /** So long nothing is said twice. */
+  /** `quiet` is how long a message is suppressed after it was printed. */
   constructor(quiet: Micros) {
     this.#quiet = quiet;
   }
 
-  /** How often it came without being said, if it is to be said; undefined
-   *  if it is to be kept back. */
+  /** Returns undefined if the message should be suppressed. Otherwise returns
+   *  how often it was suppressed since it was last printed. */
   count(text: string, now: Micros): number | undefined {
     const known = this.#known.get(text);
     if (known !== undefined && now - known.saidAt < this.#quiet) {

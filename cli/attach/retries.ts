@@ -1,25 +1,25 @@
-// Requests that are sent again, because the server asks for it.
-// Upstream: client-go/rest/with_retry.go, which also repeats reads after a
-// connection that broke. Here a component learns of that, as it does in the
-// course, and its informers try again by themselves.
+// Retries a request when the server responds with Retry-After.
+// Upstream: client-go/rest/with_retry.go, which also retries reads after a
+// broken connection. Here the component gets that error, as it does in the
+// course, and its informers retry by themselves.
 
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Patience } from './connection.ts';
 
 const RETRIES_MAX = 10;
 
-/** The head of an answer that was read, or of one that is still to be. */
+/** The status and headers of a response, whose body may still be unread. */
 interface Head {
   readonly code?: number;
   readonly statusCode?: number | undefined;
   readonly headers: Readonly<Record<string, string | string[] | undefined>>;
-  /** Lets go of what has not been read. */
+  /** Discards the unread body. */
   resume?(): unknown;
 }
 
-/** The first answer that asks for no retry, or the last one that there is time
- *  for. `patience` is for all attempts and the time between them. Rejects as
- *  `send` does. */
+/** Returns the first response that does not ask for a retry, or the last one if
+ *  time or retries run out. The timeout in `patience` covers all attempts and
+ *  the waits between them. Rejects if `send` does. */
 export async function withRetries<T extends Head>(
   patience: Patience,
   send: (patience: Patience) => Promise<T>,
@@ -37,7 +37,7 @@ export async function withRetries<T extends Head>(
   }
 }
 
-/** How long a server that is busy or failed wants to be left alone. */
+/** Returns the Retry-After seconds of a 429 or 5xx response, if present. */
 function secondsAsked(
   { code, statusCode = code ?? 0, headers }: Head,
 ): number | undefined {

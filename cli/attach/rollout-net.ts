@@ -1,5 +1,5 @@
-// Holds back steps of a rolling update that would take away the Pods which
-// serve a Deployment's users, whatever a learner's file asks for.
+// Blocks rolling update steps that would leave a Deployment with too few
+// available Pods, in case the learner's controller has a bug.
 // Upstream: the lower bound of pkg/controller/deployment/rolling.go.
 
 import type { appsv1 } from '@clusterwright/engine';
@@ -10,7 +10,7 @@ const REVISION = 'deployment.kubernetes.io/revision';
 const DESIRED = 'deployment.kubernetes.io/desired-replicas';
 
 export class RolloutNet {
-  /** Objects by 'namespace/name', as the server has last told of them. */
+  /** The last observed state of each object, by 'namespace/name'. */
   readonly #deployments = new Map<string, appsv1.Deployment>();
   readonly #sets = new Map<string, appsv1.ReplicaSet>();
 
@@ -23,7 +23,8 @@ export class RolloutNet {
     else known?.set(key, object as appsv1.Deployment & appsv1.ReplicaSet);
   }
 
-  /** Says why a ReplicaSet may not shrink to this size; undefined if it may. */
+  /** Returns the reason why a ReplicaSet may not scale down this far, if
+   *  any. */
   objection({ namespace = '', name = '', body }: ApiRequest) {
     const key = `${namespace}/${name}`;
     const set = this.#sets.get(key);
@@ -64,7 +65,8 @@ function noteOf(object: unknown, name: string): unknown {
   return fieldsOf(fieldsOf(fieldsOf(object)['metadata'])['annotations'])[name];
 }
 
-/** People want another number, and each set gets its share of the change. */
+/** Whether the write is due to the Deployment being scaled, which resizes each
+ *  of its ReplicaSets proportionally. */
 function isScaled(set: appsv1.ReplicaSet, body: unknown): boolean {
   return noteOf(set, DESIRED) !== noteOf(body, DESIRED);
 }

@@ -1,5 +1,6 @@
-// Stands between a component and the cluster: it lets no write pass that may
-// rest on an old state, or that the real component would never send.
+// Sits between an attached component and the real cluster, and blocks writes
+// that may be based on stale caches or that the real component would never
+// send.
 
 import type { ApiObject, WatchEvent } from '@clusterwright/engine';
 import { fieldsOf, MICROS_PER_MS } from '../../engine/entry/client.ts';
@@ -21,37 +22,38 @@ import type { Right } from './rights.ts';
 import type { HostClock } from './wall-clock.ts';
 import type { Wire } from './wall-host.ts';
 
-/** What the one who runs it gets to see, of writes above all. */
+/** Receives the events shown to the user, mostly about writes. */
 export interface SafeWireObserver extends WireObserver {
-  /** A write is about to leave. */
+  /** Called just before a write is sent. */
   sending(request: ApiRequest): void;
-  /** A write did not leave. */
+  /** Called when a write is blocked. */
   heldBack(request: ApiRequest, why: string): void;
-  /** Nor did this one, but whoever sent it goes on and tries again. */
+  /** Called when a write is blocked, but the component will retry it. */
   postponed(why: string): void;
 }
 
 export interface SafeWireOptions {
-  /** To the server. */
+  /** The connection to the API server. */
   readonly inner: Wire;
   readonly rights: readonly Right[];
   readonly freshness: Freshness;
   readonly clock: HostClock;
   readonly observer: SafeWireObserver;
-  /** Nobody writes who may not be alone there. */
+  /** Writes are allowed only while the slot's Lease is held. */
   readonly place: Pick<Place, 'isHeld'>;
-  /** So long a write that has to wait does so; by default for as long as
-   *  its request. */
+  /** The longest wait for a blocked write. Defaults to the request's
+   *  timeout. */
   readonly waitMs?: Millis | undefined;
-  /** By default the one for controllers. */
+  /** The write guard. Defaults to the one for controllers. */
   readonly net?: Net | undefined;
 }
 
 type Batch = readonly WatchEvent<ApiObject>[];
 
-/** A watch that ends sooner, and without a word, is as good as refused. */
+/** A watch that closes sooner than this, without any event, counts as
+ *  failed. */
 const SHORT_WATCH: Micros = 1_000_000;
-/** How often a write that waits looks whether it may go on. */
+/** How often a waiting write checks whether it can proceed. */
 const LOOK: Micros = 100_000;
 
 export class SafeWire implements Wire {
@@ -68,7 +70,7 @@ export class SafeWire implements Wire {
   async call(message: unknown, patience: Patience): Promise<Outcome> {
     const { inner, rights } = this.#options;
     const asked = readAsked(message);
-    // What may not be asked at all is refused with its own words.
+    // The inner wire rejects forbidden requests with its own message.
     if (asked === undefined || !isGranted(rights, asked.request)) {
       return await inner.call(message, patience);
     }
@@ -118,7 +120,7 @@ export class SafeWire implements Wire {
     });
     const isShort = openedAt !== undefined && isSilent
       && clock.now() - openedAt < SHORT_WATCH;
-    // Who is refused closes it, too, and has to list again.
+    // A client also closes a rejected watch, but then has to list again.
     const isDropped = patience.signal?.aborted === true && !isRefused;
     if (isDropped) freshness.dropped(request);
     else if (error !== undefined || isShort || isRefused) {
@@ -127,8 +129,8 @@ export class SafeWire implements Wire {
     return error;
   }
 
-  /** Fills a cache. A server that answers from its own memory may be behind
-   *  the one that was asked before, so it is asked for the latest. */
+  /** Sends a list that fills a cache. Drops resourceVersion=0, because one
+   *  server's watch cache may be older than what another already returned. */
   async #list(request: ApiRequest, patience: Patience): Promise<Outcome> {
     const { inner, freshness } = this.#options;
     const { resourceVersion, ...options } = request.options!;
@@ -141,9 +143,9 @@ export class SafeWire implements Wire {
     return outcome;
   }
 
-  /** A write that may rest on an old state fails as it would without a
-   *  server; but only once the caches are up to date again, so that whoever
-   *  tries again decides anew. */
+  /** Sends a write unless it is unsafe. A write that may be based on stale
+   *  state fails like a connection error, but only after the caches have caught
+   *  up, so that the retry is decided on fresh state. */
   async #write(
     request: ApiRequest,
     asked: unknown,
@@ -180,7 +182,8 @@ export class SafeWire implements Wire {
     return outcome;
   }
 
-  /** What a component is told, the net knows, too. */
+  /** Passes the objects in a response to the guard, so that it knows as much as
+   *  the component. */
   #see(request: ApiRequest, value: unknown, isHttp = false): void {
     const answer = fieldsOf(isHttp ? fieldsOf(value)['body'] : value);
     const { items } = answer;
@@ -188,21 +191,22 @@ export class SafeWire implements Wire {
     for (const object of objects) this.#net.see(request, object);
   }
 
-  /** Why a write that was decided now may be wrong. */
+  /** The reason why a write decided now may be unsafe, if there is one. */
   get #doubt(): string | undefined {
     const { freshness, place } = this.#options;
     return place.isHeld ? freshness.doubt : PLACE_LOST;
   }
 
-  /** Waits until each cache is filled and up to date. Gives why that did not
-   *  happen as long as the request has patience. */
+  /** Waits until every cache is filled and current. If the wait times out,
+   *  returns the reason. */
   #calm(patience: Patience): Promise<string | undefined> {
     const { freshness } = this.#options;
     return this.#wait(patience, () => this.#doubt ?? (freshness.isFilled
       ? undefined : 'the first lists have not arrived'));
   }
 
-  /** Waits until nobody else can stand here; else as `#calm`. */
+  /** Waits until the slot's Lease is held. If that fails, returns the
+   *  reason. */
   #alone(patience: Patience): Promise<string | undefined> {
     const { freshness, place } = this.#options;
     return this.#wait(patience, () => (freshness.isLost
@@ -229,8 +233,8 @@ export class SafeWire implements Wire {
 
 const PLACE_LOST = 'the Lease of this place ran out';
 
-/** An Event tells what was, and a kubelet's Lease that it is there. Neither
- *  rests on what is known of others. */
+/** Whether a write is an Event or a kubelet's heartbeat Lease. Neither depends
+ *  on cached state, so stale caches do not block them. */
 function isNote({ resource }: ApiRequest): boolean {
   return resource === 'events' || resource === 'leases';
 }

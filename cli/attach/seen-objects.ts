@@ -1,18 +1,18 @@
-// Objects as the server last told of them, and how they were when a write to
-// them was sent. A watch often brings what a write has stored before the
-// write's own answer does.
+// Remembers each object's last observed state and its state before each pending
+// write. A watch often delivers a write's result before the response does.
 
 import { fieldsOf } from '../../engine/entry/client.ts';
 import type { ApiObject } from '@clusterwright/engine';
 
-/** Objects that are remembered. */
+/** The maximum number of objects to remember. */
 const SEEN_MAX = 20_000;
 
-/** A write that has no answer yet. */
+/** A write that is waiting for its response. */
 interface Sent {
-  /** 'patch status' */
+  /** The verb and subresource, such as 'patch status'. */
   readonly what: string;
-  /** The object when it was sent, if it was known, and each state since. */
+  /** The object's state when the write was sent, if known, and each one
+   *  since. */
   readonly states: ApiObject[];
   readonly wasKnown: boolean;
 }
@@ -36,8 +36,8 @@ export class SeenObjects {
     else others.push(sent);
   }
 
-  /** The state that a write was made on; undefined if it is not known.
-   *  `stored` is the version that the write made, if it made one. */
+  /** Returns the object's state just before the write, if known. `stored` is
+   *  the resourceVersion that the write produced, if any. */
   answered(
     name: string,
     what: string,
@@ -50,7 +50,7 @@ export class SeenObjects {
     else all.splice(all.indexOf(sent), 1);
     const { states, wasKnown } = sent;
     const at = states.findIndex((state) => versionOf(state) === stored);
-    // Nothing changed if it had this version when the write was sent.
+    // The write was a no-op if the object already had this version.
     if (at === 0 && wasKnown) return states[0];
     return at < 0 ? states.at(-1) : states[at - 1];
   }

@@ -1,20 +1,20 @@
-// What answers where a kubeconfig says that a server is, and is none: a page to
-// log in at, a web site, a proxy. Every API server tells its version in JSON,
-// or refuses to with a Status.
+// Detects that a kubeconfig's address is not an API server but, say, a login
+// page, a website or a proxy. An API server always answers /version with its
+// version as JSON or with a Status error.
 
 import { fieldsOf, textOf } from '../../engine/entry/client.ts';
 import { parsedJson } from '../json.ts';
 import type { Answer } from './connection.ts';
 import { plainText } from './plain-text.ts';
 
-/** Says who gave this answer to `/version`; undefined: an API server may have.
- *  Goes on from the server's address. */
+/** Describes what sent this response to `/version`, as a phrase to follow the
+ *  server's address. Returns undefined if it could be an API server. */
 export function strangerText(answer: Answer): string | undefined {
   const { code, text } = answer;
   const { kind, gitVersion } = fieldsOf(parsedJson(text));
   if (kind === 'Status' || textOf(gitVersion) !== undefined) return undefined;
-  // Many things in front of a server say these two for it, and so does a server
-  // that is busy.
+  // A 401 or 429 often comes from a proxy in front of a real API server, or
+  // from a busy server.
   const isPage = /^\s*<(?:!doctype|html|\?xml)/i.test(text);
   if ((code === 401 || code === 429) && !isPage) return undefined;
   const what = code >= 500
@@ -27,7 +27,7 @@ const WORDS_LENGTH_MAX = 80;
 function said({ code, headers, text }: Answer, isPage: boolean): string {
   const { location } = headers;
   if (code >= 300 && code < 400 && typeof location === 'string') {
-    // What follows may be a secret.
+    // Omit the query and fragment, which may contain a secret.
     return `it sends you on to ${quoted(location.replace(/[?#].*/s, ''))}`;
   }
   const title = /<title[^>]*>([^<]*)/i.exec(text)?.[1]?.trim() ?? '';

@@ -1,8 +1,8 @@
-// Keeps a component at work in a real cluster. What it knows may become too
-// old, because the server was away or this machine slept. Then it is ended
-// and begins anew with empty caches, once the server answers. All the while it
-// holds the Lease of its place. A kubelet goes on without a server.
-// Upstream: a controller manager ends itself, and the kubelet starts it again.
+// Keeps a component running in a real cluster while holding its slot's Lease.
+// If its caches go stale, because the API server was down or this machine was
+// suspended, the component is restarted with empty caches once the server
+// responds. A kubelet keeps running through a server outage.
+// Upstream: a controller manager exits, and the kubelet restarts it.
 
 import type { RealmEnd } from '@clusterwright/engine';
 import { Backoff, createRandom, MICROS_PER_MS }
@@ -35,46 +35,48 @@ export interface SupervisorOptions {
   readonly clock: HostClock;
   readonly report: Report;
   readonly isDry: boolean;
-  /** Who holds the Lease of the slot. Without one none is held, as whoever
-   *  writes nothing needs none. */
+  /** The holderIdentity for the slot's Lease. If undefined, no Lease is
+   *  acquired, since a component that writes nothing does not need one. */
   readonly identity?: string | undefined;
-  /** A fresh realm of the file, and what it is told at its start. */
+  /** Factories for a fresh realm of the learner's file and its startup data. */
   readonly realm: () => RealmEnd;
   readonly boot: () => Boot;
 }
 
-/** How often a server that is away is asked whether it is back. */
+/** How often an unreachable server is polled. */
 const ASK_MS: Millis = 2_000;
 const ASK_TIMEOUT_MS: Millis = 5_000;
-/** Before each new start. A server that has just come back may not know its
- *  roles yet, and one that refuses a watch for good is asked ever less. */
+/** The backoff before each restart. A server that has just come back may not
+ *  have loaded its roles yet, and one that keeps rejecting a watch should be
+ *  retried less and less often. */
 const PAUSES = {
   baseMs: 1_000, capMs: 60_000, jitter: 0, resetAfterMs: 120_000,
 };
 
-/** So long the Lease is sought once more at the end. */
+/** How long to try to reacquire a lost Lease during shutdown. */
 const REGAIN_MS: Millis = 5_000;
 
-/** A kubelet has more to do than to wait for a write, and tries again. */
+/** The longest wait for a kubelet's blocked write. It is short because a
+ *  kubelet has other work to do and retries anyway. */
 const NODE_WAIT_MS: Millis = 2_000;
 
 const STOPPED: End = { how: 'stopped' };
 const DEAF: Loss = { kind: 'deaf' };
 
 export class Supervisor {
-  /** Settles once, and never rejects. */
+  /** Resolves when the component has exited for good. Never rejects. */
   readonly ended: Promise<End>;
   readonly #options: SupervisorOptions;
   readonly #pauses = new Backoff(PAUSES, createRandom(''));
-  /** Ends what is waited for between two starts. */
+  /** Aborts any wait between two runs of the component. */
   readonly #waits = new AbortController();
   readonly #stopped: Promise<void>;
-  /** Of a kubelet. */
+  /** The virtual node, if the component is a kubelet. */
   readonly #node: VirtualNode | undefined;
   readonly #place: Place;
   #host: Host | undefined;
   #left: Promise<void> | undefined;
-  /** Ends the component that is at work, since it may not go on. */
+  /** Kills the running component because its caches or its Lease are lost. */
   #lose: (loss: Loss) => void = () => {};
   #settle!: (end: End) => void;
 
@@ -103,13 +105,13 @@ export class Supervisor {
       this.#settle({ how: 'broken', message: error.message }));
   }
 
-  /** As SIGTERM: the component's `onStop` runs, then it has ended. */
+  /** Stops gracefully, like SIGTERM: the component's `onStop` runs first. */
   stop(): void {
     this.#waits.abort();
     this.#host?.stop();
   }
 
-  /** At once: nothing of it runs again, and nothing is waited for. */
+  /** Kills the component at once, without running its `onStop`. */
   end(end: End): void {
     this.#waits.abort();
     this.#host?.end(end);
@@ -119,7 +121,7 @@ export class Supervisor {
     });
   }
 
-  /** Takes back what a kubelet would leave behind. */
+  /** Removes a kubelet's virtual node, at most once. */
   #leave(): Promise<void> {
     this.#left ??= this.#removeNode();
     return this.#left;
@@ -130,7 +132,7 @@ export class Supervisor {
     if (node?.isOn !== true) return;
     node.switchOff();
     const place = this.#place;
-    // Somebody else may have gone on with it meanwhile.
+    // Reacquire the Lease first: another process may have taken over the node.
     if (!place.isHeld) {
       let stopClock = (): void => {};
       const isLate = new Promise<void>((resolve) => {
@@ -141,7 +143,7 @@ export class Supervisor {
       stopClock();
     }
     if (!place.isHeld) return node.leave();
-    // The Lease has to outlast the node.
+    // Remove the Lease's owner, so that it is not deleted with the Node.
     await place.belongTo(null);
     await node.remove();
   }
@@ -150,7 +152,7 @@ export class Supervisor {
     return this.#waits.signal.aborted;
   }
 
-  /** From one start to the next. */
+  /** Runs the component, restarting it until it exits or is stopped. */
   async #run(): Promise<End> {
     for (;;) {
       await this.#takePlace();
@@ -172,8 +174,7 @@ export class Supervisor {
     return end;
   }
 
-  /** One component, from its start to its end or to the loss of what it
-   *  knew. */
+  /** Runs the component once, until it exits or has to be restarted. */
   async #live(): Promise<End | Loss> {
     const { clock, realm, boot, report } = this.#options;
     let loss: Loss | undefined;
@@ -192,16 +193,16 @@ export class Supervisor {
     host.start();
     const end = await host.ended;
     this.#host = undefined;
-    // A machine that slept may have ended it by a time-out.
+    // Check now, since a suspend may have made the component time out.
     const { doubt } = freshness;
     freshness.stop();
     if (this.#isStopping) return end.how === 'outdated' ? STOPPED : end;
     if (loss !== undefined || end.how === 'outdated') return loss ?? DEAF;
-    // Without a server a component may fail that is right.
+    // Even a correct component may fail while the server is unreachable.
     return end.how === 'failed' && doubt !== undefined ? DEAF : end;
   }
 
-  /** Until it is ours, or nothing is waited for any more. */
+  /** Waits until the slot's Lease is acquired or the supervisor is stopped. */
   async #takePlace(): Promise<void> {
     const { choice, report } = this.#options;
     const said = new Set<string>();
@@ -219,8 +220,9 @@ export class Supervisor {
     }
   }
 
-  /** Its Lease could not be renewed. A kubelet goes on, without a write, until
-   *  it has the place again or sees somebody else there. */
+  /** Handles a failed Lease renewal. A controller is restarted. A kubelet keeps
+   *  running without writing, until it regains the Lease or sees another
+   *  holder. */
   #displaced(): void {
     const replaced: Loss = { kind: 'replaced' };
     if (this.#node === undefined) return this.#lose(replaced);
@@ -251,7 +253,7 @@ export class Supervisor {
 
   // ---- between two starts ----
 
-  /** Unable: it does, but lets nobody in any more. */
+  /** Waits until the server responds. Throws `Unable` if the login fails. */
   async #serverAnswers(): Promise<void> {
     const { connection } = this.#options;
     const { signal } = this.#waits;

@@ -1,5 +1,5 @@
-// The wire of an attached kubelet. It says some things otherwise than the
-// kubelet does, because its machine is simulated and the cluster is not.
+// The API connection of an attached kubelet. It rewrites some of the kubelet's
+// requests, because its machine is simulated and the cluster is real.
 
 import { fieldsOf } from '../../../engine/entry/client.ts';
 import type { ApiRequest, Outcome } from '../../../engine/entry/client.ts';
@@ -22,7 +22,7 @@ export interface NodeWireOptions {
 export class NodeWire implements Wire {
   readonly #options: NodeWireOptions;
   readonly #inner: Wire;
-  /** Of a dry run: what would be there if it had been stored, by resource. */
+  /** In a dry run, the objects that would have been stored, by resource. */
   readonly #drafts: Map<string, unknown> | undefined;
 
   constructor(options: NodeWireOptions) {
@@ -40,7 +40,7 @@ export class NodeWire implements Wire {
     const own = certificateIn(request) ?? this.#drafted(request);
     if (own !== undefined) return { ok: true, value: own };
     const api = { ...request, ...bodyOf(request) };
-    // Whoever writes a status does not look at the answer.
+    // Skip a patch that is now empty. The kubelet ignores the response anyway.
     if (isPodStatus(api) && saysNothing(api.body)) {
       return { ok: true, value: api.body };
     }
@@ -78,13 +78,13 @@ export class NodeWire implements Wire {
     }
     await listener.opened({ ok: true, value: {} });
     const { signal } = patience;
-    // It never changes.
+    // The stub ConfigMap never changes, so stay silent until the watch closes.
     return await new Promise((over) => {
       signal?.addEventListener('abort', () => over(undefined), { once: true });
     });
   }
 
-  /** The kubelet's node and Lease, which a dry run does not store. */
+  /** In a dry run, serves the kubelet's Node and Lease from memory. */
   #drafted({ verb, resource, body }: ApiRequest): unknown {
     const draft = this.#drafts?.get(resource);
     if (draft === undefined || resource === 'events') return undefined;
@@ -111,8 +111,8 @@ function isPodStatus({ verb, resource, subresource }: ApiRequest): boolean {
   return verb === 'patch' && resource === 'pods' && subresource === 'status';
 }
 
-/** Each Pod has a file with the certificate of its cluster. Programs that are
- *  simulated trust nobody by it, so nobody needs the right to read it. */
+/** The ConfigMap with the cluster's CA, which every Pod mounts. Simulated
+ *  programs do not use it, so it is stubbed and needs no read permission. */
 const CERTIFICATE = 'kube-root-ca.crt';
 
 function isOfCertificate({ name, options = {} }: ApiRequest): boolean {

@@ -1,7 +1,7 @@
-// What a kubelet may write: its own node's status, its own Lease, and the
-// Pods that are bound to its node. A mistake may spoil these, and no others.
-// Upstream: the admission plugin NodeRestriction, which knows a kubelet by its
-// certificate. Here whoever runs the file has rights of its own.
+// Restricts a kubelet's writes to its own Node's status, its own Lease and the
+// Pods bound to its node, so that a bug cannot damage anything else.
+// Upstream: the admission plugin NodeRestriction, which identifies a kubelet by
+// its certificate. Here the kubelet runs with the user's own permissions.
 
 import type { v1 } from '@clusterwright/engine';
 import { fieldsOf, textOf } from '../../../engine/entry/client.ts';
@@ -11,10 +11,9 @@ import { hasAddress, isVirtual, without } from './node-object.ts';
 
 export class OwnNode implements Net {
   readonly #name: string;
-  /** Whether the node of that name is one that attach made, as far as it was
-   *  seen. */
+  /** False if the Node with this name was last seen without attach's label. */
   #isOurs = true;
-  /** Uids of the Pods that are bound to it. */
+  /** The uids of the Pods bound to this node, by 'namespace/name'. */
   readonly #pods = new Map<string, string>();
 
   constructor(name: string) {
@@ -49,7 +48,8 @@ export class OwnNode implements Net {
     }
   }
 
-  /** A patch of a status may change labels, too. */
+  /** Blocks a status patch that also changes other fields, such as labels, or
+   *  that sets a Pod's IP address. */
   #toChangeMore({ verb, body, patchType }: ApiRequest): string | undefined {
     if (verb !== 'patch') return undefined;
     const { metadata } = fieldsOf(body);
@@ -63,7 +63,8 @@ export class OwnNode implements Net {
       : undefined;
   }
 
-  /** The uid makes sure that the server means the same Pod. */
+  /** Allows a write only to a Pod on this node. The request must carry the
+   *  Pod's uid, so that it cannot affect another Pod with the same name. */
   #toTouch(request: ApiRequest): string | undefined {
     const { namespace = '', name = '', verb, body, options = {} } = request;
     const uid = verb === 'delete' ? options.preconditions?.uid

@@ -1,5 +1,5 @@
-// Takes a virtual node back: its Lease, the node, and the Pods that were bound
-// to it, which nobody runs any more.
+// Removes a virtual node from the cluster: its Lease, the Node, and the Pods
+// bound to it, which no kubelet runs anymore.
 
 import { fieldsOf, textOf } from '../../../engine/entry/client.ts';
 import type { ApiRequest, Outcome } from '../../../engine/entry/client.ts';
@@ -8,7 +8,7 @@ import type { LeaseName } from '../rights.ts';
 import type { Wire } from '../wall-host.ts';
 import { isVirtual } from './node-object.ts';
 
-/** So long a person waits at the end. */
+/** The time limit for the whole cleanup, since the user is waiting to exit. */
 const TIME_MS = 10_000;
 
 const CORE = { group: '', version: 'v1' };
@@ -31,7 +31,7 @@ export class Removal {
     this.#patience = { timeoutMs: TIME_MS, signal };
   }
 
-  /** Whether nothing of it is left. */
+  /** Runs the cleanup, and returns whether everything was removed. */
   async run(): Promise<boolean> {
     const name = this.#name;
     const node = await this.#ask({ ...NODES, verb: 'get', name });
@@ -39,12 +39,12 @@ export class Removal {
     if (!node.ok && !isMissing(node)) return false;
     const isGone = await this.#remove({ ...LEASES, name })
       && await this.#remove({ ...NODES, name });
-    // A scheduler that has not heard of it may still bind a Pod.
+    // Delete Pods twice: a scheduler with a stale cache may still bind one.
     return isGone && await this.#removePods() && await this.#removePods();
   }
 
-  /** The Lease of its place, once it was given back. Whoever has it now keeps
-   *  it: then it is of another version. */
+  /** Deletes the slot's Lease after it was released. The resourceVersion
+   *  precondition protects the Lease if another process has acquired it. */
   async forget({ namespace, name }: LeaseName): Promise<void> {
     const place = { ...LEASES, namespace, name };
     const found = await this.#ask({ ...place, verb: 'get' });
@@ -73,7 +73,7 @@ export class Removal {
     return removed.every((isGone) => isGone);
   }
 
-  /** If it is there at all. */
+  /** Deletes an object if it exists, and returns whether it is gone. */
   async #remove(place: Omit<ApiRequest, 'verb'>): Promise<boolean> {
     const found = await this.#ask({ ...place, verb: 'get' });
     if (!found.ok) return isMissing(found);

@@ -1,6 +1,6 @@
-// A learner's kubelet in a real cluster: a node of its own, with a simulated
-// machine below it. What it makes there it takes back at its end.
-// Upstream: virtual-kubelet, whose nodes have other services behind them.
+// Runs a learner's kubelet in a real cluster, as a Node of its own backed by a
+// simulated machine. Everything that it creates is removed on exit.
+// Upstream: virtual-kubelet, whose nodes are backed by other services.
 
 import type { JournalEntry } from '@clusterwright/engine';
 import { ApiWire } from '../api-wire.ts';
@@ -23,7 +23,8 @@ export interface VirtualNodeOptions {
   readonly clock: HostClock;
   readonly report: Report;
   readonly isDry: boolean;
-  /** Told of the node that the cluster has, and when it has none any more. */
+  /** Called with the Node once it exists, and with undefined if it is
+   *  deleted. */
   readonly owns: (node: Owner | undefined) => void;
 }
 
@@ -35,7 +36,8 @@ export class VirtualNode {
     this.#options = options;
   }
 
-  /** One start of the kubelet. The first one switches its machine on. */
+  /** Returns the host for a new kubelet run. The first call boots the
+   *  machine. */
   host(options: HostOptions): Host {
     const { name, clock, report, isDry } = this.#options;
     this.#machine ??= new Machine({
@@ -50,7 +52,8 @@ export class VirtualNode {
     return this.#machine.kubelet({ ...options, wire });
   }
 
-  /** Each start makes the node if it is missing. */
+  /** Returns a tracker for the Node. A kubelet creates its Node only when it
+   *  starts, so the user is warned if the Node is deleted. */
   #sight(): NodeSight {
     const { name, report, owns } = this.#options;
     return new NodeSight(name, (uid) => {
@@ -62,24 +65,25 @@ export class VirtualNode {
     });
   }
 
-  /** Whether the cluster may know of it. */
+  /** Whether the machine is running, so that the Node may exist in the
+   *  cluster. */
   get isOn(): boolean {
     return this.#machine !== undefined;
   }
 
-  /** Nothing of it runs any more. */
+  /** Stops the simulated machine and everything on it. */
   switchOff(): void {
     this.#machine?.end();
     this.#machine = undefined;
   }
 
-  /** Takes back all that the cluster has of it. */
+  /** Deletes the Node, its Lease and its Pods from the cluster. */
   async remove(): Promise<void> {
     if (this.#options.isDry || await this.#removal().run()) return;
     this.leave();
   }
 
-  /** Says what has to be done by hand. */
+  /** Tells the user how to remove the Node by hand. */
   leave(): void {
     const { name, report, isDry } = this.#options;
     if (isDry) return;
@@ -87,7 +91,7 @@ export class VirtualNode {
       + `delete node ${name} removes it, and the cluster then its Pods`);
   }
 
-  /** Removes the Lease of its place, which was given back. */
+  /** Deletes the slot's Lease after it was released. */
   async forget(lease: LeaseName): Promise<void> {
     if (!this.#options.isDry) await this.#removal().forget(lease);
   }
@@ -102,7 +106,7 @@ export class VirtualNode {
   }
 }
 
-/** Steps of the runtime, and containers that ended. */
+/** Whether to show a journal entry: only CRI calls and container exits. */
 function isTold(entry: JournalEntry): boolean {
   return entry.kind === 'cri'
     || (entry.kind === 'process' && entry.what === 'exited');

@@ -1,5 +1,5 @@
-// Finds out who has sent a request: by a client certificate of the cluster's
-// authority, by the admin's token, or by a token that the engine will check.
+// Authenticates a request by a client certificate from the cluster's CA, by the
+// admin token, or by a bearer token that the engine will verify.
 // Upstream: apiserver/pkg/authentication/request/{x509,bearertoken,union}, in
 // the same order, as with --anonymous-auth=false.
 
@@ -13,10 +13,11 @@ const AUTHENTICATED = 'system:authenticated';
 const THE_ADMIN = { user: ADMIN, groups: [MASTERS, AUTHENTICATED] };
 const BEARER = /^bearer +(\S+)$/i;
 
-/** Holders of the certificates that connections have shown; null for none. */
+/** Caches the identity in each connection's client certificate, or null. */
 const holders = new WeakMap<TLSSocket, Credentials | null>();
 
-/** Returns whom the engine is to take the sender for. Throws a Refusal. */
+/** Returns the credentials to pass to the engine. Throws an HTTP error if
+ *  authentication fails. */
 export function authenticate(
   request: IncomingMessage,
   adminToken: string,
@@ -27,19 +28,20 @@ export function authenticate(
   if (other === undefined) return own;
   if (own.token !== undefined) return { ...other, token: own.token };
   if (isMaster(own)) return withEverybody(other);
-  // Certificates reach the engine as an impersonation, and it takes only one.
+  // A certificate's user already reaches the engine as an impersonation, and
+  // the engine supports only one level of it.
   throw new Refusal(403, 'Forbidden', `users "${other.user}" is forbidden: `
     + `User "${own.user}" cannot impersonate resource "users" in API group "" `
     + 'at the cluster scope');
 }
 
-/** Tells whether the sender may do everything, so that no role is asked. */
+/** Whether the client is in system:masters, which bypasses RBAC. */
 export function isMaster({ token, groups }: Credentials): boolean {
   return token === undefined && groups?.includes(MASTERS) === true;
 }
 
-/** Adds the group of all users, as upstream does for one who is impersonated.
- *  The engine adds it where no group is named. */
+/** Adds system:authenticated to an impersonated user's groups, as upstream
+ *  does. The engine only adds it when no group is given. */
 function withEverybody(user: Credentials): Credentials {
   const { groups = [AUTHENTICATED] } = user;
   return groups.some((group) => /^system:(un)?authenticated$/.test(group))
@@ -56,11 +58,12 @@ function holderOf(socket: TLSSocket): Credentials | null {
 }
 
 function subjectOf(socket: TLSSocket): Credentials | null {
-  // Node calls a resumed session authorized even if it had no certificate.
+  // Node reports a resumed TLS session as authorized even without a
+  // certificate.
   const { CN = [], O = [] } = socket.getPeerCertificate().subject ?? {};
   const user = [CN].flat().at(-1);
   if (!user) return null;
-  // Groups travel to the engine with commas between them.
+  // Groups are passed to the engine as a comma-separated list.
   const groups = [O].flat().filter((group) => !group.includes(','));
   return { user, groups: [...groups, AUTHENTICATED] };
 }

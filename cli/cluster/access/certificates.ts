@@ -1,5 +1,5 @@
-// Makes X.509 certificates. @peculiar/asn1-x509 encodes them, and node:crypto
-// makes their keys and signatures (ECDSA on P-256).
+// Issues X.509 certificates. @peculiar/asn1-x509 encodes them, and node:crypto
+// generates their keys and signatures (ECDSA on P-256).
 
 import {
   createHash, createPublicKey, generateKeyPairSync, randomBytes, sign,
@@ -10,7 +10,7 @@ import { isIP } from 'node:net';
 import { AsnConvert, OctetString } from '@peculiar/asn1-schema';
 import * as x509 from '@peculiar/asn1-x509';
 
-/** Certificate and its private key, both as PEM. */
+/** A certificate and its private key, both as PEM. */
 export interface KeyPair {
   readonly cert: string;
   readonly key: string;
@@ -21,7 +21,7 @@ const COMMON_NAME = '2.5.4.3';
 const ORGANIZATION = '2.5.4.10';
 const DAY_MS = 86_400_000;
 const LONG_DAYS = 3_650;
-/** Lifetime of a server's certificate: macOS takes none above 825 days. */
+/** The lifetime of a server certificate. macOS rejects more than 825 days. */
 const SERVER_DAYS = 365;
 
 export function newAuthority(): KeyPair {
@@ -34,7 +34,7 @@ export function newAuthority(): KeyPair {
   ]);
 }
 
-/** `hosts` are the names and addresses by which clients may reach it. */
+/** Issues a serving certificate for these host names and IP addresses. */
 export function serverCertificate(
   authority: KeyPair,
   hosts: readonly string[],
@@ -68,7 +68,7 @@ function usedFor(purpose: string): x509.Extension[] {
   ];
 }
 
-/** Makes a key and its certificate, which signs itself if no authority does. */
+/** Generates a key and its certificate, self-signed if no CA is given. */
 function issue(
   subject: x509.Name,
   days: number,
@@ -86,7 +86,7 @@ function issue(
     serialNumber: serialNumber(),
     signature,
     issuer: authority === undefined ? subject : subjectOf(authority.cert),
-    // Starting a day early spares clients whose clock is behind.
+    // Backdate by a day, for clients whose clock is behind.
     validity: new x509.Validity({
       notBefore: daysFromNow(-1), notAfter: daysFromNow(days),
     }),
@@ -105,7 +105,8 @@ function issue(
   return { cert: new X509Certificate(new Uint8Array(der)).toString(), key };
 }
 
-/** Names both keys as RFC 5280 asks; Python 3.13 refuses a chain without. */
+/** Returns the subject and authority key identifiers that RFC 5280 requires.
+ *  Python 3.13 rejects a chain without them. */
 function identifiers(own: KeyObject, signer: KeyObject): x509.Extension[] {
   const idOf = (key: KeyObject): Buffer => createHash('sha1')
     .update(new Uint8Array(infoOf(key).subjectPublicKey)).digest();
@@ -148,13 +149,13 @@ function infoOf(key: KeyObject): x509.SubjectPublicKeyInfo {
   return AsnConvert.parse(der, x509.SubjectPublicKeyInfo);
 }
 
-/** Begins with the byte 1, because DER wants a positive number without leading
- *  zeros. */
+/** Returns a random serial number. Its first byte is 1, because DER requires a
+ *  positive number without leading zeros. */
 function serialNumber(): ArrayBuffer {
   return Uint8Array.of(1, ...randomBytes(16)).buffer;
 }
 
-/** Whole seconds, as a certificate has them. */
+/** Rounds down to whole seconds, the precision of certificate dates. */
 function daysFromNow(days: number): Date {
   return new Date(Math.floor(Date.now() / 1000) * 1000 + days * DAY_MS);
 }

@@ -1,11 +1,11 @@
-// Keeps web pages away from a server on this machine. A page can make a browser
-// send requests here, under a name of its own that leads here (DNS rebinding),
-// and with a client certificate that the browser was given.
+// Rejects requests from web pages. A page can make the browser call this local
+// server under the page's own host name (DNS rebinding), using any client
+// certificate installed in the browser.
 
 import type { IncomingHttpHeaders } from 'node:http';
 
-/** Returns why a request may be a web page's, or undefined. `hosts` are the
- *  server's own names and addresses, in lower case. */
+/** Returns the reason if a request may come from a web page. `hosts` are the
+ *  server's own names and addresses, in lowercase. */
 export function whyForeign(
   headers: IncomingHttpHeaders,
   hosts: readonly string[],
@@ -13,7 +13,7 @@ export function whyForeign(
   const { host = '', origin, 'sec-fetch-site': site = 'none' } = headers;
   const name = host.toLowerCase().replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
   if (!hosts.includes(name)) return 'the Host header names another server';
-  // Python's WebSocket client names the server itself as its origin.
+  // Python's WebSocket client sends the server's own address as its Origin.
   const isOwn = origin === undefined
     || origin.replace(/^https?:\/\//, '') === host;
   return isOwn && (site === 'none' || site === 'same-origin')

@@ -1,5 +1,5 @@
-// Secrets of one cluster, the kubeconfig that hands them to its admin, and the
-// signer of its service accounts' tokens.
+// A cluster's keys and tokens, the admin kubeconfig built from them, and the
+// signer for service account tokens.
 
 import {
   createHash, createHmac, randomBytes, timingSafeEqual,
@@ -15,9 +15,9 @@ export const MASTERS = 'system:masters';
 export interface Secrets {
   readonly authority: KeyPair;
   readonly admin: KeyPair;
-  /** Bearer token that counts as the admin. */
+  /** A bearer token that authenticates as the admin. */
   readonly token: string;
-  /** Key that signs the tokens of service accounts. */
+  /** The key that signs service account tokens. */
   readonly signingKey: string;
 }
 
@@ -35,7 +35,7 @@ export function newKey(): string {
   return randomBytes(32).toString('base64url');
 }
 
-/** Compares in a time that says nothing of how much is alike. */
+/** Compares two secrets in constant time. */
 export function isSameSecret(a: string, b: string): boolean {
   const hash = (text: string): Buffer =>
     createHash('sha256').update(text).digest();
@@ -58,7 +58,7 @@ export const KUBECONFIG = 'kubeconfig';
 export const CREDENTIAL_FILES =
   [KUBECONFIG, 'token', 'ca.crt', 'ca.key'] as const;
 
-/** Gives the texts of the files that clients need, by name. */
+/** Returns the contents of the files that clients need, by file name. */
 export function credentialFiles(
   server: string,
   secrets: Secrets,

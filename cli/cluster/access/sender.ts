@@ -1,5 +1,5 @@
-// Asks the engine's API server in the name of whoever has sent a request, so
-// that the engine holds each question against that sender's roles.
+// Calls the engine's API server on behalf of an HTTP client, so that the engine
+// authorizes each request against that client's roles.
 
 import type {
   ApiRequest, HttpRequest, Millis, Outcome,
@@ -18,25 +18,25 @@ export class Sender {
     this.credentials = credentials;
   }
 
-  /** Makes a sender with other credentials at the same cluster. */
+  /** Returns a sender for the same cluster with different credentials. */
   as(credentials: Credentials): Sender {
     return new Sender(this.#gateway, credentials);
   }
 
-  /** Sends HTTP. Never rejects: a refusal is an answer with its code. */
+  /** Sends an HTTP request. Never rejects: errors become HTTP responses. */
   async http(request: HttpRequest): Promise<HttpResponse> {
     return responseOf(await this.#gateway.call(this.#message(request)));
   }
 
-  /** Sends a request taken apart, as exec and portforward need it. Never
-   *  rejects; `responseTo` makes an answer of a refusal. `timeoutMs` counts in
-   *  the cluster's time, and is a minute by default. */
+  /** Sends a parsed API request, as exec and portforward need. Never rejects;
+   *  `responseTo` turns an error into a response. `timeoutMs` is in cluster
+   *  time and defaults to one minute. */
   call(api: ApiRequest, timeoutMs?: Millis): Promise<Outcome> {
     return this.#gateway.call({ api, as: this.credentials },
       timeoutMs === undefined ? {} : { timeoutMs });
   }
 
-  /** Opens a watch, and returns what closes it. */
+  /** Opens a watch, and returns a function that closes it. */
   watch(request: HttpRequest, listener: Required<Listener>): () => void {
     return this.#gateway.open(this.#message(request), listener);
   }

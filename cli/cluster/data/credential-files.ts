@@ -1,4 +1,4 @@
-// Puts the files that clients need into a cluster's folder.
+// Writes the kubeconfig, token and CA files to a cluster's folder.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,8 +7,9 @@ import { credentialFiles, KUBECONFIG } from '../access/secrets.ts';
 import type { Secrets } from '../access/secrets.ts';
 import { inFolder, readIfThere, replaceFile } from './files.ts';
 
-/** Returns the kubeconfig's path. One that still leads to this server stays,
- *  because kubectl keeps a user's contexts and namespace in it. */
+/** Writes the files and returns the kubeconfig's path. Keeps a kubeconfig that
+ *  still points at this server, as it holds the user's contexts and
+ *  namespace. */
 export function writeCredentials(
   folder: string,
   url: string,
@@ -28,7 +29,7 @@ export function writeCredentials(
   return join(folder, KUBECONFIG);
 }
 
-/** Makes a folder for one run, which only its owner can read. It goes with
+/** Creates a temporary folder that only its owner can read. It is deleted by
  *  `remove`, or else when the process exits. */
 export function passingFolder(): { path: string; remove: () => void } {
   const path = inFolder(tmpdir(), () =>

@@ -1,12 +1,12 @@
-// Writes files so that a crash leaves the old one or the new one, and says in
-// one sentence what the disk has refused.
+// File operations for the data folder: atomic, crash-safe writes, and one-line
+// messages for disk errors.
 
 import fs from 'node:fs';
 import { dirname } from 'node:path';
 import { UsageError } from '../../terminal/arguments.ts';
 
 export const OWNER_ONLY = 0o600;
-/** Ending of a file that is still being written. */
+/** The suffix of a file that is still being written. */
 export const UNFINISHED = '.new';
 
 export function writeAll(fd: number, bytes: Uint8Array): void {
@@ -33,7 +33,7 @@ export function replaceFile(path: string, parts: Iterable<Uint8Array>): void {
   syncFolder(dirname(path));
 }
 
-/** Makes the names in a folder durable. Windows cannot open a folder. */
+/** Syncs a directory's entries to disk. Windows cannot open a directory. */
 export function syncFolder(path: string): void {
   if (process.platform === 'win32') return;
   const fd = fs.openSync(path, 'r');
@@ -54,8 +54,7 @@ export function readIfThere(path: string): Buffer | undefined {
   }
 }
 
-/** Runs work on the files of a folder. What the system refuses becomes a
- *  UsageError. */
+/** Runs file operations in a folder, turning system errors into UsageErrors. */
 export function inFolder<T>(folder: string, work: () => T): T {
   try {
     return work();

@@ -1,5 +1,5 @@
-// Folder in which a cluster keeps its secrets, its settings and its store,
-// for its owner alone.
+// The --data folder, where a cluster persists its secrets, settings and store.
+// Only its owner can access it.
 
 import fs from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -24,7 +24,7 @@ const OWNER_ONLY_FOLDER = 0o700;
 const OWN_NAMES = [
   SETTINGS, STORE, watermarkPath(STORE), LOCK, ...CREDENTIAL_FILES,
 ];
-/** Names that systems put into a folder that looks empty. */
+/** Entries that operating systems create in an otherwise empty folder. */
 const HARMLESS = ['lost+found', '.DS_Store'];
 
 const keyPair = z.object({ cert: z.string(), key: z.string() });
@@ -40,21 +40,22 @@ const settings = z.object({
   }),
 });
 
-/** Values that the next start takes over from this one. */
+/** The settings that persist across restarts. */
 export type Settings = z.infer<typeof settings>;
 
 export interface DataFolder {
   readonly path: string;
-  /** Undefined at the first start. */
+  /** The saved settings, or undefined on the first start. */
   readonly settings: Settings | undefined;
   readonly store: StoreFile;
-  /** Gives what the store held, once: nobody else keeps it in memory. */
+  /** Returns the saved store contents once, then drops them to free memory. */
   takeSaved(): Saved | undefined;
   keep(settings: Settings): void;
   close(): void;
 }
 
-/** Makes the folder if need be, and locks it. Throws a UsageError. */
+/** Creates the folder if needed and locks it. Throws a UsageError on
+ *  failure. */
 export function openFolder(
   given: string,
   options: Pick<LoadOptions, 'recover' | 'warn'> = {},
@@ -97,12 +98,13 @@ export function openFolder(
   }
 }
 
-/** Locks the folder. One of somebody else or a newer program stays as it is. */
+/** Locks the folder and returns the unlock function. Throws, changing nothing,
+ *  if it holds unrelated files or was written by a newer release. */
 function claim(path: string): () => void {
   const made = fs.mkdirSync(path, { recursive: true, mode: OWNER_ONLY_FOLDER });
   if (made !== undefined) syncFolder(dirname(path));
   const names = fs.readdirSync(path);
-  // Servers make the lock first, so files without one are somebody else's.
+  // A server creates the lock file first, so without it no file is ours.
   const own = names.includes(LOCK) ? OWN_NAMES : [];
   const stranger = names.find((name) => !HARMLESS.includes(name)
     && !(own.length > 0 && BACKUP_NAME.test(name))

@@ -1,5 +1,5 @@
 // Loads store.log at startup and checks that it still has every confirmed
-// write. A write is confirmed once a client may have heard of it.
+// write. A write is confirmed once a client may have seen it.
 
 import fs from 'node:fs';
 import { crc32 } from 'node:zlib';

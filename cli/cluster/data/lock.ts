@@ -1,6 +1,6 @@
-// Keeps a second server out of a folder. The lock is the operating system's, so
-// it ends with its process, however that ends. Node has no flock; SQLite, which
-// it brings along, takes such a lock on every platform.
+// Keeps a second server out of a data folder. The operating system releases the
+// lock however the process exits. Node has no flock, so this uses its built-in
+// SQLite, which takes such a lock on every platform.
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,10 +11,12 @@ import { OWNER_ONLY } from './files.ts';
 export const LOCK = 'lock';
 const SQLITE_BUSY = 5;
 
-/** Returns what gives the lock up. Throws a UsageError if another has it. */
+/** Locks the folder and returns the unlock function. Throws a UsageError if
+ *  another process holds the lock. */
 export function lock(folder: string): () => void {
   const path = join(folder, LOCK);
-  // Closing any descriptor of a file ends the locks that the process has on it.
+  // Do not reopen an existing file: closing any descriptor of a file releases
+  // the process's locks on it.
   if (!existsSync(path)) writeFileSync(path, '', { mode: OWNER_ONLY });
   const database = new DatabaseSync(path);
   try {

@@ -1,19 +1,19 @@
-// Format of store.log: lines of JSON, each behind its CRC-32. A head and a
-// line for each key say what the store held when the file was made; each later
-// line is one commit.
+// The format of store.log: JSON lines, each prefixed with its CRC-32. A header
+// and one line per key form a snapshot of the store, and each later line is one
+// commit.
 
 import { crc32 } from 'node:zlib';
 import type { KeyValue, Revision } from '../../../engine/entry/serving.ts';
 import { UsageError } from '../../terminal/arguments.ts';
 
-/** Version of everything in a data folder. */
+/** The format version of the whole data folder. */
 export const VERSION = 1;
 
 export interface Commit {
   readonly revision: Revision;
-  /** Date of the cluster, in ms since 1970. */
+  /** The cluster's clock, as Unix time in milliseconds. */
   readonly at: number;
-  /** Bytes of the file that were durable when this line was written. */
+  /** How many bytes of the file had been synced when this line was written. */
   readonly durable: number;
   readonly put: readonly KeyValue[];
   readonly deleted: readonly string[];
@@ -23,23 +23,23 @@ export interface Head {
   readonly version: number;
   readonly revision: Revision;
   readonly at: number;
-  /** Number of lines with a key each that follow. */
+  /** The number of snapshot lines that follow, one per key. */
   readonly keys: number;
 }
 
-/** Content of a store at one revision. */
+/** A snapshot of the store at one revision. */
 export interface Saved {
   readonly revision: Revision;
-  /** Date of the cluster then, in ms since 1970. */
+  /** The cluster's clock at that revision, as Unix time in milliseconds. */
   readonly at: number;
   readonly keys: readonly KeyValue[];
 }
 
 export interface Read {
   readonly saved: Saved;
-  /** Bytes of the head and its keys. */
+  /** The size in bytes of the header and the snapshot. */
   readonly base: number;
-  /** Bytes up to the end of the last whole commit. */
+  /** The offset in bytes of the end of the last complete commit. */
   readonly length: number;
 }
 
@@ -64,7 +64,7 @@ export function* linesOf({ revision, at, keys }: Saved): Generator<Buffer> {
   for (const each of keys) yield lineOf(each);
 }
 
-/** Throws a UsageError for a version that this program cannot read. */
+/** Throws a UsageError if the format version is newer than this release. */
 export function checkVersion(version: number, folder: string): void {
   if (version <= VERSION) return;
   throw new UsageError(`${folder} was written by a newer Clusterwright, in `
@@ -141,7 +141,8 @@ export class Lines {
     this.#bytes = bytes;
   }
 
-  /** Moves past a line. Returns undefined if it is not whole, or none. */
+  /** Parses the next line and moves past it. Returns undefined at the end of
+   *  the file, or if the line is incomplete or fails its checksum. */
   next<T>(): T | undefined {
     const start = this.at;
     const end = this.#bytes.indexOf(NEWLINE, start);

@@ -1,5 +1,5 @@
-// Keeps what the store commits in a file of the real disk, and writes that file
-// anew when most of it is the past.
+// Persists the store's commits in an append-only file on disk, and compacts the
+// file when most of it is obsolete.
 
 import fs from 'node:fs';
 import { dirname } from 'node:path';
@@ -13,31 +13,32 @@ import type { Commit, Saved } from './records.ts';
 import { advanceWatermark, revisionOnly, saveWatermark } from './watermark.ts';
 import type { Watermark } from './watermark.ts';
 
-/** Bytes of commits that a file may have besides as many as its keys had. */
+/** The log is compacted when it exceeds twice its snapshot plus this much. */
 const SLACK_BYTES = 16 * 1024 * 1024;
 
 export interface OpenOptions extends LoadOptions {
   readonly slackBytes?: number | undefined;
 }
 
-/** Methods throw a UsageError if the disk refuses. The end of the file is
- *  unknown then, so that nothing but `close` may follow. */
+/** The open log file. Methods throw a UsageError on a disk error, after which
+ *  the end of the file is unknown and only `close` may be called. */
 export class StoreFile {
   readonly #path: string;
   readonly #slackBytes: number;
   #fd: number;
-  /** Commits that the file lacks yet, oldest first. */
+  /** Commits not yet written to the file, oldest first. */
   #waiting: (readonly Change[])[] = [];
   #revision: number;
-  /** Sizes of the file: when it was made, now, and at its last sync. */
+  /** The file's size in bytes: after the snapshot, now, and at the last
+   *  sync. */
   #base: number;
   #length: number;
   #durable: number;
   /** CRC-32 of the whole file. */
   #checksum: number;
 
-  /** Makes the file if there never was one. `saved` is undefined if nothing was
-   *  ever committed to it. Throws a UsageError if confirmed writes are gone. */
+  /** Opens the log, creating it on the first start. `saved` is undefined if it
+   *  has no commits. Throws a UsageError if confirmed writes are missing. */
   static open(
     path: string,
     { slackBytes = SLACK_BYTES, ...options }: OpenOptions = {},
@@ -63,18 +64,20 @@ export class StoreFile {
     this.#durable = length;
     this.#checksum = checksum;
     this.#fd = fs.openSync(path, 'a');
-    // Clients are about to read what a killed process left in the page cache.
+    // Sync before clients read data that a killed process left in the page
+    // cache.
     fs.fdatasyncSync(this.#fd);
     saveWatermark(path, this.#watermark());
   }
 
-  /** Takes the changes of one revision. */
+  /** Queues the changes of one revision for the next `write`. */
   note(changes: readonly Change[]): void {
     this.#waiting.push(changes);
   }
 
-  /** Hands the system all commits, so that they outlive this process. `at` is
-   *  the cluster's date; `present` gives all that the store holds. */
+  /** Writes the queued commits without syncing, so that they survive a process
+   *  crash. `at` is the cluster's clock, and `present` returns a snapshot of
+   *  the store for compaction. */
   write(at: number, present: () => Omit<Saved, 'at'>): void {
     if (this.#waiting.length === 0) return;
     const commits = this.#waiting.splice(0);
@@ -89,7 +92,7 @@ export class StoreFile {
     })));
   }
 
-  /** Makes what was written outlive the machine's power. */
+  /** Syncs the written commits to disk, so that they survive a power loss. */
   sync(): void {
     if (this.#durable === this.#length) return;
     this.#onDisk(() => {
@@ -99,8 +102,8 @@ export class StoreFile {
     this.#durable = this.#length;
   }
 
-  /** Adds a line without changes, which has the last date and vouches for all
-   *  lines before it. */
+  /** Appends an empty commit that records the cluster's clock and marks all
+   *  earlier lines as durable. */
   seal(at: number): void {
     this.sync();
     this.#append([{
@@ -127,7 +130,7 @@ export class StoreFile {
     // A crash can leave either log, so the watermark must accept both.
     this.sync();
     saveWatermark(this.#path, revisionOnly(this.#revision));
-    // Windows replaces no file that is open.
+    // Windows cannot replace a file that is open.
     this.close();
     this.#checksum = 0;
     replaceFile(this.#path, this.#summed(linesOf(saved)));
