@@ -1,12 +1,12 @@
-// Stands in the cluster for everybody outside of it: a process on the control
-// plane's machine that sends their requests. It holds back what it hears until
-// `release`, so that no client learns of a write that the disk lacks.
+// Connects external clients to the simulated cluster, as a process on the
+// control plane machine that sends their requests. It buffers responses until
+// `release`, so that no client sees a write before it is on disk.
 
 import type { Effect } from '@clusterwright/engine';
 import type { Input, Millis, Outcome } from '../../engine/entry/client.ts';
 import type { Kernel } from '../../engine/entry/serving.ts';
 
-/** Hears one request. Only a stream that was opened gets more than `answer`. */
+/** Receives the response to a request. Only streams get `push` and `closed`. */
 export interface Listener {
   answer(outcome: Outcome): void;
   push?(items: readonly unknown[]): void;
@@ -14,13 +14,13 @@ export interface Listener {
 }
 
 export interface CallOptions {
-  /** Server that is asked; by default the API server. */
+  /** The destination. Defaults to the API server. */
   readonly to?: 'api' | 'store';
-  /** Limit in the cluster's time; by default a minute. */
+  /** The timeout in cluster time. Defaults to one minute. */
   readonly timeoutMs?: Millis;
 }
 
-/** Sender of all requests, as the journal names it. */
+/** The component name under which requests appear in the run's journal. */
 const NAME = 'client';
 const TIMEOUT_MS: Millis = 60_000;
 const NO_EFFECTS: readonly Effect[] = [];
@@ -32,14 +32,14 @@ export class Gateway {
   readonly #kernel: Kernel<object>;
   readonly #wake: () => void;
   readonly #listeners = new Map<number, Listener>();
-  /** Calls and closes that the kernel has not been given yet. */
+  /** Calls and stream closes not yet submitted to the simulation kernel. */
   #effects: Effect[] = [];
-  /** Inputs that no listener has been told yet. */
+  /** Responses and events not yet delivered to their listeners. */
   #heard: Input[] = [];
   #nextId = 1;
   #isOver = false;
 
-  /** `wake` asks whoever runs the kernel to call `enter` soon. */
+  /** `wake` asks the code that runs the kernel to call `enter` soon. */
   constructor(kernel: Kernel<object>, wake: () => void) {
     this.#kernel = kernel;
     this.#wake = wake;
@@ -52,14 +52,14 @@ export class Gateway {
     void kernel.start(NAME);
   }
 
-  /** Sends a request. Its promise never rejects. */
+  /** Sends a request. The promise never rejects. */
   call(request: unknown, options: CallOptions = {}): Promise<Outcome> {
     return new Promise((answer) => {
       this.#send(request, false, options, { answer });
     });
   }
 
-  /** Opens a stream, and returns what closes it. */
+  /** Opens a stream, and returns a function that closes it. */
   open(request: unknown, listener: Required<Listener>): () => void {
     const id = this.#send(request, true, {}, listener);
     return () => {
@@ -69,7 +69,7 @@ export class Gateway {
     };
   }
 
-  /** Hands the kernel all that waits. The kernel has to stand still. */
+  /** Submits the queued requests to the kernel, which must be idle. */
   enter(): void {
     if (this.#effects.length === 0) return;
     const kernel = this.#kernel;
@@ -80,14 +80,14 @@ export class Gateway {
     return this.#heard.length > 0;
   }
 
-  /** Tells the listeners what has come for them. */
+  /** Delivers the buffered responses and events to their listeners. */
   release(): void {
     const heard = this.#heard;
     this.#heard = [];
     for (const input of heard) this.#tell(input);
   }
 
-  /** Refuses what is under way and all that comes later. */
+  /** Fails all pending and future requests, and closes open streams. */
   end(): void {
     this.#isOver = true;
     this.#heard = [];

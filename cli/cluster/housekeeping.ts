@@ -1,6 +1,6 @@
-// Bounds what a cluster remembers. The engine forgets old revisions after five
-// minutes and Events after an hour, as upstream does, and a client that writes
-// as fast as it can fills any memory before that.
+// Limits the memory used by old revisions and Events. Like upstream, the engine
+// drops them after five minutes and one hour, but a client that writes at full
+// speed would exhaust memory before then.
 
 import type { EntryBody } from '@clusterwright/engine';
 import type { Micros } from '../../engine/entry/client.ts';
@@ -8,8 +8,8 @@ import { weigh } from '../../engine/entry/serving.ts';
 import type { Kernel, Revision } from '../../engine/entry/serving.ts';
 
 export interface Bounds {
-  /** Writes, or bytes of them, that make one span of history. The last whole
-   *  span and the one that has begun are kept. */
+  /** The number of writes, or their bytes, in one span of history. Only the
+   *  last complete span and the current one are kept. */
   readonly spanWrites: number;
   readonly spanBytes: number;
   readonly events: number;
@@ -19,8 +19,8 @@ export const BOUNDS: Bounds = {
   spanWrites: 10_000, spanBytes: 16 * 1024 * 1024, events: 10_000,
 };
 
-/** Age at which an Event is removed here. Its lease has ended by then, unless
- *  the Event is from before a restart and has none. */
+/** The age at which an Event is deleted here. Its etcd lease has normally
+ *  expired by then, but Events restored after a restart have no lease. */
 const EVENT_MICROS: Micros = 62 * 60 * 1_000_000;
 const EVENTS = ['events', 'events.events.k8s.io'];
 
@@ -29,19 +29,19 @@ type Stored = Extract<EntryBody, { readonly kind: 'stored' }>;
 interface KeptEvent {
   readonly resource: string;
   readonly rv: Revision;
-  /** Time at which it was written; undefined until the next `tidy`. */
+  /** When the Event was written. Undefined until the next `tidy`. */
   at: Micros | undefined;
 }
 
 export class Housekeeping {
   readonly #bounds: Bounds;
-  /** Events by their key, the one that was written longest ago first. */
+  /** Events by key, least recently written first. */
   readonly #events = new Map<string, KeptEvent>();
   #fresh: KeptEvent[] = [];
   #writes = 0;
   #bytes = 0;
   #revision: Revision = 0;
-  /** Last revision of the last whole span; 0 while there is none. */
+  /** The last revision of the last complete span, or 0 if there is none yet. */
   #spanEnd: Revision = 0;
 
   constructor(bounds: Bounds) {
@@ -51,7 +51,7 @@ export class Housekeeping {
   note({ resource, key, rv, before, after }: Stored): void {
     this.#revision = Math.max(this.#revision, rv);
     this.#writes += 1;
-    // History costs only the memory of what a write replaces.
+    // History only costs the memory of the object version that was replaced.
     if (before !== undefined) this.#bytes += weigh(before);
     if (!EVENTS.includes(resource)) return;
     this.#events.delete(key);
@@ -61,7 +61,7 @@ export class Housekeeping {
     this.#fresh.push(event);
   }
 
-  /** Drops what the cluster has too much of. The kernel has to stand still. */
+  /** Drops excess history and Events. The simulation kernel must be idle. */
   tidy(kernel: Kernel<object>): void {
     this.#dropHistory(kernel);
     for (const event of this.#fresh) event.at = kernel.now;
@@ -78,7 +78,7 @@ export class Housekeeping {
     const { spanWrites, spanBytes } = this.#bounds;
     if (this.#writes < spanWrites && this.#bytes < spanBytes) return;
     if (this.#spanEnd > 0) {
-      // Refusals mean that the store's own compaction has come further.
+      // An error only means that the store has already compacted further.
       const request = { forgetUpTo: this.#spanEnd };
       void kernel.ask('kube-apiserver', request, () => {});
     }
@@ -88,7 +88,8 @@ export class Housekeeping {
   }
 }
 
-/** Deletes an Event unless it was written again meanwhile. */
+/** Builds a transaction that deletes an Event unless it has since been
+ *  updated. */
 function removalOf(key: string, { resource, rv }: KeptEvent): object {
   const stored = `/registry/events/${key}`;
   return {

@@ -1,4 +1,5 @@
-// Loads a learner's file into its sandbox, for the slot of its exercise.
+// Loads a learner's solution into a sandbox, to replace the component that its
+// exercise is about.
 
 import type { RealmEnd, SlotFill } from '@clusterwright/engine';
 import { SubmissionError } from '@clusterwright/grader';
@@ -14,11 +15,11 @@ export interface Learner {
   readonly slot: string;
   readonly file: string;
   readonly fill: SlotFill;
-  /** Ends the sandbox's processes. */
+  /** Terminates the sandbox's processes. */
   close(): void;
 }
 
-/** Rejects with a UsageError if there is no such file, or it does not load. */
+/** Rejects with a UsageError if the file is missing or fails to load. */
 export async function loadLearner(
   name: string,
   given: string | undefined,
@@ -45,7 +46,8 @@ export async function loadLearner(
   return { slot: place.spec.slot, file, fill, close };
 }
 
-/** Makes a realm's fault the end of its component, and not of the cluster. */
+/** Wraps a realm so that an error in it fails its component, not the
+ *  cluster. */
 function contained(realm: RealmEnd): RealmEnd {
   return {
     async turn(turn) {

@@ -1,5 +1,5 @@
-// Runs a cluster by the clock, without any network: it starts from what a
-// folder has kept, and lets no answer out before the folder has its writes.
+// Runs a cluster in real time, independent of the HTTP layer. It restores its
+// state from the data folder, and responds only after writes are persisted.
 
 import { randomUUID } from 'node:crypto';
 import { BudgetExceeded } from '@clusterwright/engine';
@@ -27,17 +27,17 @@ export interface LiveOptions {
   readonly signer: TokenSigner;
   readonly bounds: Bounds;
   readonly folder: DataFolder | undefined;
-  /** Hears the journal's entries after the boot, but for requests and what
-   *  watches saw. They have no index and no cause. */
+  /** Receives each journal entry after startup, except for requests and watch
+   *  deliveries. The entries' `index` and `cause` are not set. */
   readonly heard: ((entry: JournalEntry) => void) | undefined;
-  /** Hears why the cluster cannot go on. It answers nobody any more. */
+  /** Called on a fatal error, after which the cluster serves no requests. */
   readonly failed: (error: unknown) => void;
 }
 
-/** Budgets with room for as many watches as the server takes. They still end a
- *  learner's component that keeps time from advancing. */
+/** Kernel budgets, raised to fit the maximum number of watches. They still stop
+ *  a learner's component that keeps time from advancing. */
 const LIMITS = { turnsPerInstant: 50_000, effectsPerTurn: 1_000_000 };
-/** Wait after which a component of the engine's that failed starts again. */
+/** The delay before a failed built-in component is restarted. */
 const RESTART_MICROS: Micros = 10_000_000;
 
 export class LiveCluster {
@@ -51,7 +51,8 @@ export class LiveCluster {
   #isBooted = false;
   #hasFailed = false;
 
-  /** Throws a UsageError for nodes or slots that cannot be meant. */
+  /** Boots the cluster. Throws a UsageError if `nodes` or `slots` is
+   *  invalid. */
   constructor(options: LiveOptions) {
     const { folder, speed } = options;
     const saved = folder?.takeSaved();
@@ -74,19 +75,20 @@ export class LiveCluster {
     });
   }
 
-  /** Time by which the cluster lags behind its clock. */
+  /** How far the simulation lags behind the time that it should have
+   *  reached. */
   get behind(): Micros {
     return this.#pacer.behind;
   }
 
-  /** Date of the cluster, in ms since 1970. */
+  /** The cluster's clock, as Unix time in milliseconds. */
   get date(): number {
     const { kernel } = this.cluster;
     const { wallOffset } = kernel.instance('etcd').machine;
     return Math.ceil((kernel.now + wallOffset) / 1000);
   }
 
-  /** Rejects with a UsageError if the disk refuses the last writes. */
+  /** Stops the cluster. Rejects with a UsageError if the final writes fail. */
   async end(): Promise<void> {
     await this.#pacer.end();
     this.gateway.end();
@@ -100,10 +102,11 @@ export class LiveCluster {
     const hasDns = Object.keys(slots).some((slot) => /^dns(\/|$)/.test(slot));
     const options: ClusterOptions = {
       nodes, slots, retention: 'off', limits: LIMITS,
-      // Chance makes the uids, so no start may have the seed of another.
+      // UIDs are derived from the seed, so every start needs a new one.
       seed: randomUUID(),
       epoch: new Date(Math.max(Date.now(), saved?.at ?? 0)).toISOString(),
-      // Booting warm would begin a minute before the epoch.
+      // A warm boot would start a minute before the epoch, so restores boot
+      // cold.
       boot: saved === undefined ? 'warm' : 'cold',
       dns: hasDns ? 'pods' : 'built-in',
     };
@@ -113,7 +116,7 @@ export class LiveCluster {
         heard: (actor, body) => this.#hear(actor, body),
       });
     } catch (error) {
-      // Plain Errors are how the engine refuses options.
+      // The engine reports invalid options as plain Errors.
       if (!(error instanceof Error) || error.name !== 'Error') throw error;
       throw new UsageError(error.message);
     }
@@ -136,7 +139,8 @@ export class LiveCluster {
     this.#file?.write(this.date, () => this.#store.present());
   }
 
-  /** Syncs once for all answers of a slice, and only if there are any. */
+  /** Persists the time slice's writes and releases its responses, with one
+   *  fsync for all of them, or none if there are no responses. */
   #confirm(): void {
     this.#write();
     if (!this.gateway.hasHeard) return;

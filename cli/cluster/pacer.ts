@@ -1,30 +1,31 @@
-// Runs a kernel at the pace of this machine's clock, or a multiple of it, in
-// slices between which Node serves its sockets. A cluster that cannot keep up
-// falls behind and goes on answering.
+// Runs the simulation kernel in real time, or a multiple of it, in short slices
+// so that Node can serve its sockets in between. A cluster that cannot keep up
+// falls behind, but stays responsive.
 
 import type { Micros } from '../../engine/entry/client.ts';
 import type { Kernel } from '../../engine/entry/serving.ts';
 
 export interface PacerOptions {
   readonly kernel: Kernel<object>;
-  /** Seconds of the cluster in one second of this machine. */
+  /** Simulated seconds per real second. */
   readonly speed: number;
-  /** Runs before each slice, while the kernel stands still. */
+  /** Runs before each time slice, while the kernel is idle. */
   readonly before: () => void;
-  /** Runs after each slice. */
+  /** Runs after each time slice. */
   readonly after: () => void;
-  /** Hears what a slice or a hook has thrown. The pacer goes on. */
+  /** Receives errors thrown by a slice or a hook. The pacer keeps running. */
   readonly failed: (error: unknown) => void;
 }
 
-/** Time by which the kernel may be ahead of the clock. One request is several
- *  messages, 50 µs apart, and a timer of Node's takes a millisecond. */
+/** How far the kernel may run ahead of the clock. One request takes several
+ *  messages 50 µs apart, while a Node timer takes at least a millisecond. */
 const AHEAD_MICROS: Micros = 3_000;
 const SLICE_MS = 4;
-/** Entries of the agenda between two looks at the clock. */
+/** How many scheduled events run between two checks of the real clock. */
 const ENTRIES_PER_LOOK = 32;
 const SLEEP_MS_MAX = 1_000;
-/** Lead of this machine's date at which the cluster's date jumps to it. */
+/** How far the cluster's date may trail the system's before it jumps
+ *  forward. */
 const DRIFT_MICROS_MAX: Micros = 1_000_000;
 
 export class Pacer {
@@ -33,7 +34,7 @@ export class Pacer {
   readonly #start: Micros;
   #slice: Promise<void> | undefined;
   #cancel: (() => void) | undefined;
-  /** True if the next slice is wanted at once. */
+  /** Whether the next slice should start immediately. */
   #isWoken = false;
   #isOver = false;
 
@@ -43,20 +44,21 @@ export class Pacer {
     this.wake();
   }
 
-  /** Time by which the cluster lags behind its clock. */
+  /** How far the simulation lags behind the time that it should have
+   *  reached. */
   get behind(): Micros {
     const { agenda } = this.#options.kernel;
     return Math.max(0, this.#clock() - agenda.nextAt);
   }
 
-  /** Asks for a slice as soon as Node has served its sockets. */
+  /** Schedules a slice to run as soon as Node has handled pending I/O. */
   wake(): void {
     if (this.#isWoken || this.#isOver) return;
     this.#isWoken = true;
     if (this.#slice === undefined) this.#plan();
   }
 
-  /** Resolves once the kernel stands still for good. */
+  /** Stops the pacer, and resolves once the last slice has finished. */
   async end(): Promise<void> {
     this.#isOver = true;
     this.#cancel?.();
@@ -74,7 +76,7 @@ export class Pacer {
     const { kernel, speed } = this.#options;
     const begin = (): void => {
       this.#isWoken = false;
-      // Hooks may call `wake`, which has to find the slice under way.
+      // Run asynchronously, so that `#slice` is set before a hook calls `wake`.
       this.#slice = Promise.resolve().then(async () => {
         await this.#run();
         this.#slice = undefined;
@@ -99,8 +101,8 @@ export class Pacer {
     const until = clock + AHEAD_MICROS;
     const endsAt = performance.now() + SLICE_MS;
     let entries = 0;
-    // Stopping at the last entry keeps the kernel from moving on to `until`,
-    // which would leave the next request no room ahead of the clock.
+    // Stop at the last due event instead of advancing to `until`, so that the
+    // next request can still run ahead of the clock.
     const isDone = (): boolean => {
       entries += 1;
       return agenda.nextAt > until || this.#isOver
@@ -117,8 +119,8 @@ export class Pacer {
     }
   }
 
-  /** Moves the cluster's date forward after this machine has slept, which the
-   *  clock does not count. Clients work out ages by their own date. */
+  /** Moves the cluster's date forward after a system suspend, which the
+   *  monotonic clock skips. Clients compute object ages from their own date. */
   #followDate(clock: Micros): void {
     const { machines } = this.#options.kernel;
     const offset = Date.now() * 1000 - clock;

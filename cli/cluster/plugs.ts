@@ -1,53 +1,53 @@
-// Places where further forms of the wire join the server: other encodings
-// than JSON, further paths, and connections that change their protocol. The
-// server calls them only for requests whose credential holds.
+// The server's extension points: encodings other than JSON, extra routes, and
+// protocol upgrades. They are only called for authenticated requests.
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Sender } from './access/sender.ts';
 import { decode, encoder, route, upgrade } from './wire/wire.ts';
 
-/** Request body as the engine's API server reads it. */
+/** A request body in a form that the engine's API server can read. */
 export interface Decoded {
-  /** Content type that replaces the client's: 'application/json'. */
+  /** The content type that replaces the client's, such as
+   *  'application/json'. */
   readonly type: string;
-  /** JSON text, or the value that it stands for. */
+  /** JSON text, or the already parsed value. */
   readonly body: unknown;
 }
 
-/** Writes answers in one media type. */
+/** Encodes responses in one media type. */
 export interface Encoder {
-  /** Accept header that the engine gets in the place of the client's. */
+  /** The Accept header to send to the engine instead of the client's. */
   readonly accept: string;
-  /** Encodes an object, a list or a Status. Undefined leaves it as JSON. */
+  /** Encodes an object, a list or a Status. Returns undefined to use JSON. */
   answer(body: object): { type: string; bytes: Uint8Array } | undefined;
-  /** Content type of a watch. */
+  /** The content type of a watch response. */
   readonly watchType: string;
-  /** Encodes one `{ type, object }` of a watch, with its frame. Other watches
-   *  of the same `watchType` get the same bytes without another call. */
+  /** Encodes and frames one watch event. The result is cached and shared with
+   *  other watches of the same `watchType`. */
   event(event: object): Uint8Array;
 }
 
-/** Answers a request by itself. It has no time limit. */
+/** A handler that writes the response itself, with no request timeout. */
 export type Route = (response: ServerResponse, sender: Sender) => Promise<void>;
 
-/** Plugs may throw a `Refusal`, which the client gets as a Status. */
+/** The extension hooks. An HTTP error that one throws is sent as a Status. */
 export interface Plugs {
-  /** Undefined leaves the body to the server, which reads JSON and YAML. */
+  /** Decodes a body, or returns undefined to treat it as JSON or YAML. */
   decode?(
     request: IncomingMessage,
     bytes: Buffer,
   ): Decoded | undefined | Promise<Decoded | undefined>;
-  /** Undefined means JSON. */
+  /** Picks the response encoder, or returns undefined for JSON. */
   encoder?(
     request: IncomingMessage,
   ): Encoder | undefined | Promise<Encoder | undefined>;
-  /** Undefined leaves the request to the engine. For a path that is no
-   *  resource's the server checks the sender's roles before it runs the route;
-   *  for a resource the engine does so when the route asks by `sender`. */
+  /** Returns a handler, or undefined to forward the request to the engine. The
+   *  server authorizes non-resource paths before it runs the handler. Resource
+   *  requests are authorized when the handler calls the engine via `sender`. */
   route?(request: IncomingMessage): Route | undefined;
-  /** Takes over the connection of a request for exec, attach or portforward
-   *  that has an Upgrade header. Roles count as for a resource's route. */
+  /** Takes over the socket of an exec, attach or portforward request with an
+   *  Upgrade header. Authorization works as for a resource route. */
   upgrade?(
     request: IncomingMessage,
     socket: Duplex,

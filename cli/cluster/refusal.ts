@@ -1,6 +1,6 @@
-// Refusals of requests that have not reached the engine, each as the Status
-// that kube-apiserver answers with. Upstream: apiserver/pkg/endpoints/filters
-// and pkg/server/filters.
+// Errors for requests rejected before they reach the engine, each with the
+// Status that kube-apiserver would return.
+// Upstream: apiserver/pkg/endpoints/filters and pkg/server/filters.
 
 import type { HttpResponse } from '../../engine/entry/serving.ts';
 
@@ -48,7 +48,7 @@ export function tooMany(): Refusal {
     'Too many requests, please try again later.');
 }
 
-/** Turns whatever was thrown, or refused by the kernel, into an answer. */
+/** Converts any thrown value or kernel error into an HTTP response. */
 export function responseTo(error: unknown): HttpResponse {
   if (error instanceof Refusal) return error.response;
   const { kind, code, kernel, message } = (error ?? {}) as

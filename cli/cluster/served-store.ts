@@ -1,6 +1,6 @@
-// Makes a served cluster's etcd. Its store begins with what an earlier run has
-// saved and tells each commit, and it writes to no simulated disk: that would
-// only keep every write in memory a second time.
+// The etcd of a served cluster. It starts from the previous run's saved state
+// and reports each commit. It skips the simulated disk, which would only keep a
+// second copy of every write in memory.
 
 import {
   apiVersionOf, groupResource, keyOf, RESOURCES,
@@ -19,7 +19,7 @@ export class ServedStore {
   readonly #committed: (changes: readonly Change[]) => void;
   #isKnown = false;
 
-  /** `committed` hears the changes of each revision before anybody else. */
+  /** `committed` receives each revision's changes before any watcher does. */
   constructor(
     saved: Saved | undefined,
     committed: (changes: readonly Change[]) => void,
@@ -28,7 +28,7 @@ export class ServedStore {
     this.#committed = committed;
   }
 
-  /** Gives all that the store holds. */
+  /** Returns a snapshot of the whole store. */
   present(): Omit<Saved, 'at'> {
     const { revision, found } = this.#store.range('', AFTER_LAST_KEY);
     return { revision, keys: found };
@@ -60,8 +60,8 @@ export class ServedStore {
     };
   }
 
-  /** Tells the journal of the saved objects. The picture learns of them so, and
-   *  so do components that start with the first object of their kind. */
+  /** Records the restored objects in the journal, so that the live view sees
+   *  them, as do components that start with the first object of their kind. */
   #introduce({ record, name: by }: EtcdContext): void {
     const names = new Map(RESOURCES.map((each) =>
       [`${apiVersionOf(each)} ${each.kind}`, groupResource(each)]));
@@ -77,8 +77,8 @@ export class ServedStore {
   }
 }
 
-/** Begins one revision later and without a past, so that no watch is told a
- *  saved change a second time. */
+/** Restores a store at the next revision and without history, so that no watch
+ *  receives a saved change a second time. */
 function restored(saved: Saved): MvccStore {
   const revision = saved.revision + 1;
   const changes = saved.keys.map((now) =>

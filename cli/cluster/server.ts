@@ -1,4 +1,4 @@
-// Serves one cluster over HTTPS, from its start to its end.
+// Starts and stops the HTTPS server for one simulated cluster.
 
 import type { Cluster, JournalEntry, SlotFill } from '@clusterwright/engine';
 import { UsageError } from '../terminal/arguments.ts';
@@ -18,52 +18,52 @@ import { LiveCluster } from './live-cluster.ts';
 import { PLUGS } from './plugs.ts';
 
 export interface ServerOptions {
-  /** Address to listen on; by default loopback. */
+  /** The address to listen on. Defaults to loopback. */
   readonly address?: string | undefined;
-  /** Port to listen on; by default that of the last start, or a free one. */
+  /** The port to listen on. Defaults to the last run's port, or a free one. */
   readonly port?: number | undefined;
-  /** Number of nodes; by default that of the last start, or 3. */
+  /** The number of nodes. Defaults to the last run's number, or 3. */
   readonly nodes?: number | undefined;
-  /** Seconds of the cluster in one second of this machine; by default 1. */
+  /** Simulated seconds per real second. Defaults to 1. */
   readonly speed?: number | undefined;
-  /** Slots that stay empty: 'kube-scheduler'. */
+  /** Components to leave out, such as 'kube-scheduler'. */
   readonly without?: readonly string[];
-  /** Components that stand in slots in the place of the engine's own. */
+  /** Replacements for built-in components, by slot name. */
   readonly slots?: Readonly<Record<string, SlotFill>>;
-  /** Folder that keeps the cluster over restarts. */
+  /** The folder in which the cluster is persisted across restarts. */
   readonly data?: string | undefined;
-  /** Starts with what is left if `data` has lost confirmed writes. */
+  /** Whether to start with the intact records if `data` has lost writes. */
   readonly recover?: boolean | undefined;
   /** Receives a message for anything in `data` that is dropped or replaced. */
   readonly warn?: (message: string) => void;
   readonly limits?: Partial<Limits & Bounds>;
-  /** Hears what is stored, started and logged, as it happens. */
+  /** Receives journal entries, such as writes and logs, as they happen. */
   readonly heard?: (entry: JournalEntry) => void;
 }
 
 export interface RunningServer {
-  /** Address of the API server: 'https://127.0.0.1:40123'. */
+  /** The API server's URL, such as 'https://127.0.0.1:40123'. */
   readonly url: string;
   /** Path of the admin's kubeconfig. */
   readonly kubeconfig: string;
   readonly secrets: Secrets;
-  /** Cluster behind the server, for questions. The server runs its time. */
+  /** The simulated cluster, for inspection. Only the server may advance it. */
   readonly cluster: Cluster;
-  /** Resolves with the error if the cluster cannot go on, as on a full disk.
-   *  The server answers 503 from then on, and has to be stopped. */
+  /** Resolves with the error after a fatal failure, such as a full disk. The
+   *  server then responds with 503 and must be stopped. */
   readonly failure: Promise<unknown>;
-  /** Closes all connections, and removes what was made for this run alone. */
+  /** Closes all connections and deletes this run's temporary files. */
   stop(): Promise<void>;
 }
 
-/** Undoes one step of a start. */
+/** Undoes one startup step. */
 type Undo = () => void | Promise<void>;
 
 const NODES = 3;
 const NEEDED = ['etcd', 'kube-apiserver'];
 
-/** Resolves once the server answers. Rejects with a UsageError for what its
- *  user can change, and leaves nothing open then. */
+/** Starts the server and resolves once it is ready. Rejects with a UsageError
+ *  for problems that the user can fix, after closing everything it opened. */
 export async function startServer(
   options: ServerOptions = {},
 ): Promise<RunningServer> {
@@ -78,7 +78,7 @@ export async function startServer(
   }
 }
 
-/** Undoes the last step first, and all even if one fails. */
+/** Runs the cleanups in reverse order, continuing even if one fails. */
 async function undoAll(undos: Undo[]): Promise<void> {
   try {
     await undos.pop()?.();
@@ -140,7 +140,7 @@ function slotsOf(options: ServerOptions): Record<string, SlotFill> {
     + 'component, because the server is made of it');
 }
 
-/** Refuses the slot of a node that is not there, since none joins later. */
+/** Rejects a slot on a node that does not exist, since no node joins later. */
 function checkNodesIn(slots: readonly string[], nodes: number): void {
   const stranger = slots.find((slot) => {
     const [kind, node] = slot.split('/');
@@ -153,8 +153,8 @@ function checkNodesIn(slots: readonly string[], nodes: number): void {
     + `kubelet/node-1, found "${stranger}"`);
 }
 
-/** Waits for an API server that boots cold. Its first answer also makes the
- *  cluster's own roles, and has everything so far on the disk. */
+/** Waits until the API server is ready. Its first response also creates the
+ *  default roles and ensures that all writes so far are on disk. */
 async function untilReady(
   { gateway }: LiveCluster,
   failure: Promise<unknown>,

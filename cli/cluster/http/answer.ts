@@ -1,4 +1,4 @@
-// Writes the engine's answers to clients.
+// Writes the engine's responses to HTTP clients.
 
 import { STATUS_CODES } from 'node:http';
 import type { ServerResponse } from 'node:http';
@@ -6,7 +6,7 @@ import type { Duplex } from 'node:stream';
 import type { HttpResponse } from '../../../engine/entry/serving.ts';
 import type { Encoder } from '../plugs.ts';
 
-/** Writes the answer, unless the response has begun, as after a time-out. */
+/** Writes the response, unless one was already started, such as a timeout. */
 export function writeAnswer(
   response: ServerResponse,
   { code, headers, body }: HttpResponse,
@@ -24,7 +24,7 @@ export function writeAnswer(
   response.end(bytes);
 }
 
-/** Answers a request for another protocol, and closes its connection. */
+/** Rejects a protocol upgrade request and closes its connection. */
 export function refuseUpgrade(
   socket: Duplex,
   { code, headers, body }: HttpResponse,
@@ -38,8 +38,8 @@ export function refuseUpgrade(
     () => socket.destroy());
 }
 
-/** Adds what kube-apiserver says with every answer. A Warning may quote what a
- *  user wrote: it goes out as UTF-8, which Node takes as single bytes. */
+/** Adds the headers that kube-apiserver sends with every response. A Warning
+ *  may quote user input, so it is encoded as UTF-8 bytes for Node to write. */
 export function headersOf(
   headers: HttpResponse['headers'],
 ): Record<string, string> {

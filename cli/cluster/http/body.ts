@@ -4,8 +4,8 @@ import type { IncomingMessage } from 'node:http';
 import type { Decoded } from '../plugs.ts';
 import { Refusal } from '../refusal.ts';
 
-/** Rejects with a Refusal if the body is too large or breaks off. The rest of a
- *  large one is read and dropped, so that its sender gets to the answer. */
+/** Rejects with a 413 if the body is too large, or a 400 if it is truncated. An
+ *  oversized body is drained, so that the client can read the response. */
 export function readBody(
   request: IncomingMessage,
   bytesMax: number,
@@ -32,8 +32,8 @@ export function readBody(
   });
 }
 
-/** Leaves JSON and YAML as text, because the engine reads both and has
- *  upstream's words for mistakes in them. */
+/** Leaves JSON and YAML bodies as text, because the engine parses both and
+ *  reports syntax errors with upstream's messages. */
 export function decodeText(type: string, bytes: Buffer): Decoded {
   const media = type.split(';')[0]!.trim().toLowerCase();
   return { type: media, body: bytes.toString('utf8') };

@@ -1,5 +1,5 @@
-// Takes a request from its headers to the engine and back: where it comes
-// from, who has sent it, whether there is room for it, and what it says.
+// The HTTP request pipeline: checks a request's origin, authenticates it,
+// applies the concurrency limits, decodes it and forwards it to the engine.
 // Upstream: DefaultBuildHandlerChain of apiserver/pkg/server/config.go.
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -25,22 +25,22 @@ export interface HandlerOptions {
   readonly gateway: Gateway;
   readonly plugs: Plugs;
   readonly limits: Limits;
-  /** Names and addresses of this server. */
+  /** The host names and addresses of this server. */
   readonly hosts: readonly string[];
   readonly adminToken: string;
   readonly speed: number;
-  /** Gives what /metrics says besides what the handler counts. */
+  /** Returns extra /metrics values, besides those that the handler counts. */
   readonly readings: () => readonly Reading[];
 }
 
-/** One request on its way. */
+/** A request in progress, with its response. */
 interface Exchange {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
   readonly method: HttpRequest['method'];
-  /** Resource that it is about; undefined for paths such as /version. */
+  /** The parsed resource request, or undefined for paths such as /version. */
   readonly about: ApiRequest | undefined;
-  /** Ends the request when its time is over. Whoever streams clears it. */
+  /** The timer that times the request out. Streaming responses clear it. */
   readonly deadline: ReturnType<typeof setTimeout>;
 }
 
@@ -59,7 +59,7 @@ export class Handler {
 
   serve(request: IncomingMessage, response: ServerResponse): void {
     const startedAt = performance.now();
-    // Node leaves out the body of an answer to HEAD.
+    // Treat HEAD as GET. Node omits the response body by itself.
     const method = request.method === 'HEAD' ? 'GET'
       : request.method as HttpRequest['method'];
     const about = METHODS.includes(method)
@@ -115,8 +115,8 @@ export class Handler {
     const [path = ''] = request.url!.split('?');
     const route = path === '/metrics' ? this.#tellMetrics
       : plugs.route?.(request);
-    // Tokens of accounts are checked by the engine. It is asked before a
-    // watch opens or a plug runs, so that a made-up token costs nothing.
+    // Service account tokens are verified by the engine. Verify before opening
+    // a watch or running a route, so that a fake token uses no resources.
     const isUnproven = sender.credentials.token !== undefined
       && about?.verb === 'watch';
     if (route !== undefined || isUnproven) {
@@ -153,8 +153,8 @@ export class Handler {
     writeAnswer(exchange.response, answer, encoder);
   }
 
-  /** Gives the request as the engine takes it. No header of the client's goes
-   *  along but these two, so that none can claim another identity. */
+  /** Converts the request for the engine. Only Accept and Content-Type are
+   *  forwarded, so that no header can claim another identity. */
   async #read(
     { request, method, about }: Exchange,
     encoder: Encoder | undefined,
@@ -210,8 +210,8 @@ export class Handler {
   };
 }
 
-/** Returns the engine's refusal if the sender's credential does not hold, or if
- *  no role lets the sender get this path. Everybody may get /version. */
+/** Returns the engine's error response if the client's credential is invalid or
+ *  RBAC denies a GET of this path. Every user may get /version. */
 async function refusalOf(
   sender: Sender,
   path: string,
@@ -221,9 +221,9 @@ async function refusalOf(
   return answer.code === 200 || answer.code === 404 ? undefined : answer;
 }
 
-/** Returns the engine's refusal if the sender may not make this write. The
- *  engine is asked without the body, so that no body of any type is buffered or
- *  decoded for a sender who is not authorized. */
+/** Returns the engine's error response if the client may not make this write.
+ *  The check omits the body, so that no body is buffered or decoded for an
+ *  unauthorized client. */
 async function writeRefusalOf(
   sender: Sender,
   { request, method }: Exchange,

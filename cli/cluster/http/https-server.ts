@@ -1,5 +1,5 @@
-// Makes the HTTPS server: its certificate, its patience with connections, and
-// which requests may change their protocol.
+// Creates the HTTPS server, with its certificate, its connection timeouts, and
+// the paths on which a protocol upgrade is allowed.
 
 import { createServer } from 'node:https';
 import type { Server } from 'node:https';
@@ -8,11 +8,11 @@ import type { KeyPair } from '../access/certificates.ts';
 import type { Limits } from './limits.ts';
 
 const STREAMS = /^[^?]*\/pods\/[^/?]+\/(exec|attach|portforward)(\?|$)/;
-/** Silence after which the system asks whether a client is still there. Its
- *  watches end if it is not. */
+/** The idle time before TCP keepalive probes start. If the client is gone, its
+ *  watches are closed. */
 const PROBE_MS = 15_000;
-/** Time for which a connection may be idle: longer than Go's clients keep one,
- *  so that none sends a request on a connection that is being closed. */
+/** The idle timeout. It is longer than that of Go clients, so that they never
+ *  send a request on a connection that the server is closing. */
 const IDLE_MS = 120_000;
 
 export function httpsServer(
@@ -23,13 +23,13 @@ export function httpsServer(
 ): Server {
   return createServer({
     ...serverCertificate(authority, hosts),
-    // Clients without a certificate may have a token.
+    // A client certificate is optional, because a client may use a token.
     ca: authority.cert, requestCert: true, rejectUnauthorized: false,
     handshakeTimeout: headersMs,
     headersTimeout: headersMs,
     connectionsCheckingInterval: Math.ceil(headersMs / 8),
-    // Ends a body that trickles on after its request was refused. The handler's
-    // own limit comes first for all others.
+    // Cuts off a body that keeps trickling in after its request was rejected.
+    // For all other requests, the handler's own timeout fires first.
     requestTimeout: headersMs + requestMs,
     keepAliveTimeout: IDLE_MS,
     noDelay: true,

@@ -1,19 +1,22 @@
-// Limits of what clients may cost. Times are this machine's, at any speed.
+// Limits on the resources that clients may use. All durations are in real time,
+// regardless of the cluster's speed.
 
 export interface Limits {
-  /** Size of a request's body. Upstream: MaxRequestBodyBytes. */
+  /** The maximum size of a request body. Upstream: MaxRequestBodyBytes. */
   readonly bodyBytes: number;
-  /** Time for a TLS handshake, and again for a request's headers. */
+  /** The timeout for the TLS handshake, and separately for request headers. */
   readonly headersMs: number;
-  /** Time from a request's headers until its client has taken the answer, and
-   *  time that a watch may take nothing. Upstream: --request-timeout. */
+  /** The time from a request's headers until the client has read the response,
+   *  and also how long a watch may go unread. Upstream: --request-timeout. */
   readonly requestMs: number;
-  /** Requests that wait for the engine, besides those of system:masters.
-   *  Upstream: --max-requests-inflight and its mutating twin, together. */
+  /** The maximum number of concurrent requests; system:masters is exempt.
+   *  Upstream: --max-requests-inflight plus
+   *  --max-mutating-requests-inflight. */
   readonly inFlight: number;
   readonly watches: number;
-  /** Events that may wait for a watch's client. One with more is closed unless
-   *  they become fewer within `catchUpMs`. Upstream: a cacheWatcher's queue. */
+  /** The maximum number of events queued for one watch. A longer queue must
+   *  shrink within `catchUpMs`, or the watch is closed. Upstream: a
+   *  cacheWatcher's queue. */
   readonly backlog: number;
   readonly catchUpMs: number;
 }

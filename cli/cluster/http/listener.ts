@@ -1,5 +1,5 @@
-// Opens a port, says in a sentence why it cannot be opened, and closes it with
-// all its connections.
+// Listens on a port, with readable errors if that fails, and closes all
+// connections on shutdown.
 
 import { once } from 'node:events';
 import { isIP } from 'node:net';
@@ -9,7 +9,7 @@ import { UsageError } from '../../terminal/arguments.ts';
 
 export const LOOPBACK = '127.0.0.1';
 const EVERY_ADDRESS = ['0.0.0.0', '::'];
-/** Connections that the system keeps waiting while the cluster is busy. */
+/** The length of the TCP accept queue, for when the cluster is busy. */
 const BACKLOG = 4_096;
 
 export interface Listening {
@@ -17,7 +17,7 @@ export interface Listening {
   close(): Promise<void>;
 }
 
-/** Port 0 is any free one. Rejects with a UsageError. */
+/** Starts listening. Port 0 picks a free port. Rejects with a UsageError. */
 export async function listen(
   server: Server,
   host: string,
@@ -33,8 +33,8 @@ export async function listen(
   } catch (error) {
     throw new UsageError(whyNot(error as NodeJS.ErrnoException, host, port));
   }
-  // Failing to accept a connection, for want of file descriptors, concerns
-  // its own client only.
+  // Ignore accept errors, such as running out of file descriptors. They affect
+  // only that one client.
   server.on('error', () => {});
   return {
     port: (server.address() as AddressInfo).port,
@@ -60,8 +60,7 @@ function whyNot(
   }
 }
 
-/** Lists the names and addresses under which a server at this address is
- *  reached. */
+/** Lists the host names and IPs that reach a server bound to this address. */
 export function hostsOf(address: string): readonly string[] {
   const own = EVERY_ADDRESS.includes(address)
     ? Object.values(networkInterfaces()).flatMap((all = []) =>
@@ -70,7 +69,7 @@ export function hostsOf(address: string): readonly string[] {
   return [...new Set(['localhost', LOOPBACK, '::1', ...own, ...names])];
 }
 
-/** Gives the address for a client on this machine. */
+/** Returns the server's URL for a client on the same machine. */
 export function urlOf(address: string, port: number): string {
   const host = EVERY_ADDRESS.includes(address) ? LOOPBACK : address;
   return `https://${isIP(host) === 6 ? `[${host}]` : host}:${port}`;

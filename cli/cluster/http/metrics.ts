@@ -5,14 +5,14 @@ import type { ApiRequest } from '../../../engine/entry/client.ts';
 
 export const METRICS_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
 
-/** Upper bounds of the histogram of durations, in seconds. */
+/** The upper bounds of the request duration histogram, in seconds. */
 const BUCKETS = [0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 1, 2, 5, 15, 60, Infinity];
-/** Series of requests that have labels of their own. Clients choose the paths,
- *  and so could make any number. */
+/** The maximum number of labeled request series. Labels come from the request
+ *  path, so clients could otherwise create any number of them. */
 const SERIES_MAX = 2_000;
 const NAME = /^[\w.-]{0,253}$/;
 
-/** Value that is read when somebody asks. */
+/** A metric whose value is read at scrape time. */
 export interface Reading {
   readonly name: string;
   readonly type: 'gauge' | 'counter';
@@ -21,12 +21,11 @@ export interface Reading {
 }
 
 export class Metrics {
-  /** Counts of requests, by the text of their labels. */
+  /** Request counts, keyed by their formatted label set. */
   readonly #requests = new Map<string, number>();
   readonly #durations = new Map<string, { counts: number[]; sum: number }>();
 
-  /** Counts a request that is over. `about` is undefined for a path that is no
-   *  resource's. */
+  /** Counts a finished request. `about` is undefined for non-resource paths. */
   count(
     method: string,
     about: ApiRequest | undefined,

@@ -1,17 +1,18 @@
-// Changes a request's query where the engine cannot know what a client means.
+// Adjusts a request's query parameters before it is passed to the engine.
 
 import type { IncomingMessage } from 'node:http';
 import type { ApiRequest } from '../../../engine/entry/client.ts';
 
 const MANAGER_LENGTH_MAX = 128;
 
-/** Names the field manager of a write that names none, by the first word of its
- *  User-Agent. Upstream: managerOrUserAgent of endpoints/handlers/create.go. */
+/** Returns the URL with a default fieldManager for a write that has none: the
+ *  User-Agent up to its first slash. Upstream: managerOrUserAgent of
+ *  endpoints/handlers/create.go. */
 export function withManager(
   { url = '', method, headers }: IncomingMessage,
   about: ApiRequest | undefined,
 ): string {
-  // Server-side apply has to name its manager itself.
+  // Server-side apply requires an explicit field manager.
   const isApply = headers['content-type']?.includes('apply-patch') === true;
   if (about === undefined || method === 'DELETE' || isApply) return url;
   if (about.options?.fieldManager !== undefined) return url;
@@ -21,12 +22,12 @@ export function withManager(
     encodeURIComponent(name || 'unknown')}`;
 }
 
-/** Longest watch, in the cluster's time: the kernel's times are safe integers
- *  of microseconds. */
+/** The longest watch timeout in cluster time, chosen so that it is still a safe
+ *  integer in microseconds. */
 const SECONDS_MAX = 1_000_000_000;
 
-/** Makes a watch's timeoutSeconds last as long as its client expects, although
- *  the cluster's seconds are shorter. */
+/** Scales a watch's timeoutSeconds by the cluster's speed, so that the watch
+ *  lasts as long in real time as the client expects. */
 export function withRealTimeout(path: string, speed: number): string {
   return path.replace(/(?<=[?&]timeoutSeconds=)[^&]+/, (text) => {
     const seconds = Math.ceil(Number(text) * speed);

@@ -1,6 +1,7 @@
-// One client's watch: writes its events as fast as the client takes them, and
-// closes it if the client falls behind. Upstream: apiserver/pkg/endpoints/
-// handlers/watch.go and storage/cacher/cache_watcher.go.
+// Streams one watch's events as fast as its client reads them, and closes the
+// watch if the client falls behind.
+// Upstream: apiserver/pkg/endpoints/handlers/watch.go and
+// storage/cacher/cache_watcher.go.
 
 import type { ServerResponse } from 'node:http';
 import type { Outcome } from '../../../engine/entry/client.ts';
@@ -11,24 +12,24 @@ import { JSON_TYPE, responseTo } from '../refusal.ts';
 import { headersOf, writeAnswer } from './answer.ts';
 import type { Limits } from './limits.ts';
 
-/** Bytes of events that watches share, with the content type of the bytes. */
+/** Caches each event's encoding and content type, for all watches to share. */
 const encoded = new WeakMap<object, { type: string; bytes: Uint8Array }>();
 
 export interface WatchOptions {
   readonly response: ServerResponse;
   readonly encoder: Encoder | undefined;
   readonly limits: Limits;
-  /** Hears that the watch was closed for its client's slowness. */
+  /** Called when the watch is closed because its client is too slow. */
   readonly dropped: () => void;
 }
 
 export class WatchStream implements Required<Listener> {
   readonly #options: WatchOptions;
-  /** Events that wait for the client, from `#next` on. They are the cache's own
-   *  objects, so that waiting costs next to no memory. */
+  /** Unsent events, starting at index `#next`. They are the watch cache's own
+   *  objects, so queuing them takes almost no memory. */
   #events: object[] = [];
   #next = 0;
-  /** Time since which the client has taken nothing; undefined while it does. */
+  /** When the socket last became full, or undefined while it is writable. */
   #blockedAt: number | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isEnding = false;
@@ -81,7 +82,7 @@ export class WatchStream implements Required<Listener> {
         if (!response.write(bytes)) this.#blockedAt = performance.now();
       }
     } catch (error) {
-      // Failing to encode an event ends this watch, and no other.
+      // An encoding error closes only this watch.
       response.destroy(error as Error);
       return;
     }

@@ -1,4 +1,4 @@
-// Tells in the terminal where a server is, and how to reach it.
+// Formats the terminal banner that says where the server is and how to use it.
 
 import { cleanLine } from '@clusterwright/grader';
 import type { Look } from '../../terminal/terminal.ts';
@@ -36,12 +36,13 @@ export function bannerLines(shown: Shown, look: Look): string[] {
   return rows.flatMap(([label, text]) => (text ? row(label, text, look) : []));
 }
 
-/** Breaks no line, because people copy paths and addresses from it. */
+/** Formats a banner row without wrapping, so that paths and URLs can be
+ *  copied. */
 export function row(label: string, text: string, look: Look): string {
   return ` ${look.ink('dim', label.padEnd(LABEL_WIDTH))}${cleanLine(text)}`;
 }
 
-/** Gives the command that sets KUBECONFIG in this system's usual shell. */
+/** Returns the command that sets KUBECONFIG in this platform's usual shell. */
 function settingOf(path: string): string {
   if (process.platform === 'win32') {
     return `$env:KUBECONFIG = '${path.replaceAll("'", "''")}'`;

@@ -1,12 +1,12 @@
-// Picture of a cluster that goes on: who is where now, and the last lines
-// of its story.
+// Builds the live view of a running cluster: its nodes and Pods, and a few
+// lines about recent events.
 
 import type { Cluster, JournalEntry } from '@clusterwright/engine';
 import { censusOf, toldOf } from '@clusterwright/grader';
 import type { Picture } from '../../play/pictures.ts';
 
 const TOLD_MAX = 8;
-/** Entries that wait to be put into words; a busy cluster has more. */
+/** How many unformatted journal entries to keep when the cluster is busy. */
 const WAITING_MAX = 200;
 
 export class LivePicture {
@@ -24,7 +24,7 @@ export class LivePicture {
     const lines = this.#waiting.splice(0).flatMap((each) => toldOf(each) ?? []);
     this.#told = [...this.#told, ...lines].slice(-TOLD_MAX);
     const census = censusOf({ list: (resource) => cluster.objects(resource) });
-    // Nodes register in an order that chance decides.
+    // Sort by name, because nodes register in random order.
     const nodes = census.nodes.toSorted((a, b) =>
       a.name.localeCompare(b.name, 'en', { numeric: true }));
     return {

@@ -1,4 +1,4 @@
-// Writes the picture as a web page, in which the cluster's texts stay text.
+// Renders the live view as HTML, escaping all text from the cluster.
 
 import { createHash } from 'node:crypto';
 import { harmless } from '@clusterwright/grader';
@@ -7,7 +7,7 @@ import { SIGNS } from '../../play/picture.ts';
 import type { Picture } from '../../play/pictures.ts';
 import { counted } from '../../terminal/wrap.ts';
 
-/** Pods of one list; further ones are only counted. */
+/** The maximum number of Pods shown in one list. The rest are counted. */
 const PODS_MAX = 110;
 
 const STYLE = `
@@ -24,8 +24,8 @@ small { opacity: .75; font-weight: normal; }
 .passed { color: #2a8f4d; } .trouble { color: #c26a00; }
 `;
 
-/** Asks for the picture once a second, and redraws only what has changed, so
- *  that a reader's selection stays. */
+/** Polls the view once a second and redraws only if it has changed, so that the
+ *  user's text selection is preserved. */
 const SCRIPT = `
 let shown;
 const timer = setInterval(async () => {

@@ -1,6 +1,6 @@
-// Serves the picture to a browser on this machine. A key opens the page once,
-// and leads to an address that only that browser knows. No cookie carries it,
-// because browsers send a cookie to every port of a host.
+// Serves the live view to a local browser. A single-use key redirects to a
+// secret URL that only that browser knows. A cookie would not be safe, because
+// browsers send cookies to every port of a host.
 
 import { createServer } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -11,12 +11,12 @@ import { hostsOf, listen, LOOPBACK } from '../http/listener.ts';
 import { CONTENT_POLICY, markupOf, pageOf } from './page-text.ts';
 
 export interface Page {
-  /** Address with the key that nobody has used yet. */
+  /** The page's URL, with the current unused key. */
   readonly url: string;
   close(): Promise<void>;
 }
 
-/** Browsers that may look on. One more takes the place of the first. */
+/** The maximum number of browser sessions. A new one evicts the oldest. */
 const VISITS_MAX = 32;
 const HEADERS = {
   'Cache-Control': 'no-store',
@@ -25,7 +25,8 @@ const HEADERS = {
   'X-Content-Type-Options': 'nosniff',
 };
 
-/** `used` hears that the key is spent, and that `url` has a new one. */
+/** Starts the page server. `used` is called when a key has been used and `url`
+ *  contains a new one. */
 export async function servePage(
   picture: () => Picture,
   used: () => void,

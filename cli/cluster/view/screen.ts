@@ -1,16 +1,16 @@
-// Fits the picture of a served cluster below its banner.
+// Fits the live view of a served cluster in the terminal, below the banner.
 
 import { pictureLines } from '../../play/picture.ts';
 import type { Picture } from '../../play/pictures.ts';
 import type { Look } from '../../terminal/terminal.ts';
 import { counted } from '../../terminal/wrap.ts';
 
-/** Counts each node's Pods where naming them would push nodes off the
- *  screen. */
+/** Returns the screen's lines. If listing every Pod would take more than `room`
+ *  lines, shows only a Pod count for each node. */
 export function screenLines(
   banner: readonly string[], picture: Picture, look: Look, room: number,
 ): readonly string[] {
-  // Leaves out the picture's first line: the time would change each screen.
+  // Omit the view's first line, whose clock would change on every redraw.
   const linesOf = (shown: Picture): readonly string[] =>
     [...banner, ...pictureLines(shown, look).slice(1)];
   if (linesOf({ ...picture, told: [] }).length <= room) return linesOf(picture);

@@ -1,7 +1,6 @@
-// Kinds of which this cluster can have no objects, since it has neither CSI
-// drivers nor devices. kube-scheduler places no Pod before it has listed them,
-// so their lists are empty and their watches quiet. Discovery leaves them out,
-// and every other request for them finds no such resource.
+// Stubs for the CSI and device resources that this cluster does not have.
+// kube-scheduler schedules nothing until it has listed them, so lists are empty
+// and watches are silent. Discovery omits them, and other requests get a 404.
 
 import { once } from 'node:events';
 import type { ApiRequest } from '../../../engine/entry/client.ts';
@@ -18,7 +17,7 @@ const KINDS = new Map([
   ['storage.k8s.io/v1/csistoragecapacities', 'CSIStorageCapacity'],
   ['storage.k8s.io/v1/volumeattachments', 'VolumeAttachment'],
 ]);
-/** Version of lists that never change. */
+/** The fixed resourceVersion of these lists, which never change. */
 const resourceVersion = '1';
 const WATCH_SECONDS_MAX = 1_800;
 const headers = { 'Content-Type': JSON_TYPE };
@@ -31,7 +30,7 @@ export function emptyKindRoute(
   const kind = KINDS.get(`${apiVersion}/${resource}`);
   if (kind === undefined || verb === 'get') return undefined;
   return async (response, sender) => {
-    // Roles come first in the engine, so its 404 means that they allow it.
+    // The engine authorizes first, so a 404 means that RBAC allows the request.
     const answer = await sender.http(
       { method: 'GET', path: `${path}?watch=${verb === 'watch'}` });
     if (answer.code !== 404) return writeAnswer(response, answer);

@@ -1,5 +1,5 @@
-// Reads the comments of a .proto file: sentences for people, and markers such
-// as `+listType=map` for generators.
+// Extracts descriptions and markers such as `+listType=map` from the comments
+// in a .proto file.
 // Upstream: fmtRawDoc in apimachinery/pkg/runtime, and kube-openapi.
 
 import type { Schema } from './schema.ts';
@@ -12,7 +12,7 @@ export function described(thing: Commented | undefined): Schema {
   const [text = ''] = (thing?.comment ?? '').split('---');
   const description = text.split('\n')
     .filter((line) => !/^(\+|TODO)/.test(line)).join('\n').trim()
-    // Paragraphs and the items of a list keep their lines.
+    // Join wrapped lines, but keep paragraph breaks and list items.
     .replace(/(?<!\n)\n(?!\n|[-*] )/g, ' ');
   return description === '' ? {} : { description };
 }

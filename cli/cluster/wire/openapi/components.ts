@@ -1,6 +1,7 @@
-// Schemas of the API's types, with upstream's names. Fields and descriptions
-// are those of the .proto files. The engine's structs say how a patch merges,
-// and its own document which fields are required and what a definition holds.
+// Builds the OpenAPI schemas of the API types, under upstream's names. Fields
+// and descriptions come from the .proto files, patch strategies from the
+// engine's structs, and required fields and CRD schemas from the engine's own
+// OpenAPI document.
 
 import { rootOf, structOf, valuesOf } from '../../../../engine/entry/wire.ts';
 import type { Struct } from '../../../../engine/entry/wire.ts';
@@ -24,7 +25,8 @@ const SCALARS: Readonly<Record<string, Schema>> = {
   string: TEXT,
 };
 
-/** Schemas of the messages in ../protobuf/forms.ts, and of a patch. */
+/** Schemas for the protobuf messages with a special JSON form, and for
+ *  Patch. */
 const FORMS = new Map<string, Schema>(Object.entries({
   Time: TIME,
   MicroTime: TIME,
@@ -42,19 +44,20 @@ const FORMS = new Map<string, Schema>(Object.entries({
 
 export class Components {
   readonly schemas: Record<string, Schema> = {};
-  /** Schemas of the engine's document, by their short names. */
+  /** The schemas in the engine's own OpenAPI document, by short name. */
   readonly #given: Schemas;
 
   constructor(given: Schemas) {
     this.#given = given;
   }
 
-  /** Tells whether a definition brought the kind. */
+  /** Whether the kind is defined by a CustomResourceDefinition. */
   isCustom(type: KindName): boolean {
     return messageOf(type) === undefined;
   }
 
-  /** Adds a kind's schema and all within it, and gives a reference to it. */
+  /** Adds the schemas of a kind and its nested types, and returns a $ref to
+   *  it. */
   ofKind(type: KindName): Schema {
     const message = messageOf(type);
     if (message === undefined) {
@@ -95,7 +98,7 @@ export class Components {
   #add(message: Message, struct: Struct | undefined): Schema {
     const name = nameOf(message);
     if (!Object.hasOwn(this.schemas, name)) {
-      // Schemas hold themselves, so the name is taken before the fields are.
+      // Reserve the name first, because a schema may refer to itself.
       this.schemas[name] = {};
       const { required } = (struct && this.#given[struct.name]) ?? {};
       this.schemas[name] = {
@@ -138,7 +141,8 @@ export class Components {
   }
 }
 
-/** Names a message as OpenAPI does: 'io.k8s.api.apps.v1.Deployment'. */
+/** Returns a message's OpenAPI name, such as
+ *  'io.k8s.api.apps.v1.Deployment'. */
 function nameOf({ fullName }: Message): string {
   return fullName.replace('.k8s.io.', 'io.k8s.').replaceAll('_', '-');
 }

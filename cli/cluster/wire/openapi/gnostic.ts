@@ -1,6 +1,6 @@
-// Writes version 2 as protobuf, the only form in which client-go asks
-// for it. The messages are those of Google's gnostic: lists of named values
-// stand for JSON's objects, and an extension's value is YAML.
+// Encodes OpenAPI v2 as protobuf, the only format in which client-go requests
+// it. In Google's gnostic messages, a JSON object is a list of named values,
+// and an extension's value is YAML.
 
 import { messageIn } from '../protobuf/messages.ts';
 import { mapValues } from './schema.ts';
@@ -30,7 +30,7 @@ function named<T>(
     .map(([name, value]) => ({ name, value: change(value) }));
 }
 
-/** JSON is YAML. */
+/** Wraps a value as a gnostic Any, which holds YAML. JSON is valid YAML. */
 function anyOf(value: unknown): object {
   return { yaml: JSON.stringify(value) };
 }

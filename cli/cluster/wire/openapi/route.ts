@@ -1,5 +1,5 @@
-// Answers /openapi/v2, and the documents below /openapi/v3. They are made from
-// what the engine says at that moment, so a definition counts at once.
+// Serves /openapi/v2 and the documents under /openapi/v3. They are built from
+// the engine's current state, so a new CRD appears immediately.
 // Upstream: kube-openapi/pkg/handler and handler3.
 
 import { createHash } from 'node:crypto';
@@ -15,15 +15,14 @@ import { version3 } from './version-3.ts';
 import type { ResourceList } from './version-3.ts';
 
 const ROOT = '/openapi/v3';
-/** Type of version 2 as protobuf. Clients ask for it with an @ before `v1.0`,
- *  which they cannot parse in an answer. */
+/** The media type of OpenAPI v2 as protobuf. Clients request it with an @
+ *  before `v1.0`, but cannot parse that form in a response. */
 const GNOSTIC = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
 
-/** Answers of the engine from which one document is made. */
+/** The engine's OpenAPI and discovery responses for one group version. */
 type Source = readonly [Document, ResourceList];
 
-/** Bytes of the last documents that were asked for, by the hash of their
- *  sources, oldest first. */
+/** A cache of encoded documents by ETag, oldest first. */
 const made = new Map<string, Uint8Array>();
 const MADE_MAX = 32;
 
@@ -42,7 +41,7 @@ export async function answerOpenApi(
   const answers = await Promise.all(names.map((name) =>
     Promise.all([get(`${ROOT}/${name}`), get(`/${name}`)])));
   const failed = answers.flat().find(({ code }) => code !== 200);
-  // Version 2 goes without a group whose last definition has just been deleted.
+  // The v2 document just omits a group whose last CRD was deleted meanwhile.
   if (failed && (isOne || failed.code !== 404)) {
     return writeAnswer(response, failed);
   }

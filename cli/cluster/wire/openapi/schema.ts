@@ -1,4 +1,4 @@
-// Types of OpenAPI's documents, as far as this server writes them.
+// Types for the subset of OpenAPI v3 that this server generates.
 
 export interface Schema {
   readonly $ref?: string;
@@ -40,7 +40,7 @@ export interface Operation {
 export type Paths =
   Readonly<Record<string, Readonly<Record<string, Operation>>>>;
 
-/** Document of version 3, which has one version of one group. */
+/** An OpenAPI v3 document, which describes one API group version. */
 export interface Document {
   readonly openapi: string;
   readonly info: object;

@@ -1,7 +1,7 @@
-// Makes the one document of version 2 of those of version 3. kubectl checks
-// the items of a `kind: List` by it, and older clients everything.
-// Upstream: apiextensions-apiserver/pkg/controller/openapi/v2, which leaves out
-// of a definition's schema what version 2 cannot say.
+// Merges the OpenAPI v3 documents into the single v2 document. kubectl uses it
+// to validate the items of a `kind: List`, and older clients for everything.
+// Upstream: apiextensions-apiserver/pkg/controller/openapi/v2, which drops the
+// parts of a CRD's schema that v2 cannot express.
 
 import { COMPONENTS, mapValues } from './schema.ts';
 import type { Document, Operation, Schema, Schemas } from './schema.ts';
@@ -39,7 +39,8 @@ export function version2(documents: readonly Document[]): Swagger {
   const definitions: Record<string, Schema> = {};
   for (const [name, schema] of documents.flatMap(({ components }) =>
     Object.entries(components.schemas))) {
-    // Schemas name their kind in the document of their own group alone.
+    // Keep the fuller copy: a schema lists its kind only in its own group's
+    // document.
     const isKnown = Object.keys(definitions[name] ?? {}).length
       > Object.keys(schema).length;
     if (!isKnown) definitions[name] = schema;
@@ -84,7 +85,8 @@ function schemaOf(schema: Schema): Schema {
   if (reference !== undefined) {
     return { ...plain, $ref: reference.replace(COMPONENTS, '#/definitions/') };
   }
-  // Clients must not refuse a null or an unknown field that the server takes.
+  // Omit the type where clients would otherwise reject a null or an unknown
+  // field that the server accepts.
   const isOpen = schema.nullable === true || (type === 'array' && !items)
     || schema['x-kubernetes-preserve-unknown-fields'] === true;
   if (isOpen) return plain;
@@ -92,7 +94,7 @@ function schemaOf(schema: Schema): Schema {
     const { nullable, default: preset } = properties?.[name] ?? {};
     return nullable !== true && preset === undefined;
   });
-  // Quantity and IntOrString are strings here, for which numbers pass, too.
+  // In v2, Quantity and IntOrString are strings, which also accept numbers.
   const isText = type === undefined && schema['oneOf'] !== undefined;
   return {
     ...plain,
