@@ -1,12 +1,13 @@
-// How long something takes that is now quicker, now slower: a message on a
-// connection, a sync of a disk. It depends on who is asked and when, never on
-// how often: one message more leaves all others as long as they were.
+// A latency that varies over time, such as that of a network connection or a
+// disk sync. The value depends only on the random source and the time, never on
+// the number of calls, so an extra message does not change the latency of
+// others.
 
 import type { Random } from './random.ts';
 import { MICROS_PER_SECOND } from './time.ts';
 import type { Micros } from './time.ts';
 
-/** The value stays the same for so long. */
+/** The length of the interval during which the latency stays constant. */
 const SPELL_MICROS: Micros = MICROS_PER_SECOND / 10;
 
 export class Pace {
@@ -16,13 +17,15 @@ export class Pace {
   /** When the next value is drawn. */
   #endsAt: Micros = -Infinity;
 
-  /** `draw` is given a source of chance for each spell. */
+  /** `draw` picks the latency for each interval, from that interval's own
+   *  random source. */
   constructor(random: Random, draw: (random: Random) => Micros) {
     this.#random = random;
     this.#draw = draw;
   }
 
-  /** Time must not go back between two questions. */
+  /** Returns the latency at time `now`, which must not decrease between
+   *  calls. */
   at(now: Micros): Micros {
     if (now >= this.#endsAt) {
       const spell = Math.floor(now / SPELL_MICROS);

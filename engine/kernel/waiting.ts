@@ -1,18 +1,19 @@
-// Lists of the calls that wait for their time-out.
+// Lists of pending calls, which the simulation kernel keeps to enforce
+// timeouts.
 
 import type { HostCall } from './host-call.ts';
 
-/** Calls that have the same time-out, earliest deadline first. */
+/** Calls that share the same timeout duration, earliest deadline first. */
 export interface Waiting {
   calls: HostCall[];
-  /** Number of those without an answer when answered ones were last dropped. */
+  /** How many calls were still unanswered when the list was last compacted. */
   open: number;
 }
 
 const WAITING_MIN = 64;
 
-/** Adds a call, and takes answered calls out of the list once they outnumber
- *  the open ones. Otherwise each call would stay in memory until its
+/** Adds a call, and removes answered calls from the list once they outnumber
+ *  the pending ones. Otherwise each call would stay in memory until its
  *  deadline. */
 export function addWaiting(waiting: Waiting, call: HostCall): void {
   if (waiting.calls.length > 2 * waiting.open + WAITING_MIN) {

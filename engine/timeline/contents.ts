@@ -1,10 +1,11 @@
-// Two writes that a timeline words alike may still ask for other things: a Pod
-// with another image is "created pod/web", too.
+// Compares the contents of two writes that look identical in a timeline. For
+// example, Pods with different images both appear as "created pod/web".
 
 import type { EntryOf, JournalEntry } from '../machinery/contract/journal.ts';
 import { changesOf } from './change.ts';
 
-/** The first field that differs, with each value; '' where none does. */
+/** Returns the first differing field as ' path=value' for each of the two
+ *  writes, or two empty strings if they match. Timestamps are ignored. */
 export function contentsOf(
   yours: JournalEntry, reference: JournalEntry,
 ): readonly [string, string] {
@@ -16,7 +17,7 @@ export function contentsOf(
   return [` ${path}=${short(mine)}`, ` ${path}=${short(theirs)}`];
 }
 
-/** What whoever writes an object wants of it; the rest is the cluster's. */
+/** Extracts the fields that the writer controls, omitting server-set fields. */
 function wish({ after, subresource }: EntryOf<'stored'>): object {
   const { metadata, spec, status } = (after ?? {}) as {
     readonly metadata?: { readonly labels?: unknown;

@@ -1,4 +1,4 @@
-// What a fault means for the actor that it hits.
+// Maps each injected fault to whether it takes its target down or brings it up.
 
 const CHANGES: Readonly<Record<string, 'down' | 'up'>> = {
   crash: 'down', exit: 'down', stop: 'down', pause: 'down',
@@ -6,8 +6,8 @@ const CHANGES: Readonly<Record<string, 'down' | 'up'>> = {
   start: 'up', replace: 'up',
 };
 
-/** Whether an actor is down or up after a fault of this name; undefined if
- *  that changes nothing: 'partition', 'skew'. */
+/** Returns whether the target of this fault is down or up afterward. Returns
+ *  undefined for faults that do neither, such as 'partition' and 'skew'. */
 export function standingAfter(what: string): 'down' | 'up' | undefined {
   return CHANGES[what];
 }

@@ -1,24 +1,27 @@
-// Reads from a journal who leads and who follows on the machines of a control
-// plane. It tells what each replica believes, so two may lead at one time.
+// Tracks the leaders and followers among control plane replicas by reading the
+// run's journal. It reports what each replica believes, so there can be two
+// leaders at once.
 
 import type { EntryOf, JournalEntry } from '../machinery/contract/journal.ts';
 import { machineOfReplica, SAID, withoutMachine }
   from '../machinery/contract/replica-names.ts';
 import { standingAfter } from './downtime.ts';
 
-/** Slots that have a replica on such a machine, in the order of pictures. */
+/** The components that have a replica on each control plane node, in display
+ *  order. */
 export const REPLICATED = [
   'etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager',
 ] as const;
 
 export interface Replica {
-  /** 'etcd/cp-1' */
+  /** The component and its node, such as 'etcd/cp-1'. */
   readonly name: string;
-  /** Part that it believes to have, or had last. */
+  /** The role that the replica believes it has, or last had before going
+   *  down. */
   readonly does:
     'starts' | 'serves' | 'stands by' | 'leads' | 'follows' | 'has no leader';
   readonly away?: 'down' | 'paused' | 'cut off';
-  /** Term and log of a member of etcd. */
+  /** The Raft term and log position, for an etcd member. */
   readonly log?: Pick<EntryOf<'raft'>, 'term' | 'lastIndex' | 'commit'>;
 }
 
@@ -26,7 +29,8 @@ export class Leaders {
   readonly #replicas = new Map<string, Replica>();
   readonly #cut = new Set<string>();
 
-  /** Gives all replicas, by machine and then in the order of their slots. */
+  /** Returns all replicas, sorted by node and then in the order of
+   *  REPLICATED. */
   all(): readonly Replica[] {
     const place = ({ name }: Replica): string => `${machineOfReplica(name)} ${
       REPLICATED.findIndex((slot) => slot === withoutMachine(name))}`;
@@ -36,7 +40,8 @@ export class Leaders {
       .sort((a, b) => (place(a) < place(b) ? -1 : 1));
   }
 
-  /** Takes each entry of a run in turn. Tells whether it was about replicas. */
+  /** Processes the next journal entry. Returns whether it concerned a
+   *  replica. */
   read(entry: JournalEntry): boolean {
     if (entry.kind === 'fault') return this.#fault(entry);
     const name = entry.actor;
@@ -76,7 +81,8 @@ export class Leaders {
     } else this.#replicas.set(name, rest);
   }
 
-  /** Takes the side with fewer replicas for the one that is cut off. */
+  /** Marks the replicas on the smaller side of a network partition as cut
+   *  off. */
   #partition(target: string): void {
     const [a = [], b = []] = target.split(' | ').map((side) =>
       side.split(', '));
@@ -99,7 +105,8 @@ function isReplica(name: string): boolean {
     && REPLICATED.some((slot) => slot === withoutMachine(name));
 }
 
-/** Says in a few words what a replica does: 'leads', 'is frozen'. */
+/** Describes a replica's state in a few words, such as 'leads' or 'is
+ *  frozen'. */
 export function replicaWords({ does, away }: Replica): string {
   if (away === undefined) return does;
   if (away === 'down') return 'is down';

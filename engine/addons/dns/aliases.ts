@@ -1,12 +1,15 @@
-// Follows aliases, so that one reply has the CNAME and what it stands for.
-// Upstream: plugin/backend_lookup.go of CoreDNS. Different: an alias that leads
-// nowhere keeps its CNAME within the cluster's zone, as it does beyond it.
+// Follows CNAME records, so that one DNS reply contains both the CNAME and the
+// records of its target.
+// Upstream: plugin/backend_lookup.go of CoreDNS. Different: a CNAME whose
+// target does not exist is still returned inside the cluster's zone, just as it
+// is outside the zone.
 
 import type { Process } from '../../kernel/process.ts';
 import { withoutDot } from '../../machinery/dns/message.ts';
 import type { Question, Reply } from '../../machinery/dns/message.ts';
 
-/** ExternalName Services may name each other in a circle. */
+/** The longest CNAME chain to follow. ExternalName Services can form a
+ *  cycle. */
 const ALIASES_MAX = 8;
 
 export function* followed(

@@ -1,7 +1,7 @@
-// Answers a question about the cluster's names from its Services and
-// EndpointSlices alone: nobody registers a name.
-// Upstream: CoreDNS's plugin kubernetes, which fits the specification 1.1.0 of
-// kubernetes/dns. Simpler: IPv4 alone, and no NS records.
+// Answers DNS queries for cluster names. All records are derived from Services
+// and EndpointSlices, so names never have to be registered.
+// Upstream: CoreDNS's plugin kubernetes, which implements version 1.1.0 of the
+// kubernetes/dns specification. Simpler: IPv4 only, and no NS records.
 
 import type * as discoveryv1 from '../../machinery/api/discoveryv1.ts';
 import { isEndpointReady, serviceOf }
@@ -17,37 +17,40 @@ import { isAddress } from '../../machinery/packets/address-range.ts';
 
 type Slice = discoveryv1.EndpointSlice;
 
-/** Objects that the server's watches have shown it. */
+/** The Services, EndpointSlices and namespaces in the DNS server's watch
+ *  caches. */
 export interface Zone {
   service(key: Key): v1.Service | undefined;
   services(): readonly v1.Service[];
-  /** Gives the slices of one Service, or of all. */
+  /** Returns the EndpointSlices of one Service, or of all Services. */
   slices(service?: Key): readonly Slice[];
   hasNamespace(name: string): boolean;
   /** Time of the last change, in seconds since 1970. */
   readonly serial: number;
 }
 
-/** Record without its TTL; one without a name has that of the question. */
+/** A DNS record without its TTL. `name` defaults to the name that was
+ *  queried. */
 export type Data = Pick<DnsRecord, 'type' | 'data'>
   & { readonly name?: string };
-/** Records of a name, of any type. A name without records is not the same as
- *  no such name. */
+/** All records of a name, of any type. An empty list means that the name exists
+ *  but has no records, which differs from NXDOMAIN. */
 export type Found = readonly Data[] | 'NXDOMAIN';
 /** Finds the records of a name that ends with SERVICE.NAMESPACE.svc and the
- *  cluster's domain. A learner's function may fail to. */
+ *  cluster domain. 'SERVFAIL' means that a learner's implementation failed. */
 export type FindService =
   (question: Question, zone: Zone) => Found | 'SERVFAIL';
 
 export interface AnswerOptions {
   readonly ttl: number;
-  /** True if an address with dashes is a name below pod.cluster.local. */
+  /** Whether names such as 10-0-0-1.default.pod.cluster.local resolve to the IP
+   *  address that they spell. */
   readonly hasPodNames: boolean;
 }
 
-/** Address with one of the ports on which it is reached. */
+/** An IP address paired with one of its ports. */
 interface Host {
-  /** Complete name of the Service, or of one of its endpoints. */
+  /** The fully qualified name of the Service, or of one of its endpoints. */
   readonly name: string;
   readonly address: string;
   readonly port: discoveryv1.EndpointPort | undefined;
@@ -58,8 +61,9 @@ const VERSION_TTL = 28_800;
 const SOA_TTL_MAX = 300;
 const REVERSE = /^(\d+)\.(\d+)\.(\d+)\.(\d+)\.in-addr\.arpa$/i;
 
-/** Gives undefined for a name that is not the cluster's. An alias is answered
- *  with its CNAME alone, which the server then follows. */
+/** Answers a DNS query, or returns undefined if the name is outside the
+ *  cluster's zone. For an alias, the reply has only the CNAME record, which the
+ *  server then follows. */
 export function answer(
   question: Question,
   zone: Zone,
@@ -88,7 +92,8 @@ export function answer(
   };
 }
 
-/** Gives the labels of a name before the cluster's domain, the last first. */
+/** Returns the DNS labels that precede the cluster domain, in reverse order,
+ *  such as ['svc', 'default', 'web']. */
 export function labelsOf(name: string): readonly string[] {
   return name.toLowerCase().split('.').reverse()
     .slice(CLUSTER_DOMAIN.split('.').length);
@@ -110,7 +115,7 @@ function find(
   if (kind === 'svc' && name !== undefined) return ofService(question, zone);
   if (!zone.hasNamespace(namespace)) return 'NXDOMAIN';
   if (name === undefined) return [];
-  // CoreDNS calls this `pods insecure`: it does not look for such a Pod.
+  // Like `pods insecure` in CoreDNS, this does not check that the Pod exists.
   const data = name.replaceAll('-', '.');
   return options.hasPodNames && more.length === 0 && isAddress(data)
     ? [{ type: 'A', data }] : 'NXDOMAIN';
@@ -126,7 +131,7 @@ function findService({ name, type }: Question, zone: Zone): Found {
     return before.length > 0 ? 'NXDOMAIN'
       : [{ type: 'CNAME', data: `${withoutDot(externalName)}.` }];
   }
-  // One more label names an endpoint; two name a port: _http._tcp.
+  // One extra label selects an endpoint. Two select a port, as in _http._tcp.
   const hosts = clusterIP === 'None' || before.length === 1
     ? zone.slices(keyOf(service)).flatMap(readyHostsOf)
     : virtualHostsOf(service);
@@ -165,7 +170,7 @@ function withPorts(
   address: string,
   ports: readonly discoveryv1.EndpointPort[] | undefined,
 ): readonly Host[] {
-  // Slices without ports are stored with null.
+  // An EndpointSlice without ports is stored with `ports: null`.
   return (ports?.length ? ports : [undefined])
     .map((port) => ({ name, address, port }));
 }
@@ -174,7 +179,8 @@ function addressRecords(hosts: readonly Host[]): readonly Data[] {
   return once(hosts.map(({ address }) => ({ type: 'A', data: address })));
 }
 
-/** Gives each host an equal share of the weight 100. */
+/** Builds SRV records, splitting a total weight of 100 evenly among the
+ *  hosts. */
 function portRecords(hosts: readonly Host[]): readonly Data[] {
   const weight = Math.max(1, Math.floor(100 / hosts.length));
   return once(hosts.flatMap(({ name, address, port }): Data[] =>
@@ -184,7 +190,8 @@ function portRecords(hosts: readonly Host[]): readonly Data[] {
     ])));
 }
 
-/** Finds the names of an address; those of other addresses are not ours. */
+/** Answers a reverse (PTR) lookup. Returns undefined if the address belongs to
+ *  no Service or ready endpoint. */
 function findReverse({ name, type }: Question, zone: Zone): Found | undefined {
   const ip = REVERSE.exec(name)?.slice(1).reverse().join('.');
   if (ip === undefined || type !== 'PTR') return undefined;
@@ -208,7 +215,8 @@ function nameOf(service: Key): string {
   return `${service.split('/').reverse().join('.')}.svc.${CLUSTER_DOMAIN}`;
 }
 
-/** Drops repeated records: an endpoint may be in two slices for a while. */
+/** Removes duplicate records. An endpoint can briefly be in two
+ *  EndpointSlices. */
 function once(records: readonly Data[]): readonly Data[] {
   return [...new Map(records.map((each) =>
     [`${each.name} ${each.data}`, each])).values()];

@@ -1,6 +1,7 @@
-// Answers the cluster's names where no Pod does: the server's own answers, with
-// no packet, no cache, and no name outside of the cluster.
-// Upstream: nothing; a real cluster without CoreDNS has no names.
+// Built-in name resolution for clusters without CoreDNS Pods. It returns the
+// same answers as the DNS server, but sends no packets, has no cache, and
+// resolves no external names.
+// Upstream: no equivalent. A real cluster without CoreDNS has no DNS.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ComponentContext } from '../../machinery/contract/component.ts';
@@ -15,7 +16,7 @@ import { WatchedZone } from './watched-zone.ts';
 const OPTIONS = { ttl: 30, hasPodNames: true };
 const UNKNOWN: Reply = { ...SERVFAIL, code: 'NXDOMAIN' };
 
-/** Begins to watch, and gives what serves a machine's requests. */
+/** Starts the watches and returns the handler for a machine's DNS lookups. */
 export function builtInNames(
   ctx: ComponentContext,
 ): (request: LookUpRequest) => Process<LookUpResult> {

@@ -1,7 +1,7 @@
-// Cache of one name server: it gives a reply again until its TTL has run out,
-// a denial too, whatever has changed meanwhile.
-// Upstream: CoreDNS's plugin cache. Simpler: failures are not kept, and a full
-// cache forgets its oldest reply.
+// The cache of one DNS server. It returns a cached reply, including a negative
+// one, until the TTL expires, even if the records have changed.
+// Upstream: CoreDNS's plugin cache. Simpler: failures are not cached, and a
+// full cache evicts its oldest reply.
 
 import type { Millis } from '../../machinery/api/meta.ts';
 import { isWithin } from '../../machinery/dns/message.ts';
@@ -9,11 +9,11 @@ import type { DnsRecord, Question, Reply }
   from '../../machinery/dns/message.ts';
 
 export interface CacheOptions {
-  /** Seconds for which a reply is kept at most. */
+  /** The longest time to cache a reply, in seconds. */
   readonly ttlMax: number;
-  /** Domains whose replies with answers are not kept; '' stands for all. */
+  /** Domains whose positive replies are not cached. '' matches all domains. */
   readonly noSuccess: readonly string[];
-  /** Domains whose replies without answers are not kept. */
+  /** Domains whose negative replies are not cached. '' matches all domains. */
   readonly noDenial: readonly string[];
 }
 
@@ -23,7 +23,7 @@ interface Kept {
   readonly since: Millis;
 }
 
-/** Seconds for which CoreDNS keeps a reply whose own TTL is shorter. */
+/** The minimum TTL in seconds. CoreDNS raises shorter TTLs to this value. */
 const TTL_MIN = 5;
 const SIZE_MAX = 10_000;
 
@@ -36,7 +36,7 @@ export class ReplyCache {
   }
 
   // #region cache
-  /** Gives a reply that is kept, with the seconds that it has left. */
+  /** Returns a cached reply with its remaining TTL, or undefined on a miss. */
   get(question: Question, now: Millis): Reply | undefined {
     const kept = this.#kept.get(keyFor(question));
     if (kept === undefined) return undefined;
@@ -45,7 +45,8 @@ export class ReplyCache {
   }
   // #endregion cache
 
-  /** Gives the reply with the cache's TTL, whether it is kept or not. */
+  /** Caches a reply, unless caching is disabled for its domain. Either way,
+   *  returns the reply with its TTL clamped to the cache's limits. */
   put(question: Question, reply: Reply, now: Millis): Reply {
     const { ttlMax, noSuccess, noDenial } = this.#options;
     const records = [...reply.answers, ...reply.authority];

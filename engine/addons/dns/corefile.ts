@@ -1,14 +1,16 @@
-// Corefile: the configuration of CoreDNS, and what this server takes from it.
+// Parses a Corefile, the CoreDNS configuration, into the settings that the
+// simulated DNS server supports.
 // Upstream: cmd/kubeadm/app/phases/addons/dns/manifests.go, and the setup.go of
-// each plugin. Simpler: one server block, whose zone is always the cluster's;
-// plugins other than log, kubernetes, forward and cache change nothing.
+// each plugin. Simpler: there is one server block, and its zone is always the
+// cluster domain. Plugins other than log, kubernetes, forward, cache and
+// loadbalance are ignored.
 
 import { withoutDot } from '../../machinery/dns/message.ts';
 import type { AnswerOptions } from './answer.ts';
 import type { CacheOptions } from './cache.ts';
 
-/** Corefile that kubeadm writes. Since 1.32 it keeps the cluster's own names
- *  out of the cache. */
+/** The Corefile that kubeadm writes. Since 1.32, it disables caching for
+ *  cluster names. */
 export const COREFILE = `.:53 {
     errors
     health {
@@ -38,7 +40,8 @@ export interface Config {
   readonly logs: boolean;
   readonly forwards: boolean;
   readonly shuffles: boolean;
-  /** Undefined without the plugin of this name. */
+  /** The options of the `kubernetes` plugin, or undefined if it is not
+   *  enabled. */
   readonly kubernetes: AnswerOptions | undefined;
   readonly cache: CacheOptions | undefined;
 }
@@ -53,7 +56,7 @@ interface Directive {
 const TTL = 5;
 const TTL_MAX = 3_600;
 
-/** Gives undefined for a text without a whole server block. */
+/** Parses a Corefile. Returns undefined if it has no complete server block. */
 export function readCorefile(text: string): Config | undefined {
   const servers = directivesOf(text);
   const server = named(servers, '.:53') ?? named(servers, '.');
@@ -79,7 +82,8 @@ export function readCorefile(text: string): Config | undefined {
   };
 }
 
-/** Gives none if the braces do not match. */
+/** Parses the directives. Returns an empty list if the braces are
+ *  unbalanced. */
 function directivesOf(text: string): readonly Directive[] {
   const open: Directive[][] = [[]];
   for (const line of text.split('\n')) {
@@ -102,7 +106,7 @@ function secondsOf(directive: Directive | undefined): number | undefined {
   return /^\d+$/.test(word) ? Math.min(Number(word), TTL_MAX) : undefined;
 }
 
-/** Gives the domains of `disable KIND`; '' stands for all names. */
+/** Returns the domains listed in `disable KIND`. '' matches all domains. */
 function disabled({ block }: Directive, kind: string): readonly string[] {
   return block.flatMap(({ words: [first, second, ...domains] }) => {
     if (first !== 'disable' || second !== kind) return [];

@@ -1,4 +1,4 @@
-// Exports the cluster's name server and its installer.
+// Exports the cluster DNS server and its installer.
 
 export { kubeadm } from './kubeadm.ts';
 export { nameServer } from './server.ts';

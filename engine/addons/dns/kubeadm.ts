@@ -1,7 +1,7 @@
-// Installs the cluster's DNS once, as `kubeadm init` does; whoever deletes one
-// of these objects does not get it back.
-// Upstream: cmd/kubeadm/app/phases/addons/dns. Same objects, but for fields
-// that would change nothing here.
+// Installs the cluster DNS add-on once, as `kubeadm init` does. An object that
+// is deleted later is not recreated.
+// Upstream: cmd/kubeadm/app/phases/addons/dns. Creates the same objects, minus
+// the fields that have no effect in the simulation.
 
 import type { Process } from '../../kernel/process.ts';
 import { isAlreadyExists, isApiError } from '../../machinery/api/errors.ts';
@@ -60,7 +60,8 @@ const POD = {
     { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' },
   ],
   containers: [CONTAINER],
-  // Name servers must not ask themselves about the names that they forward.
+  // Use the node's resolver, so that CoreDNS does not forward queries to
+  // itself.
   dnsPolicy: 'Default',
   volumes: [{ name: 'config-volume', configMap: { name: 'coredns' } }],
 };
@@ -117,7 +118,8 @@ export function kubeadm(ctx: ComponentContext): void {
   });
 }
 
-/** Tries until the API server is up and has made its namespaces. */
+/** Creates an object, retrying until the API server is up and has created the
+ *  system namespaces. */
 function* create(
   { client, clock }: ComponentContext,
   resource: Resource,

@@ -1,7 +1,9 @@
-// Name server of a node: it does the work of the node's CoreDNS containers. The
-// cluster's names are answered from watches, and all others are forwarded.
-// Upstream: CoreDNS. Different: a changed Corefile counts at once, and what is
-// forwarded leaves from the node, so that no policy of the Pod stops it.
+// The DNS server that does the work of all CoreDNS containers on one node. It
+// answers queries for cluster names from its watch caches and forwards the
+// rest.
+// Upstream: CoreDNS. Different: Corefile changes take effect immediately, and
+// forwarded queries are sent from the node, so the Pod's NetworkPolicies cannot
+// block them.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
@@ -24,17 +26,18 @@ import { COREFILE, readCorefile } from './corefile.ts';
 import type { Config } from './corefile.ts';
 import { WatchedZone } from './watched-zone.ts';
 
-/** Time for which the plugin forward waits for a reply. */
+/** How long the `forward` plugin waits for a reply. */
 const FORWARD_MS: Millis = 2_000;
-/** Number of caches that are kept; the oldest are of Pods that have gone. */
+/** The maximum number of per-Pod caches. The oldest belong to deleted Pods. */
 const CACHES_MAX = 16;
 
-/** Starts the component, which listens at its own name. */
+/** Starts the DNS server, which listens on its component name. */
 export function nameServer(ctx: ServerContext): void {
   new NameServer(ctx).start();
 }
 
-/** Makes a name server that asks `given` about the names of Services. */
+/** Creates a DNS server that resolves Service names with the function
+ *  `given`. */
 export function nameServerBy(given: FindService): Component {
   return (ctx) => new NameServer(ctx as ServerContext, given).start();
 }
@@ -43,7 +46,8 @@ class NameServer {
   readonly #ctx: ServerContext;
   readonly #given: FindService | undefined;
   readonly #zone: WatchedZone;
-  /** Cache of each Pod: two replicas may well give different answers. */
+  /** One cache per CoreDNS Pod, so two replicas can return different
+   *  answers. */
   readonly #caches = new Map<Key, ReplyCache>();
   #config: Config = readCorefile(COREFILE)!;
 
@@ -107,7 +111,8 @@ class NameServer {
   *#ask(question: Question): Process<Reply> {
     const { kubernetes, forwards } = this.#config;
     if (kubernetes !== undefined) {
-      // Servers that have not listed yet must not say that a name is missing.
+      // Until the informers have synced, NXDOMAIN could be wrong, so fail
+      // instead.
       if (!this.#zone.hasSynced && isWithin(CLUSTER_DOMAIN, question.name)) {
         return SERVFAIL;
       }
@@ -134,8 +139,8 @@ class NameServer {
     }
   }
 
-  /** Shuffles addresses, as the plugin loadbalance does for clients that take
-   *  the first. */
+  /** Shuffles the A records, as the `loadbalance` plugin does, because many
+   *  clients use only the first address. */
   #shuffled(reply: Reply): Reply {
     if (!this.#config.shuffles) return reply;
     const { random } = this.#ctx;

@@ -1,4 +1,5 @@
-// Zone of the cluster as a name server knows it: from three watches.
+// The cluster's DNS zone, backed by informers for Services, EndpointSlices and
+// namespaces.
 // Upstream: plugin/kubernetes/controller.go of CoreDNS.
 
 import type { Process } from '../../kernel/process.ts';
@@ -20,8 +21,9 @@ import type { Zone } from './answer.ts';
 
 type Slice = discoveryv1.EndpointSlice;
 
-/** Time after which every kube-proxy with upstream's periods has written a
- *  change: one sync under way, the pause after it, and one more. */
+/** The longest time that kube-proxy needs to apply a change with upstream's
+ *  sync periods: the sync in progress, the pause after it, and one more
+ *  sync. */
 export const RULES_MS: Millis = 1_100;
 
 export class WatchedZone implements Zone {
@@ -31,7 +33,7 @@ export class WatchedZone implements Zone {
   readonly #slices: Informer<Slice>;
   readonly #slicesOf: Index<Slice>;
   readonly #namespaces: Informer<v1.Namespace>;
-  /** Time at which each Service or one of its slices was last seen to
+  /** When each Service, or one of its EndpointSlices, was last seen to
    *  change. */
   readonly #changedAt = new Map<Key, Millis>();
 
@@ -79,8 +81,8 @@ export class WatchedZone implements Zone {
     return this.#namespaces.get(name) !== undefined;
   }
 
-  /** Gives the time until the rules can know of all Services whose own names
-   *  these replies answer. */
+  /** Returns how long kube-proxy may still need to apply the latest changes to
+   *  the Services named in these replies. Per-endpoint names are ignored. */
   settlesInMs(replies: readonly Reply[]): Millis {
     const now = this.#clock.now();
     return Math.max(0, ...replies.flatMap(({ answers }) => answers)

@@ -1,4 +1,5 @@
-// Answers that the router gives by itself, and the hops that tell of them.
+// Error and redirect responses that the Ingress router generates itself, and
+// the trace hops that record them.
 // Upstream: nginx's error pages.
 
 import type { Key } from '../../machinery/api/meta.ts';
@@ -6,7 +7,7 @@ import type { IngressHop, IngressStep }
   from '../../machinery/packets/ingress-hop.ts';
 import type { Delivery } from '../../machinery/packets/packet.ts';
 
-/** Pod of the controller that has accepted a request, and its node. */
+/** The Ingress controller Pod that accepted a request, and its node. */
 export interface RouterPlace {
   readonly node: string;
   readonly pod: Key;

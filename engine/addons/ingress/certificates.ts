@@ -1,7 +1,8 @@
-// Chooses the certificate for a name: that of a Secret which an Ingress names,
-// else the controller's own, which no client trusts.
+// Selects the TLS certificate for a host name: the one in a Secret that an
+// Ingress references, or else the controller's default certificate, which no
+// client trusts.
 // Upstream: createServers and extractTLSSecretName of ingress-nginx. Different:
-// nobody looks whether certificate and key belong together.
+// the certificate is not checked against the private key.
 
 import { fromBase64 } from '../../machinery/api/base64.ts';
 import type { Ingress } from '../../machinery/api/ingress.ts';
@@ -14,8 +15,8 @@ import { namesIn } from './x509.ts';
 
 export type Shown = Extract<IngressStep, { readonly what: 'certificate' }>;
 
-/** Characters of a Secret's value that are read; a first certificate, or the
- *  head of a key, is far shorter. */
+/** How many characters of a Secret value are read. The first certificate, or
+ *  the header of a key, is far shorter than this. */
 const READ_MAX = 32_768;
 
 export class Certificates {
@@ -26,7 +27,8 @@ export class Certificates {
     this.#secrets = secrets;
   }
 
-  /** Asks the oldest of the server's Ingresses that has TLS for the name. */
+  /** Returns the certificate from the oldest of the server's Ingresses that
+   *  configures TLS for the host. */
   shownFor({ ingresses, host: ruled }: Server, host: string): Shown {
     for (const ingress of ruled === '' ? [] : ingresses) {
       const shown = this.#ofIngress(ingress, host);
@@ -35,7 +37,8 @@ export class Certificates {
     return { what: 'certificate', host, problem: 'not asked for' };
   }
 
-  /** Takes the entry that lists the name, else one whose certificate has it. */
+  /** Uses the `spec.tls` entry that lists the host, or else an entry whose
+   *  certificate covers the host. */
   #ofIngress({ metadata, spec }: Ingress, host: string): Shown | undefined {
     const { tls = [] } = spec;
     const all = tls.map(({ secretName }) =>

@@ -1,5 +1,6 @@
-// Ingress controller: the work of ingress-nginx's Pods on one node. Their
-// containers hand it what they accept, so without them no request comes here.
+// The Ingress controller, which does the work of all ingress-nginx Pods on one
+// node. Their containers pass it the requests they accept, so it gets no
+// requests unless such a Pod is running.
 // Upstream: kubernetes/ingress-nginx. Different: the Pods of a node share one
 // set of informers, which needs no roles.
 
@@ -19,7 +20,7 @@ import { Router } from './router.ts';
 import { onChange, publishAddresses } from './status.ts';
 import { Upstreams } from './upstreams.ts';
 
-/** Starts the component; it listens at its own name. */
+/** Starts the Ingress controller, which listens on its component name. */
 export function ingressController(ctx: ServerContext): void {
   const node = ctx.name.slice(ctx.name.indexOf('/') + 1);
   const all = ctx.informer(ingresses);
@@ -33,7 +34,7 @@ export function ingressController(ctx: ServerContext): void {
     certificates: new Certificates(ctx.informer(secrets)),
     upstreams: new Upstreams(ctx), forwarder: new Forwarder(ctx),
   };
-  /** Routers by their Pod; each is made with the first request for it. */
+  /** One router per controller Pod, created on that Pod's first request. */
   const routers = new Map<Key, Router>();
   onChange(all, () => routers.clear());
   onChange(classes, () => routers.clear());
@@ -52,7 +53,7 @@ export function ingressController(ctx: ServerContext): void {
 
   ctx.network.listen(ctx.name, function* (message): Process<Delivery> {
     const { served, pod } = message as ServedMessage;
-    // Half of the lists would answer 404 or 503 for what is there.
+    // Wait for all informers, or existing routes could return 404 or 503.
     for (const { synced } of needed) yield* synced;
     const router = routerOf(pod);
     return router === undefined

@@ -1,7 +1,7 @@
-// Forwarder: sends a request on to a backend's endpoints, each in its turn,
-// from the address of the controller's Pod and through its machine's kernel.
+// Proxies a request to a backend's endpoints in round-robin order. Requests are
+// sent from the controller Pod's IP address, through its node's network stack.
 // Upstream: nginx's proxy module, with the defaults and the balancer of
-// ingress-nginx. Different: each try has a connection of its own.
+// ingress-nginx. Different: each attempt opens a new connection.
 
 import type { Process } from '../../kernel/process.ts';
 import { defined } from '../../machinery/api/defined.ts';
@@ -22,27 +22,28 @@ import type { Upstream } from './upstreams.ts';
 
 const CONNECT_SECONDS = 5;
 const READ_SECONDS = 60;
-/** Tries for one request: proxy-next-upstream-tries. */
+/** The maximum number of attempts per request (proxy-next-upstream-tries). */
 const TRIES = 3;
-/** Time before the end of a client's patience at which the router reports how
- *  far it has come, so that these hops still reach the journal. */
+/** The router gives up this long before the client's timeout and reports the
+ *  hops so far, so that they are still recorded in the run's journal. */
 const REPORT_MS: Millis = 20;
-/** Time beyond a try's time-out for the machine's word on where it was lost. */
+/** Extra time after an attempt's timeout, so that the node can report where the
+ *  packet was lost. */
 const MACHINE_MS: Millis = 1;
 
 type Tried = Omit<Reached, 'address'>;
 
 export class Forwarder {
   readonly #ctx: ServerContext;
-  /** Number of tries so far, by a backend's Service and port. */
+  /** The round-robin counter for each backend, keyed by Service and port. */
   readonly #turns = new Map<string, number>();
 
   constructor(ctx: ServerContext) {
     this.#ctx = ctx;
   }
 
-  /** Tries the next endpoint after one that refuses or is silent. Any answer of
-   *  a backend is handed on, its errors too. */
+  /** Proxies the request, and retries on the next endpoint if the connection
+   *  fails or times out. Any HTTP response is returned as is, even an error. */
   *forward(
     place: RouterPlace,
     { ingress, match: { service, port } }: Route,
@@ -99,8 +100,9 @@ export class Forwarder {
   }
 }
 
-/** Gives the time for one try. One packet stands for the connection and for the
- *  request, so the backend's work counts towards it if nginx would wait. */
+/** Returns the timeout for one attempt. A single packet models both the
+ *  connection and the request, so the backend's processing time is added to the
+ *  connect timeout, provided that it is within nginx's read timeout. */
 function limitOf(ingress: Ingress, workMs: Millis): Millis {
   const timeOf = (text: string | undefined, seconds: number): Millis =>
     1_000 * (/^[1-9]\d{0,5}$/.test(text ?? '') ? Number(text) : seconds);

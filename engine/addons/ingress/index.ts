@@ -1,4 +1,4 @@
-// Exports the Ingress controller and its manifest, and none of its parts.
+// Exports the Ingress controller and its manifest.
 
 export { ingressController } from './controller.ts';
 export { INGRESS_MANIFEST } from './manifest.ts';

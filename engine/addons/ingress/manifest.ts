@@ -1,7 +1,8 @@
-// Objects that `enable ingress` applies.
-// Upstream: minikube's addon ingress. Same names, and the class is the default
-// one. Different: no roles and no admission webhook, and the way in is the
-// Service, where minikube has ports of its one node.
+// The manifest that the `enable ingress` command applies.
+// Upstream: minikube's addon ingress. Uses the same names and also makes the
+// IngressClass the default. Different: there are no RBAC roles and no admission
+// webhook, and traffic enters through the Service rather than through host
+// ports on minikube's single node.
 
 const LABELS = `{app.kubernetes.io/name: ingress-nginx,
         app.kubernetes.io/component: controller}`;

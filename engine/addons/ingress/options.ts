@@ -1,6 +1,7 @@
-// Options of one Pod of the controller, and the Ingresses that they make its
-// own. Upstream: ingress-nginx's flags, and GetIngressClass of its store. Same
-// defaults; other flags are passed over.
+// Parses the flags of an Ingress controller Pod and decides which Ingresses it
+// serves.
+// Upstream: ingress-nginx's flags, and GetIngressClass of its store. The
+// defaults are the same. Other flags are ignored.
 
 import type { ApiObject, Key } from '../../machinery/api/meta.ts';
 import type { Ingress, IngressClass } from '../../machinery/api/ingress.ts';
@@ -12,12 +13,15 @@ import type { NGINX_ANNOTATIONS }
   from '../../machinery/contract/ingress-names.ts';
 
 export interface ControllerOptions {
-  /** Value of `spec.controller` in the classes that it serves. */
+  /** The controller serves IngressClasses whose `spec.controller` has this
+   *  value. */
   readonly controllerClass: string;
-  /** Value of the old annotation in the Ingresses that it serves. */
+  /** The controller serves Ingresses whose legacy class annotation has this
+   *  value. */
   readonly ingressClass: string;
   readonly takesClassless: boolean;
-  /** Service whose addresses it writes into Ingresses; '' for its nodes'. */
+  /** The Service whose addresses are published in the Ingress status. If '',
+   *  the IPs of the controller's nodes are published instead. */
   readonly publishService: Key;
 }
 
@@ -40,7 +44,7 @@ export function optionsOf(pod: v1.Pod): ControllerOptions {
   };
 }
 
-/** Tells whether a controller with these options looks after an Ingress. */
+/** Returns whether a controller with these options serves the Ingress. */
 export function serves(
   options: ControllerOptions,
   classes: Lister<IngressClass>,
@@ -62,8 +66,9 @@ export function annotationOf(
   return metadata.annotations?.[NGINX_PREFIX + name];
 }
 
-/** Orders objects by their age, the oldest first. Timestamps have whole
- *  seconds, so a stable sort leaves those of one second in a lister's order. */
+/** Compares objects by creation time, oldest first. Timestamps have a
+ *  resolution of one second, so a stable sort keeps ties in the lister's
+ *  order. */
 export function byAge(a: ApiObject, b: ApiObject): number {
   const [mine, theirs] = [a, b].map((each) => each.metadata.creationTimestamp);
   return mine === theirs ? 0 : mine! < theirs! ? -1 : 1;

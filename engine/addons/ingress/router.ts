@@ -1,7 +1,7 @@
-// Router: answers the requests that one Pod of the controller accepts. It ends
-// TLS, finds the rule, and has the request sent on.
-// Upstream: the nginx in ingress-nginx's Pods. Different: a change of an object
-// counts at once, without a reload, and no request is logged.
+// Handles the requests that one Ingress controller Pod accepts: terminates TLS,
+// finds the matching rule, and proxies the request to the backend.
+// Upstream: the nginx in ingress-nginx's Pods. Different: changes to objects
+// take effect immediately, without a reload, and there is no access log.
 
 import { withoutDot } from '../../machinery/dns/message.ts';
 import type { Process } from '../../kernel/process.ts';
@@ -23,7 +23,7 @@ import { rewritten, routeFor, RouteTable } from './routes.ts';
 import type { Route, Server } from './routes.ts';
 import type { Upstreams } from './upstreams.ts';
 
-/** Parts that the routers of one node share. */
+/** Dependencies that all routers on one node share. */
 export interface RouterParts {
   readonly certificates: Certificates;
   readonly upstreams: Upstreams;
@@ -36,7 +36,7 @@ export class Router {
   readonly #parts: RouterParts;
   readonly #place: RouterPlace;
   readonly #table: RouteTable;
-  /** Ingresses of other classes; they only explain a 404. */
+  /** Ingresses of other classes, used only to explain a 404. */
   readonly #ignored: readonly Ingress[];
 
   constructor(
@@ -93,8 +93,8 @@ export class Router {
         { ...packet, http: { path, host } }));
   }
 
-  /** Tells whether plain HTTP is redirected: by default where an Ingress has
-   *  TLS for the host, with a good Secret or without. */
+  /** Returns whether to redirect HTTP to HTTPS. By default, it is redirected if
+   *  an Ingress configures TLS for the host, even if the Secret is invalid. */
   #wantsTls(server: Server, host: string, route: Route | undefined): boolean {
     const ingress = route?.ingress ?? server.ingresses[0];
     if (ingress === undefined) return false;
@@ -118,7 +118,7 @@ export class Router {
   }
 }
 
-/** Gives a host as rules have it: in lower case, and without a last dot. */
+/** Normalizes a host name for matching: lowercase, with no trailing dot. */
 function plainHost(host = ''): string {
   return withoutDot(host.toLowerCase());
 }

@@ -1,8 +1,8 @@
-// Routes: the rules of all Ingresses as one table, which finds the rule for a
-// request's host and path.
+// Merges the rules of all Ingresses into one routing table, which finds the
+// rule for a request's host and path.
 // Upstream: the server and location blocks that ingress-nginx writes into
-// nginx.conf. Different: ImplementationSpecific is Prefix, and expressions are
-// JavaScript's; one that does not parse matches nothing.
+// nginx.conf. Different: ImplementationSpecific is treated as Prefix, and
+// regular expressions use JavaScript syntax. An invalid one matches nothing.
 
 import type { HTTPIngressPath, Ingress, IngressBackend }
   from '../../machinery/api/ingress.ts';
@@ -14,13 +14,13 @@ import { annotationOf, byAge } from './options.ts';
 export interface Route {
   readonly ingress: Ingress;
   readonly match: IngressMatch;
-  /** Expression of the path, for the type 'regex'. */
+  /** The compiled path, if the path type is 'regex'. */
   readonly pattern?: RegExp;
 }
 
-/** Rules of one host. */
+/** The rules for one host, like an nginx server block. */
 export interface Server {
-  /** Host as the rules have it; '' for requests that no other server takes. */
+  /** The host as written in the rules, or '' for the catch-all server. */
   readonly host: string;
   /** Ingresses that have a rule for the host, the oldest first. */
   readonly ingresses: readonly Ingress[];
@@ -39,7 +39,7 @@ export class RouteTable {
         byHost.set(host, (byHost.get(host) ?? new Set<Ingress>()).add(ingress));
       }
     }
-    // Ingresses without rules are meant for unknown hosts, so they come first.
+    // Ingresses without rules take priority as the default for unknown hosts.
     const bare = all.filter(({ spec }) => !spec.rules?.length);
     for (const [host, found] of byHost) {
       const own = [...found];
@@ -50,15 +50,15 @@ export class RouteTable {
     }
   }
 
-  /** Chooses by the name itself, else by its wildcard, else the server for all
-   *  names. A request that the chosen one has no path for goes to no other. */
+  /** Selects the server by exact name, then by wildcard, then the catch-all. If
+   *  that server has no matching path, no other server is tried. */
   serverFor(name: string): Server {
     return this.#servers.get(name) ?? this.#servers.get(wildcardOf(name))
       ?? this.#servers.get('')!;
   }
 }
 
-/** Finds the route for a request's path, which may have a query. */
+/** Finds the route for a request path, which may include a query string. */
 export function routeFor({ routes }: Server, asked: string): Route | undefined {
   const path = plainPath(asked);
   return routes.find(({ match, pattern }) => {
@@ -71,8 +71,9 @@ export function routeFor({ routes }: Server, asked: string): Route | undefined {
   });
 }
 
-/** Gives the path that the backend is asked for. `rewrite-target` replaces the
- *  whole path, with $1 to $9 for the groups of the rule's; the query stays. */
+/** Returns the path to request from the backend. `rewrite-target` replaces the
+ *  whole path, with $1 to $9 standing for the rule's capture groups. The query
+ *  string is preserved. */
 export function rewritten({ ingress, match, pattern }: Route, asked: string):
 string {
   const target = annotationOf(ingress, 'rewrite-target');
@@ -84,10 +85,11 @@ string {
   return query ? `${path}${path.includes('?') ? '&' : '?'}${query}` : path;
 }
 
-/** Orders a host's paths: the longest first, Exact before Prefix, and else as
- *  they come, so that the oldest Ingress wins. */
+/** Sorts a host's paths: longest first, then Exact before Prefix. Ties keep
+ *  their order, so the oldest Ingress wins. */
 function pathRoutes(host: string, own: readonly Ingress[]): readonly Route[] {
-  // One such annotation makes expressions of all paths of the host.
+  // Either annotation on any Ingress turns all of the host's paths into regular
+  // expressions.
   const isRegex = own.some((each) => annotationOf(each, 'rewrite-target')
     || annotationOf(each, 'use-regex') === 'true');
   const routes = own.flatMap((ingress) => (ingress.spec.rules ?? [])
@@ -103,7 +105,7 @@ function rankOf({ path = '', pathType }: IngressMatch): number {
   return path.length + (pathType === 'Exact' ? 0.5 : 0);
 }
 
-/** Gives one route, or none for a backend that is no Service. */
+/** Returns one route, or none if the backend is not a Service. */
 function routeTo(
   ingress: Ingress,
   host: string,
@@ -143,8 +145,9 @@ function trimmed(path = ''): string {
   return path.replace(/\/$/, '');
 }
 
-/** Normalises as nginx does before it matches: no query, escapes of ASCII
- *  undone, and neither '.', '..' nor doubled slashes. */
+/** Normalizes a path as nginx does before matching: drops the query string,
+ *  decodes ASCII percent escapes, and resolves '.', '..' and repeated
+ *  slashes. */
 function plainPath(asked: string): string {
   const parts = asked.replace(/\?.*/s, '').replace(/%([0-7][\da-f])/gi,
     (_, code: string) => String.fromCharCode(parseInt(code, 16))).split('/');

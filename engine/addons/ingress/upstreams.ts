@@ -1,5 +1,6 @@
-// Upstreams: the endpoints behind a backend's Service and port. The router
-// sends to them itself, so the Service's cluster IP and its rules play no part.
+// Upstreams, in nginx's terms, are the endpoints behind an Ingress backend's
+// Service and port. The router connects to them directly, bypassing the cluster
+// IP and kube-proxy's rules.
 // Upstream: serviceEndpoints and getEndpointsFromSlices of ingress-nginx.
 
 import { isEndpointReady, serviceOf }
@@ -13,14 +14,14 @@ import type { Lister } from '../../machinery/cache/informer.ts';
 import type { IngressMatch } from '../../machinery/packets/ingress-hop.ts';
 
 export interface Upstream {
-  /** Address, or the name that an ExternalName Service stands for. */
+  /** An IP address, or the target of an ExternalName Service. */
   readonly host: string;
   readonly port: number;
-  /** Name of the Pod, else `host`. */
+  /** The Pod's name, or `host` if the endpoint has no Pod. */
   readonly name: string;
 }
 
-/** Ready endpoints, at least one; or the reason why there is none. */
+/** A non-empty list of ready endpoints, or the reason why there are none. */
 export type UpstreamsResult =
   | readonly Upstream[] | 'no service' | 'no port' | 'none ready';
 
@@ -38,7 +39,7 @@ export class Upstreams {
     if (spec === undefined) return 'no service';
     const ports = (spec.ports ?? []).filter(({ protocol = 'TCP' }) =>
       protocol === 'TCP');
-    // ingress-nginx also takes a target port for the Service's own.
+    // ingress-nginx also accepts a targetPort in place of the Service's port.
     const found = ports.find((each) => each.port === port || each.name === port)
       ?? ports.find(({ targetPort }) => targetPort === port);
     if (spec.type === 'ExternalName') {
@@ -48,7 +49,8 @@ export class Upstreams {
       return number ? [{ host, port: number, name: host }] : 'no port';
     }
     if (found === undefined) return 'no port';
-    // Endpoints that move between slices are in both for a moment.
+    // Deduplicate, because an endpoint that moves between slices is briefly in
+    // both.
     const ready = new Map(this.#slicesOf.list(service)
       .flatMap((slice) => readyIn(slice, found.name ?? ''))
       .map((each) => [each.host, each]));

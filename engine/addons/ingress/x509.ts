@@ -1,10 +1,10 @@
-// Reads the host names out of a certificate.
-// Upstream: Go's crypto/x509, by RFC 5280. Simpler: dates, signatures and keys
-// are not looked at.
+// Extracts the host names from an X.509 certificate.
+// Upstream: Go's crypto/x509, following RFC 5280. Simpler: validity dates,
+// signatures and keys are not checked.
 
 import { fromBase64 } from '../../machinery/api/base64.ts';
 
-/** Element of DER. Each character of `body` stands for one byte. */
+/** A DER element. Each character of `body` represents one byte. */
 interface Element {
   readonly tag: number;
   readonly body: string;
@@ -16,11 +16,13 @@ const ALTERNATIVE_NAMES = '\x55\x1d\x11';
 const VERSION_TAG = 0xa0;
 const EXTENSIONS_TAG = 0xa3;
 const DNS_NAME_TAG = 0x82;
-/** Place of the subject: after serial number, algorithm, issuer and dates. */
+/** The index of the subject field, which follows the serial number, algorithm,
+ *  issuer and validity dates. */
 const SUBJECT = 4;
 
-/** Gives the alternative names of the first certificate in a text, or else its
- *  common name; undefined if the text has no certificate. */
+/** Returns the subject alternative names of the first certificate in a PEM
+ *  string, or else its common name. Returns undefined if there is no
+ *  certificate. */
 export function namesIn(pem: string): readonly string[] | undefined {
   const [certificate] = within({ body: fromBase64(PEM.exec(pem)?.[1] ?? '') });
   const [signed] = within(certificate);
@@ -34,18 +36,20 @@ export function namesIn(pem: string): readonly string[] | undefined {
     .map(({ body }) => body.toLowerCase());
 }
 
-/** Finds the last element of the sequence that begins with an identifier. */
+/** Returns the last element of the sequence that starts with the OID `id`. */
 function valueOf(all: readonly Element[], id: string): Element | undefined {
   return all.map(within).find(([first]) => first?.body === id)?.at(-1);
 }
 
-/** Splits an element's body; it stops at the first that is cut short. */
+/** Parses the children of a DER element, stopping at the first truncated
+ *  one. */
 function within({ body }: Pick<Element, 'body'> = { body: '' }): Element[] {
   const found: Element[] = [];
   for (let at = 0; at + 2 <= body.length;) {
     const tag = body.charCodeAt(at);
     const first = body.charCodeAt(at + 1);
-    // Lengths from 128 on follow in as many bytes as the first one says.
+    // For lengths of 128 or more, the first byte says how many length bytes
+    // follow.
     const start = at + 2 + Math.max(0, first - 0x80);
     const length = first < 0x80 ? first : [...body.slice(at + 2, start)]
       .reduce((sum, byte) => sum * 256 + byte.charCodeAt(0), 0);

@@ -1,3 +1,3 @@
-// Exports the component local-path-provisioner, and none of its parts.
+// Exports the local-path-provisioner component.
 
 export { localPathProvisioner } from './provisioner.ts';

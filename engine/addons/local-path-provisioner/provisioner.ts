@@ -1,10 +1,10 @@
-// Makes a volume for each claim that asks for one on a node's own disk, and
-// deletes it after its claim.
+// Provisions a PersistentVolume on a node's local disk for each claim that
+// requests one, and deletes the volume after the claim is deleted.
 // Upstream: rancher.io/local-path, which kind installs, over
-// sig-storage-lib-external-provisioner. Same volumes, Events and texts;
-// different: no helper Pods make and empty the folders. The kubelet makes a
-// folder, and one whose volume is gone stays on its node, where nobody is led
-// to it any more.
+// sig-storage-lib-external-provisioner. The volumes, Events and messages are
+// the same. Different: there are no helper Pods to create and remove
+// directories. The kubelet creates the directory, and it stays on the node,
+// unused, after its volume is deleted.
 
 import type { Process } from '../../kernel/process.ts';
 import { isAlreadyExists } from '../../machinery/api/errors.ts';
@@ -27,15 +27,17 @@ import {
 
 const FOLDER = '/var/local-path-provisioner';
 const HOSTNAME = 'kubernetes.io/hostname';
-/** Time that a helper Pod takes upstream to start, make the folder and be found
- *  to have ended. */
+/** How long upstream's helper Pod takes to start, create the directory and be
+ *  observed as finished. */
 const FOLDER_MS = 3_000;
-/** Wait until a claim without a volume is tried again. It doubles each time. */
+/** The delay before a failed claim is retried. It doubles after each
+ *  failure. */
 const RETRY_MS = 15_000;
 const RETRY_MAX_MS = 1_000_000;
 const MODES = ['ReadWriteOnce', 'ReadWriteOncePod'];
 
-/** Starts with the first class that asks for it. */
+/** The provisioner component. It starts when the first StorageClass names
+ *  it. */
 export const localPathProvisioner = {
   name: 'local-path-provisioner',
   component: ((ctx) => new LocalPathProvisioner(ctx).start()) as Component,
@@ -46,12 +48,12 @@ export const localPathProvisioner = {
 
 class LocalPathProvisioner {
   readonly #ctx: ComponentContext;
-  /** Keys of claims, with a namespace, and of volumes, without one. */
+  /** Holds both claim keys (with a namespace) and volume keys (without one). */
   readonly #queue;
   readonly #claims: Informer<v1.PersistentVolumeClaim>;
   readonly #volumes: Informer<v1.PersistentVolume>;
   readonly #classes: Informer<StorageClass>;
-  /** Number of times that each claim has been refused a volume. */
+  /** How many times provisioning has failed for each claim. */
   readonly #refused = new Map<Key, number>();
 
   constructor(ctx: ComponentContext) {
@@ -110,7 +112,7 @@ class LocalPathProvisioner {
     try {
       yield* this.#ctx.client.resource(persistentvolumes).create(volume);
     } catch (error) {
-      // AlreadyExists says that an earlier run has made the volume.
+      // AlreadyExists means that an earlier attempt created the volume.
       if (!isAlreadyExists(error)) throw error;
     }
     events.event(claim, 'Normal', 'ProvisioningSucceeded',
@@ -118,7 +120,7 @@ class LocalPathProvisioner {
   }
 }
 
-/** Tells whether the claim waits for a volume of this provisioner. */
+/** Returns whether the claim is waiting for a volume from this provisioner. */
 function isAsked({ metadata, spec }: v1.PersistentVolumeClaim): boolean {
   return !spec.volumeName && metadata.annotations?.[ASKED_OF] === LOCAL_PATH;
 }
@@ -130,7 +132,7 @@ function isToGo({ metadata, spec, status }: v1.PersistentVolume): boolean {
     && spec.persistentVolumeReclaimPolicy === 'Delete';
 }
 
-/** Says why the claim cannot get a folder on a node; undefined if it can. */
+/** Returns why the claim cannot be provisioned, or undefined if it can. */
 function whyNot(
   { metadata, spec }: v1.PersistentVolumeClaim,
 ): string | undefined {
@@ -149,7 +151,7 @@ function nameFor({ metadata: { uid } }: v1.PersistentVolumeClaim): string {
   return `pvc-${uid}`;
 }
 
-/** Describes a volume in a folder of the node. No other node can reach it. */
+/** Builds a hostPath PersistentVolume with node affinity for the given node. */
 function volumeFor(
   claim: v1.PersistentVolumeClaim,
   { reclaimPolicy = 'Delete' }: StorageClass,

@@ -1,6 +1,6 @@
-// Figures of kubelets as objects of metrics.k8s.io.
-// Upstream: metrics-server's pkg/storage. Same windows: a container that has
-// just started has figures after 10 s.
+// Converts the kubelets' container stats into metrics.k8s.io objects.
+// Upstream: metrics-server's pkg/storage. Uses the same windows: a new
+// container has metrics after 10 s.
 
 import { formatDuration } from '../../machinery/api/duration.ts';
 import type { Millis, ObjectMeta, ResourceList }
@@ -13,18 +13,18 @@ import { CPU_WINDOW_MS } from '../../machinery/contract/container-stats.ts';
 import type { ContainerStats }
   from '../../machinery/contract/container-stats.ts';
 
-/** Least time that a container must have been measured for. */
+/** How long a container must have been running before it has metrics. */
 const LEAST_MS: Millis = 10_000;
-/** CPU that a machine's own programs use, in thousandths. */
+/** The CPU used by a node's system processes, in millicores. */
 const SYSTEM_MILLI = 50;
-/** Memory that they use, in bytes. */
+/** The memory used by a node's system processes, in bytes. */
 const SYSTEM_BYTES = 600 * 2 ** 20;
 const NANOS_PER_MILLI = 1_000_000;
 const SUFFIXES = ['n', 'u', 'm', ''];
 
-/** End of the window that is told of. */
+/** The end of the measurement window being reported. */
 export interface Moment {
-  /** Milliseconds since the cluster began. */
+  /** Milliseconds since the cluster started. */
   readonly end: Millis;
   /** Milliseconds since 1970. */
   readonly date: Millis;
@@ -59,7 +59,8 @@ export function nodeMetrics(
   };
 }
 
-/** Undefined while one of the Pod's containers has no figures. */
+/** Builds a Pod's PodMetrics. Returns undefined until all of its containers
+ *  have been running long enough to have metrics. */
 export function measuredUsage(
   pod: v1.Pod,
   stats: readonly ContainerStats[],
@@ -84,7 +85,8 @@ export function measuredUsage(
   };
 }
 
-/** Divides a load that the host has chosen among Pods, whatever they use. */
+/** Builds fake PodMetrics that split the CPU quantity `load` evenly among the
+ *  Pods, regardless of their actual usage. */
 export function chosenUsage(
   pods: readonly v1.Pod[],
   load: string,
@@ -119,7 +121,7 @@ function headOf(
   };
 }
 
-/** `milli`: thousandths of a core. */
+/** Formats CPU (in millicores) and memory (in bytes) as resource quantities. */
 function usageOf(milli: number, memory: number): ResourceList {
   let amount = Math.round(milli * NANOS_PER_MILLI);
   let suffix = 0;

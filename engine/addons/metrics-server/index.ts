@@ -1,3 +1,3 @@
-// Exports the component metrics-server, and none of its parts.
+// Exports the metrics-server component.
 
 export { metricsServer } from './metrics-server.ts';

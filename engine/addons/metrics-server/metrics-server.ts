@@ -1,9 +1,9 @@
-// Answers what nodes and Pods use, for `kubectl top` and for autoscalers. The
-// API server hands requests for metrics.k8s.io on to it.
-// Upstream: kubernetes-sigs/metrics-server. Same answers; different: kubelets
-// are asked when somebody wants to know, and tell of the last window that was
-// over then. So a cluster in which nobody asks pays nothing, and the first
-// answer needs no warm-up.
+// Serves node and Pod resource usage for `kubectl top` and autoscalers. The API
+// server proxies metrics.k8s.io requests to this component.
+// Upstream: kubernetes-sigs/metrics-server. The responses are the same.
+// Different: kubelets are scraped on demand and report the last complete
+// window. Metrics therefore cost nothing until they are requested, and the
+// first response needs no warm-up.
 
 import { all } from '../../kernel/call.ts';
 import type { Process } from '../../kernel/process.ts';
@@ -20,27 +20,28 @@ import type { ContainerStats }
 import { chosenUsage, measuredUsage, nodeMetrics } from './figures.ts';
 import type { Metrics, Moment } from './figures.ts';
 
-/** Request that the API server hands on. */
+/** A metrics request proxied by the API server. */
 interface MetricsRequest {
   readonly metrics: 'nodes' | 'pods';
   readonly namespace?: string;
-  /** One object alone; absent if all are wanted. */
+  /** The name of a single node or Pod. Omit it to list all of them. */
   readonly name?: string;
   readonly labelSelector?: string;
 }
 
-/** Host's say in what is answered, in the place of measurements. What it leaves
- *  out stays as it was. */
+/** Overrides that the calling code sends to replace the real measurements.
+ *  Omitted fields keep their previous values. */
 interface Pretence {
-  /** CPU that the Pods of each question use together: '900m'. */
+  /** The total CPU to report across the Pods of each request, such as
+   *  '900m'. */
   readonly load?: string;
-  /** Sentence with which every question is refused; '' ends that. */
+  /** An error message to fail every request with. '' turns the failures off. */
   readonly fails?: string;
 }
 
 const KUBELET_TIMEOUT_MS: Millis = 10_000;
 
-/** Listens at its own name. */
+/** Starts the metrics server, which listens on its component name. */
 export function metricsServer(ctx: ServerContext): void {
   const server = new MetricsServer(ctx);
   ctx.network.listen(ctx.name, (message) =>
@@ -116,7 +117,7 @@ class MetricsServer {
       measuredUsage(pod, byPod.get(keyOf(pod)) ?? [], moment) ?? []);
   }
 
-  /** Asks kubelets; of one that does not answer nothing is known. */
+  /** Fetches stats from the kubelets, skipping any that do not respond. */
   *#ask(
     nodes: readonly NodeName[],
   ): Process<ReadonlyMap<NodeName, readonly ContainerStats[]>> {
@@ -134,7 +135,7 @@ class MetricsServer {
     }));
   }
 
-  /** Finds the end of the last whole window. */
+  /** Returns the end of the last complete measurement window. */
   #moment(): Moment {
     const { clock } = this.#ctx;
     const now = clock.now();

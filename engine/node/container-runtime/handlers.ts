@@ -1,15 +1,16 @@
-// Handlers: the OCI runtimes that a container runtime hands a Pod's containers
-// to. runc and crun make namespaces. gVisor's runsc starts a kernel of its own
-// in a process, and Kata Containers one in a virtual machine, a Pod each.
-// Upstream: runc, crun, gVisor, kata-containers. Different: they run the same
-// programs in the same way, and differ in what a sandbox takes.
+// Runtime handlers: the OCI runtimes to which a container runtime delegates a
+// Pod's containers. runc and crun create Linux namespaces. gVisor's runsc
+// starts a user-space kernel for each Pod, and Kata Containers starts a VM for
+// each Pod.
+// Upstream: runc, crun, gVisor, kata-containers. Different: all of them run the
+// same programs in the same way, and differ in the cost of a sandbox.
 
 import type { RuntimeHandler } from '../kubelet/cri.ts';
 import type { Range } from './products/index.ts';
 
 export interface Handler {
   readonly features: RuntimeHandler['features'];
-  /** Time that a sandbox takes beyond what runc needs. */
+  /** The extra time needed to create a sandbox, compared with runc. */
   readonly sandboxMs: Range;
 }
 
@@ -19,14 +20,14 @@ const NONE = { recursiveReadOnlyMounts: false, userNamespaces: false };
 export const HANDLERS: Readonly<Record<string, Handler>> = {
   runc: { features: ALL, sandboxMs: [0, 0] },
   crun: { features: ALL, sandboxMs: [0, 0] },
-  // gVisor's own measurement of an empty container and of nginx.
+  // From gVisor's published startup times for an empty container and for nginx.
   runsc: { features: NONE, sandboxMs: [33, 53] },
-  // Kuasar's measurement of Kata with Cloud Hypervisor, less what runc takes.
+  // From Kuasar's benchmark of Kata with Cloud Hypervisor, minus runc's time.
   kata: { features: NONE, sandboxMs: [570, 670] },
 };
 
-/** Handlers as a runtime lists them in its status. The first of `names` also
- *  stands there without a name, as the default. */
+/** Returns the handlers as a runtime lists them in its CRI status. The first of
+ *  `names` is the default, so it is also listed with an empty name. */
 export function described(
   names: readonly [string, ...string[]],
 ): readonly RuntimeHandler[] {

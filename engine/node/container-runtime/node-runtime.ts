@@ -1,5 +1,5 @@
-// Which runtime a machine has, and what its configuration adds to it.
-// Upstream: the package that was installed, and its config.toml or crio.conf.
+// Selects a node's container runtime and its additional runtime handlers.
+// Upstream: the installed runtime package, and its config.toml or crio.conf.
 
 import { HANDLERS } from './handlers.ts';
 import { containerd, criO } from './products/index.ts';
@@ -7,11 +7,11 @@ import type { Product } from './products/index.ts';
 
 export type RuntimeName = 'containerd' | 'cri-o';
 
-/** The runtime that a machine is set up with. */
+/** The container runtime configuration of a node. */
 export interface RuntimeChoice {
-  /** Default 'containerd'. */
+  /** Defaults to 'containerd'. */
   readonly runtime?: RuntimeName;
-  /** Handlers beside the runtime's own, for RuntimeClasses: 'runsc', 'kata'. */
+  /** Additional handlers for RuntimeClasses, such as 'runsc' or 'kata'. */
   readonly runtimeHandlers?: readonly string[];
 }
 
@@ -23,7 +23,8 @@ export function productOf({ runtime = 'containerd' }: RuntimeChoice): Product {
   return PRODUCTS[runtime];
 }
 
-/** Names of all handlers that a RuntimeClass may choose on this machine. */
+/** Returns the handlers that a RuntimeClass can select on this node, with the
+ *  default first. */
 export function handlersOf(
   choice: RuntimeChoice,
 ): readonly [string, ...string[]] {
@@ -33,7 +34,8 @@ export function handlersOf(
   return [own, ...more];
 }
 
-/** A sentence, unless there is such a runtime with such handlers. */
+/** Validates the runtime and its handlers. Returns a message that says what was
+ *  expected, or undefined if they are valid. */
 export function runtimeComplaint(
   { runtime = 'containerd', runtimeHandlers = [] }: RuntimeChoice,
 ): string | undefined {

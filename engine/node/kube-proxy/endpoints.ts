@@ -1,41 +1,44 @@
-// Endpoints of a Service's port, and which of them may get new connections.
-// Upstream: pkg/proxy/endpointslicecache.go and topology.go. Same choices; IPv4
-// alone.
+// Collects the endpoints of a Service port and selects those that may receive
+// new connections.
+// Upstream: pkg/proxy/endpointslicecache.go and topology.go. Selects the same
+// endpoints, but supports IPv4 only.
 
 import { isEndpointReady } from '../../machinery/api/endpoint-slice.ts';
 import type * as discoveryv1 from '../../machinery/api/discoveryv1.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 
-/** Endpoint of a slice, with the number that its slice gives for the port. */
+/** An endpoint, with the target port number from its EndpointSlice. */
 export interface PortEndpoint {
   readonly ip: string;
   readonly port: number;
   readonly endpoint: discoveryv1.Endpoint;
 }
 
-/** Node for which rules are made. */
+/** The node for which kube-proxy generates rules. */
 export interface OwnNode {
   readonly name: string;
   readonly zone?: string | undefined;
 }
 
-/** Gives each address once, in the order of the text 'ip:port'. A slice names
- *  the port as the Service does, and has the Pods' number for it. */
+/** Returns the endpoints of a Service port, deduplicated and sorted by the
+ *  string 'ip:port'. An EndpointSlice port has the same name as the Service
+ *  port, but its number is the Pods' target port. */
 export function endpointsOf(
   { name = '', protocol = 'TCP' }: v1.ServicePort,
   slices: readonly discoveryv1.EndpointSlice[],
 ): readonly PortEndpoint[] {
   const found = new Map<string, PortEndpoint>();
   for (const slice of slices) {
-    // Lists come as null where the writer had none.
+    // Empty lists may be stored as null.
     const port = (slice.ports ?? []).find((each) => (each.name ?? '') === name
       && (each.protocol ?? 'TCP') === protocol)?.port;
     if (port === undefined || slice.addressType !== 'IPv4') continue;
     for (const endpoint of slice.endpoints ?? []) {
       const [ip = ''] = endpoint.addresses;
       const key = `${ip}:${port}`;
-      // Endpoints that move to another slice are in both for a moment, and a
-      // new Pod may have the address of one that is still being deleted.
+      // Duplicates occur while an endpoint moves between slices, or when a new
+      // Pod reuses the IP of a terminating one. Prefer the one that is not
+      // terminating.
       if (found.has(key) && endpoint.conditions.terminating) continue;
       found.set(key, { ip, port, endpoint });
     }
@@ -44,8 +47,9 @@ export function endpointsOf(
 }
 
 // #region usable
-/** Gives those that are ready. If none is, a Pod that is being deleted and
- *  still answers is better than no answer. */
+/** Returns the ready endpoints. If there are none, falls back to terminating
+ *  endpoints that are still serving, which is better than failing the
+ *  request. */
 export function usable(all: readonly PortEndpoint[]): readonly PortEndpoint[] {
   const ready = all.filter(isReady);
   if (ready.length > 0) return ready;
@@ -54,9 +58,9 @@ export function usable(all: readonly PortEndpoint[]): readonly PortEndpoint[] {
 }
 // #endregion usable
 
-/** Narrows ready endpoints to those that their hints mean for this node, or
- *  else for its zone. Hints count only if each endpoint has some, and if they
- *  leave any. */
+/** Filters ready endpoints by their topology hints: first for this node, then
+ *  for its zone. Hints apply only if every endpoint has them and at least one
+ *  endpoint matches. */
 export function nearest(
   all: readonly PortEndpoint[],
   node: OwnNode,

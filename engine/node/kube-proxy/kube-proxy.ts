@@ -1,10 +1,11 @@
-// kube-proxy: watches Services and EndpointSlices, and keeps the rules of its
-// node's kernel up to date. No packet goes through it, so the rules work on
-// when it has ended, and grow old.
-// Upstream: cmd/kube-proxy and pkg/proxy. Same periods, and a sync sends only
-// what has changed. Different: it starts with the cluster's first Service,
-// looks at its Node only once a slice has hints for zones, and notices a flush
-// in every mode, which upstream's nftables does only at its next sync.
+// kube-proxy watches Services and EndpointSlices and keeps its node's netfilter
+// rules up to date. Packets never pass through it, so if it exits, the rules
+// keep working but go stale.
+// Upstream: cmd/kube-proxy and pkg/proxy. Uses the same sync periods, and a
+// sync also writes only what changed. Different: it starts with the cluster's
+// first Service, watches its Node only after an EndpointSlice has zone hints,
+// and detects flushed rules in every mode, whereas upstream's nftables mode
+// notices only at its next sync.
 
 import type { Call } from '../../kernel/call.ts';
 import type { Process } from '../../kernel/process.ts';
@@ -39,8 +40,8 @@ export interface KubeProxyContext extends ComponentContext {
   readonly netfilter: Netfilter;
 }
 
-/** Time from the begin of a sync until the kernel has its rules, as
- *  recorded. */
+/** How long a sync takes to install its rules, as recorded on a real
+ *  cluster. */
 const SYNC_MS_MIN: Millis = 5;
 const SYNC_MS_MAX: Millis = 30;
 
@@ -51,7 +52,8 @@ export function kubeProxy(ctx: KubeProxyContext): void {
   new KubeProxy(ctx, compile, true).start();
 }
 
-/** Makes a kube-proxy that asks `given` for the whole table at each sync. */
+/** Creates a kube-proxy that calls `given` to compile the whole rule table on
+ *  each sync. */
 export function kubeProxyBy(given: Compile): Component {
   return (ctx) => new KubeProxy(ctx as KubeProxyContext, given, false).start();
 }
@@ -64,16 +66,17 @@ class KubeProxy {
   readonly #nodeName: string;
   readonly #mode: ProxyMode;
   readonly #runner: BoundedFrequencyRunner;
-  /** Time between two looks at whether the kernel still has the rules. */
+  /** The interval between checks that the node's rules have not been
+   *  flushed. */
   readonly #syncPeriodMs: Millis;
   readonly #services: Informer<v1.Service>;
   readonly #slices: Informer<Slice>;
   readonly #slicesOf: Index<Slice>;
   #nodes: Informer<v1.Node> | undefined;
-  /** Services whose rules may differ from those that the kernel has. */
+  /** Services whose installed rules may be out of date. */
   readonly #changed = new Set<Key>();
-  /** Rules that the kernel has, by Service; undefined if that is not known, so
-   *  that the next sync writes the whole table. */
+  /** The installed rules, by Service. Undefined if they are unknown, which
+   *  makes the next sync rewrite the whole table. */
   #written: Map<Key, readonly ServiceRules[]> | undefined;
 
   constructor(ctx: KubeProxyContext, given: Compile, isSeparable: boolean) {
@@ -82,7 +85,8 @@ class KubeProxy {
     this.#isSeparable = isSeparable;
     this.#nodeName = ctx.name.slice(ctx.name.indexOf('/') + 1);
     this.#mode = textOf(ctx.flags, 'proxy-mode') as ProxyMode;
-    // nftables has no flags of its own for these, and heeds those of iptables.
+    // The nftables mode has no flags for these periods, and uses the iptables
+    // ones.
     const prefix = this.#mode === 'ipvs' ? 'ipvs' : 'iptables';
     const minMs = durationOf(ctx.flags, `${prefix}-min-sync-period`);
     this.#runner = new BoundedFrequencyRunner(ctx.clock, minMs);
@@ -113,8 +117,9 @@ class KubeProxy {
     this.#runner.ask();
   }
 
-  /** Asks for no sync if no rule can change, so that the pause after it holds
-   *  up no change that matters. What a given `compile` heeds is not known. */
+  /** Requests a sync only if the change can affect the rules, so that the pause
+   *  after a needless sync does not delay a real change. A custom `compile`
+   *  could depend on any field, so it always gets a sync. */
   #noteService(service: v1.Service, other?: v1.Service): void {
     const bare = (each?: v1.Service): readonly ServiceRules[] =>
       compile(each ? [each] : [], [], { name: this.#nodeName });
@@ -142,8 +147,9 @@ class KubeProxy {
     });
   }
 
-  /** Waits for both lists: rules made from half of them would refuse
-   *  connections that the rules of the last kube-proxy still serve. */
+  /** Waits for both informers before the first sync. Rules built from
+   *  incomplete data would reject connections that the previous kube-proxy's
+   *  rules still serve. */
   *#run(): Process {
     yield* this.#services.synced;
     yield* this.#slices.synced;
@@ -151,8 +157,9 @@ class KubeProxy {
     yield* this.#runner.loop(() => this.#sync());
   }
 
-  /** Asks for a full sync after a flush, and after a sync that failed.
-   *  Upstream looks for its chain KUBE-PROXY-CANARY. */
+  /** Periodically checks whether the rules were flushed or a sync failed, and
+   *  if so requests a full sync. Upstream checks for its KUBE-PROXY-CANARY
+   *  chain. */
   *#monitor(): Process<never> {
     const { clock, netfilter } = this.#ctx;
     for (;;) {
@@ -169,12 +176,14 @@ class KubeProxy {
   *#sync(): Process {
     const { clock, random, netfilter } = this.#ctx;
     if (this.#nodes !== undefined) yield* this.#nodes.synced;
-    // Changes that come while the kernel is written to wait for the next sync.
+    // Changes that arrive while the rules are being written wait for the next
+    // sync.
     const change = this.#change();
     yield* clock.sleep(random.integer(SYNC_MS_MIN, SYNC_MS_MAX));
     try {
       if (yield* netfilter.commit(change)) return;
-      // Kernels refuse a partial change after a flush.
+      // The partial update was rejected because the rules were flushed, so
+      // resync.
       this.#runner.ask();
     } catch (error) {
       if (!isApiError(error)) throw error;
@@ -183,7 +192,8 @@ class KubeProxy {
   }
   // #endregion sync
 
-  /** Compiles what has changed, and notes it as written. */
+  /** Compiles the changed Services into a rule update, and records it as
+   *  written. */
   #change(): RuleChange {
     const isFull = this.#written === undefined;
     const written = this.#written ??= new Map<Key, readonly ServiceRules[]>();
@@ -207,7 +217,8 @@ class KubeProxy {
     return { mode: this.#mode, isFull, put, remove };
   }
 
-  /** Gives the rules of these Services, or of all, by Service. */
+  /** Compiles the rules of the given Services (by default all), grouped by
+   *  Service. */
   #compiled(keys?: readonly Key[]): ReadonlyMap<Key, readonly ServiceRules[]> {
     const byService = new Map<Key, readonly ServiceRules[]>();
     if (keys?.length === 0) return byService;

@@ -1,5 +1,5 @@
-// Netfilter, as far as kube-proxy needs it of its node's kernel: the interface,
-// and a stub over messages.
+// The netfilter interface that kube-proxy uses to program its node's Linux
+// kernel, and a client that implements it over the simulated network.
 // Upstream: pkg/util/iptables (iptables-restore) and sigs.k8s.io/knftables.
 
 import type { Call } from '../../kernel/call.ts';
@@ -7,14 +7,15 @@ import type { Network } from '../../machinery/contract/component.ts';
 import type { ProxyMode, RuleChange } from '../../machinery/packets/rules.ts';
 
 export interface Netfilter {
-  /** Makes all changes at once. Answers false, and makes none, if the change is
-   *  partial and the kernel has lost the table that it builds on. */
+  /** Applies all changes atomically. Returns false and applies nothing if this
+   *  is a partial update and the table has been flushed. */
   commit(change: RuleChange): Call<boolean>;
-  /** Tells whether the kernel still has the table of the last full change. */
+  /** Returns whether the table from the last full update is still installed. */
   hasRules(mode: ProxyMode): Call<boolean>;
 }
 
-/** `address` is where the node's kernel takes rules. */
+/** Creates a Netfilter client that sends rule changes to the node at
+ *  `address`. */
 export function netfilterOver(network: Network, address: string): Netfilter {
   const commit = (change: RuleChange): Call<boolean> =>
     network.call(address, change) as Call<boolean>;

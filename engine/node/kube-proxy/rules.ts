@@ -1,6 +1,6 @@
 // Compiles Services and their EndpointSlices into one node's rules.
-// Upstream: pkg/proxy/serviceport.go, and syncProxyRules of each mode. Same
-// decisions; IPv4 alone.
+// Upstream: pkg/proxy/serviceport.go, and syncProxyRules of each mode. Makes
+// the same decisions, but supports IPv4 only.
 
 import { defined } from '../../machinery/api/defined.ts';
 import type * as discoveryv1 from '../../machinery/api/discoveryv1.ts';
@@ -16,14 +16,15 @@ import type { OwnNode, PortEndpoint } from './endpoints.ts';
 
 type Slice = discoveryv1.EndpointSlice;
 
-/** Gives the rules of these Services. `slices` has at least all of theirs. */
+/** Compiles the rules for `services`. `slices` must include all of their
+ *  EndpointSlices, and may include others. */
 export type Compile = (
   services: readonly v1.Service[],
   slices: readonly Slice[],
   node: OwnNode,
 ) => readonly ServiceRules[];
 
-/** Label of a Service that another proxy looks after. */
+/** Services with this label are managed by another proxy. */
 const OTHER_PROXY = 'service.kubernetes.io/service-proxy-name';
 const AFFINITY_SECONDS = 10_800;
 
@@ -41,23 +42,24 @@ export const compile: Compile = (services, slices, node) => {
   });
 };
 
-/** Headless and ExternalName Services are names alone, and have no rules. */
+/** Headless and ExternalName Services exist only in DNS, and get no rules. */
 function isProxied({ metadata, spec }: v1.Service): boolean {
   return isAddress(spec.clusterIP ?? '')
     && metadata.labels?.[OTHER_PROXY] === undefined;
 }
 
 // #region compile
-/** Gives each endpoint an equal share. A connection comes to the i-th of n only
- *  if all before have let it pass, so its chance there is 1/(n − i). */
+/** Spreads connections evenly over the endpoints. Rules are tried in order, so
+ *  rule i of n (counting from 0) matches with probability 1/(n − i). */
 function targetsOf(endpoints: readonly PortEndpoint[]): readonly Target[] {
   return endpoints.map(({ ip, port, endpoint }, i) => defined({
     ip, port, chance: 1 / (endpoints.length - i), pod: endpoint.targetRef?.name,
   }));
 }
 
-/** Refuses if the Service has nobody. Drops if it has somebody elsewhere, so
- *  that a balancer may try another node. */
+/** Rejects connections if the Service has no usable endpoints. Drops them if it
+ *  has endpoints only on other nodes, so that a load balancer can try another
+ *  node. */
 function actionFor(
   chosen: readonly PortEndpoint[],
   anywhere: readonly PortEndpoint[],
@@ -96,7 +98,8 @@ function rulesOf(
   });
 }
 
-/** Leaves out a balancer that is a proxy: its packets come to node ports. */
+/** Returns the load balancer IPs that need rules. Those with `ipMode: Proxy`
+ *  are skipped, because their traffic arrives at node ports. */
 function balancerAddresses({ status }: v1.Service): readonly string[] {
   return (status.loadBalancer?.ingress ?? []).flatMap(({ ip = '', ipMode }) =>
     (isAddress(ip) && ipMode !== 'Proxy' ? ip : []));

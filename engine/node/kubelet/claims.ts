@@ -1,6 +1,7 @@
-// Volumes by way of a PersistentVolumeClaim.
-// Upstream: pkg/kubelet/volumemanager/populator (getPVCExtractPV). Same
-// texts; different: storage that is on no machine is a folder of each node.
+// Resolves a Pod's PersistentVolumeClaim to a directory on the node.
+// Upstream: pkg/kubelet/volumemanager/populator (getPVCExtractPV). The messages
+// are the same. Different: network storage is simulated by a separate directory
+// on each node.
 
 import type { Process } from '../../kernel/process.ts';
 import { isNotFound } from '../../machinery/api/errors.ts';
@@ -9,8 +10,8 @@ import { persistentvolumeclaims, persistentvolumes }
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { Client } from '../../machinery/contract/component.ts';
 
-/** The machine's folder behind a Pod's claim, or why there is none. The
- *  scheduler waits for claims, but not everybody asks it for a node. */
+/** Returns the node directory that backs a Pod's claim, or why there is none.
+ *  The claim can still be unbound, because a Pod can bypass the scheduler. */
 export function* folderOfClaim(
   { resource }: Pick<Client, 'resource'>,
   { metadata: { namespace } }: v1.Pod,

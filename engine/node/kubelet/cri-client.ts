@@ -1,5 +1,6 @@
-// Kubelet's end of the CRI: a stub that carries each call as a message.
-// Upstream: staging/src/k8s.io/cri-client. Same time-outs and errors.
+// The kubelet's CRI client, which sends each call to the container runtime as a
+// message.
+// Upstream: staging/src/k8s.io/cri-client. Uses the same timeouts and errors.
 
 import type { Call } from '../../kernel/call.ts';
 import { ApiError } from '../../machinery/api/errors.ts';
@@ -7,13 +8,14 @@ import type { Millis } from '../../machinery/api/meta.ts';
 import type { Network } from '../../machinery/contract/component.ts';
 import type { About, Cri, CriMessage, Image } from './cri.ts';
 
-/** Pulling and stopping take their time; the rest does not. */
+/** The timeout for pulling an image or stopping a container, which can be
+ *  slow. */
 const LONG_MS: Millis = 3_600_000;
 /** Upstream's --runtime-request-timeout. */
 const TIMEOUT_MS: Millis = 120_000;
 
-/** Makes the CRI of the runtime at `address`. On its machine that is a socket,
- *  whose path errors name: '/run/containerd/containerd.sock'. */
+/** Creates a CRI client for the runtime at `address`. `socket` is the path
+ *  shown in error messages, such as '/run/containerd/containerd.sock'. */
 export function criOver(
   network: Network,
   address: string,
@@ -63,7 +65,7 @@ export function criOver(
     execSync: (id, command) =>
       call('execSync', [id, command], undefined, command.timeoutMs + 1_000),
     containerLog: (id, query) => call('containerLog', [id, query]),
-    // undefined arrives as null.
+    // Messages carry undefined as null, so convert it back.
     imageStatus: (image) => call<Image | null>('imageStatus', [image])
       .then((found) => found ?? undefined) as Call<Image | undefined>,
     listImages: () => call('listImages', []),
@@ -75,7 +77,7 @@ export function criOver(
         deliver: deliver as (items: readonly unknown[]) => void,
         closed,
       });
-      // Refusals close it as much as an end does.
+      // Treat a refused connection as a closed stream.
       stream.opened.then(undefined, closed);
       return stream;
     },

@@ -1,17 +1,17 @@
-// Why a Pod has to end although nobody has deleted it: it was active for too
-// long, or the node needs what it uses.
-// Upstream: pkg/kubelet/active_deadline.go, and the status that killPodNow
-// (pkg/kubelet/pod_workers.go) is given. Same reasons and texts.
+// The reasons for which the kubelet terminates a Pod that was not deleted: it
+// exceeded activeDeadlineSeconds, or the node needs its resources.
+// Upstream: pkg/kubelet/active_deadline.go, and the status passed to killPodNow
+// (pkg/kubelet/pod_workers.go). Uses the same reasons and messages.
 
 import type { Millis } from '../../machinery/api/meta.ts';
 import { parseTime } from '../../machinery/api/time.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 
-/** Reason and message of a Pod that the kubelet ends. */
+/** The status reason and message for a Pod that the kubelet terminates. */
 export interface Ending {
   readonly reason: string;
   readonly message: string;
-  /** Grace period of its containers, if it is not the Pod's own. */
+  /** Overrides the Pod's termination grace period. */
   readonly graceMs?: Millis;
   readonly condition?: {
     readonly type: 'DisruptionTarget';
@@ -25,7 +25,8 @@ export const DEADLINE_EXCEEDED: Ending = {
   message: 'Pod was active on the node longer than the specified deadline',
 };
 
-/** Milliseconds until activeDeadlineSeconds are over; negative afterwards. */
+/** Returns the milliseconds until activeDeadlineSeconds expires, which is
+ *  negative once it has. */
 export function msToDeadline(
   { spec: { activeDeadlineSeconds } }: v1.Pod,
   startTime: string | undefined,
@@ -38,7 +39,7 @@ export function msToDeadline(
   return activeDeadlineSeconds * 1_000 - active;
 }
 
-/** Pods that this kubelet ends for the node's sake, by uid. */
+/** The Pods that this kubelet is terminating to free node resources, by UID. */
 export class Endings {
   readonly #endings = new Map<string, Ending>();
 

@@ -1,6 +1,6 @@
-// Which Pod goes first when a node runs out of something, and what it is
-// told. Upstream: pkg/kubelet/eviction/helpers.go (rankMemoryPressure,
-// rankDiskPressureFunc, evictionMessage). Same order and texts.
+// Ranks Pods for node-pressure eviction and builds the eviction message.
+// Upstream: pkg/kubelet/eviction/helpers.go (rankMemoryPressure,
+// rankDiskPressureFunc, evictionMessage). Uses the same order and messages.
 
 import { podRequests } from '../../machinery/api/pods.ts';
 import { bytesText, canonicalQuantity, wholeValue }
@@ -9,24 +9,25 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import { SIGNALS } from './pressure.ts';
 import type { Observations, Threshold } from './pressure.ts';
 
-/** Bytes of the scarce resource that a Pod uses. */
+/** A Pod's usage of the resource that the node is low on. */
 export interface PodUsage {
   readonly pod: v1.Pod;
-  /** Bytes by the container's name. */
+  /** Usage in bytes, by container name. */
   readonly containers: ReadonlyMap<string, number>;
 }
 
 const CRITICAL = 2_000_000_000;
 
-/** Pods that the node cannot do without are never evicted. */
+/** Returns whether the Pod is static or has a system-critical priority. Such
+ *  Pods are never evicted. */
 export function isCritical({ spec, metadata }: v1.Pod): boolean {
   const source = metadata.annotations?.['kubernetes.io/config.source'];
   return (spec.priority ?? 0) >= CRITICAL
     || (source !== undefined && source !== 'api');
 }
 
-/** First those that take more than they asked for, then by priority, then by
- *  how much more they take. */
+/** Sorts Pods into eviction order: those that exceed their requests first, then
+ *  by lowest priority, then by how far usage exceeds requests. */
 export function ranked(
   pods: readonly PodUsage[],
   resource: string,

@@ -1,6 +1,6 @@
-// Ends Pods when the node runs out of memory or disk, one at a time.
-// Upstream: pkg/kubelet/eviction/eviction_manager.go. Same; different: while
-// nothing is lacking, and nothing has changed since, nobody looks.
+// Evicts Pods, one at a time, when the node runs low on memory or disk.
+// Upstream: pkg/kubelet/eviction/eviction_manager.go. Different: it does not
+// poll while no threshold is met, and checks only when usage changes.
 
 import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
@@ -19,31 +19,30 @@ import type { Observation, Observations, Pressure, Threshold }
   from './pressure.ts';
 
 const LOOK_MS: Millis = 10_000;
-/** How long the manager waits for an evicted Pod to end before it looks
- *  again. */
+/** How long to wait for an evicted Pod to terminate before checking again. */
 const CLEAN_UP_MS: Millis = 30_000;
 /** Grace period of an evicted Pod. */
 const GRACE_MS: Millis = 1_000;
-/** How long the manager waits before it asks an unreachable machine again. */
+/** The delay before reconnecting to the node's usage stream after it closes. */
 const AGAIN_MS: Millis = 1_000;
 
 const NOTHING: Amount = { memory: 0, storage: 0 };
 
 export interface EvictionHost {
   readonly nodeName: string;
-  /** Memory and disk of the machine, in bytes. */
+  /** The node's memory and disk capacity, in bytes. */
   readonly capacity: Amount;
   /** Disk space that images use, in bytes. */
   imageBytes(): number;
-  /** Pods that may run, with the ids of their containers by name. */
+  /** Returns the active Pods, each with its container IDs by container name. */
   active(): readonly {
     readonly pod: v1.Pod;
     readonly containers: ReadonlyMap<string, string>;
   }[];
   evict(pod: v1.Pod, ending: Ending): void;
-  /** Whether nothing runs any more of a Pod that was evicted. */
+  /** Returns whether all containers of an evicted Pod have stopped. */
   isCleanedUp(uid: string): boolean;
-  /** Removes all containers and images that nobody uses. */
+  /** Removes all unused containers and images. */
   reclaim(): Process;
 }
 
@@ -52,12 +51,12 @@ export class Evictions {
   readonly #host: EvictionHost;
   readonly #thresholds: readonly Threshold[];
   readonly #startedAt: Millis;
-  /** When each pressure was last observed. */
+  /** When each pressure condition was last observed. */
   readonly #seenAt = new Map<Pressure, Millis>();
   #usage: Usage = { containers: {}, system: NOTHING };
   #isAtWork = false;
-  /** Pressures that the node reports. The array is replaced only when they
-   *  change. */
+  /** The pressure conditions that the node reports. The array is replaced only
+   *  when they change. */
   pressures: readonly Pressure[] = [];
 
   constructor(ctx: KubeletContext, host: EvictionHost) {
@@ -76,15 +75,16 @@ export class Evictions {
     });
   }
 
-  /** Checks the thresholds. Callers use it after something has taken disk or
-   *  memory, such as a pull. */
+  /** Checks the eviction thresholds. Call this after anything that consumes
+   *  disk or memory, such as an image pull. */
   look(): void {
     if (this.#isAtWork || this.#met().length === 0) return;
     this.#isAtWork = true;
     this.#ctx.spawn('eviction', () => this.#work());
   }
 
-  /** Whether a node that is short of something takes a further Pod. */
+  /** Returns why a node under pressure rejects a new Pod, or undefined if it
+   *  admits the Pod. */
   rejection(pod: v1.Pod): Rejection | undefined {
     const { pressures } = this;
     if (pressures.length === 0 || isCritical(pod)) return undefined;
@@ -117,7 +117,7 @@ export class Evictions {
     this.#isAtWork = false;
   }
 
-  /** Whether a Pod had to go for it. */
+  /** Runs one eviction check. Returns whether it evicted a Pod. */
   *#relieve(): Process<boolean> {
     const met = this.#met();
     this.#notePressures(met);
@@ -190,9 +190,9 @@ export class Evictions {
     };
   }
 
-  /** Updates the reported pressures. Each stays for
-   *  eviction-pressure-transition-period after it was last observed, so that a
-   *  node does not flip between states. */
+  /** Updates the reported pressure conditions. Each one persists for
+   *  eviction-pressure-transition-period after it was last observed, so that
+   *  the node's conditions do not flap. */
   #notePressures(met: readonly Threshold[]): void {
     const now = this.#ctx.clock.now();
     for (const { signal } of met) {

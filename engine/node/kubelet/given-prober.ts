@@ -1,6 +1,7 @@
-// Probes of one container that are somebody else's, in the place of the
-// kubelet's own.
-// Upstream: no such seam; a kubelet's is pkg/kubelet/prober/worker.go.
+// Runs a custom probe implementation, such as a learner's, for one container,
+// in place of the kubelet's built-in probe worker.
+// Upstream: has no such extension point. The real probe worker is
+// pkg/kubelet/prober/worker.go.
 
 import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
@@ -15,7 +16,7 @@ import { INITIAL, TITLES } from './prober.ts';
 import type { ProbeKind, ProberHost, ProbeWorker } from './prober.ts';
 import { statusNamed } from './runtime-pod.ts';
 
-/** How often the prober looks for a new container. */
+/** How often the prober checks whether a new container has started. */
 const LOOK_MS: Millis = 500;
 
 export class GivenProber implements ProbeWorker {
@@ -29,8 +30,8 @@ export class GivenProber implements ProbeWorker {
   readonly #part: ProbePart;
   #ticker: Timer | undefined;
   #isStopped = false;
-  /** Nothing is asked until there is a new container: this one is to end, or
-   *  its startup probe has come to its result. */
+  /** Pauses probing until the container is replaced, because it failed its
+   *  liveness probe or its startup probe has a final result. */
   #isOnHold = false;
 
   constructor(

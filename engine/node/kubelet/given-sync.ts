@@ -1,6 +1,6 @@
-// A sync of a Pod, and its end, that are somebody else's, in the place of the
-// kubelet's own.
-// Upstream: no such seam.
+// Adapters that run a custom Pod sync or Pod termination function, such as a
+// learner's, in place of the kubelet's own.
+// Upstream: has no such extension point.
 
 import type { Work } from '../../kernel/realm.ts';
 import { ApiError, isApiError } from '../../machinery/api/errors.ts';
@@ -13,8 +13,8 @@ import type { AfterExit } from './restarts.ts';
 import { BACKOFF_LOOK_MS, endUnhealthy } from './sync-containers.ts';
 
 export interface GivenSync {
-  /** Called after each change of a Pod, of its containers, or of a probe's
-   *  result. After a failure it is called again 10 to 15 s later. */
+  /** Called after every change to a Pod, its containers or a probe result.
+   *  After a failure, it is retried 10 to 15 s later. */
   readonly syncPod: (steps: PodSteps) => Work<void>;
   readonly afterExit?: AfterExit;
 }
@@ -37,23 +37,25 @@ export function givenSync(
       ctx.log(`sync: ${keyOf(synced.pod)} requeued after error: ${words}`);
     }
     const hasActed = hasEnded || steps.hasActed;
-    // What has started is a change, too, also if nothing is left to do: who
-    // takes one step a call has yet to see it.
+    // Starting something also counts as a change, even if no work is left. A
+    // sync function that takes one step per call still has to observe the
+    // result.
     if (steps.hasActed) services.pleg.expect(synced.uid);
     if (hasFailed || steps.hasFailed) {
-      // Containers that could not be started have their reason in the status.
+      // Report in the status why containers could not be started.
       writer.set(synced.pod,
         generateStatus(services, synced.pod, synced.failures, false));
       return { hasActed, hasFailed: true };
     }
-    // Somebody else's sync may look at more than the Pod and its containers, so
-    // it is called once a minute, also where nothing has changed.
+    // A custom sync may depend on more than the Pod and its containers, so it
+    // is called once a minute even if nothing has changed.
     const retryMs = Math.min(steps.waitMs ?? Infinity, BACKOFF_LOOK_MS);
     return { hasActed, hasFailed, retryMs };
   };
 }
 
-/** The end of a Pod that is being deleted; called until its object is gone. */
+/** Wraps a custom function that terminates a deleted Pod. It is called
+ *  repeatedly until the Pod object is gone. */
 export function givenEnd(
   endPod: (steps: PodSteps) => Work<void>,
 ): NonNullable<KubeletParts['endPod']> {

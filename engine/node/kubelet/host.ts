@@ -1,40 +1,42 @@
-// What the kubelet does on its own machine, beside the runtime: the
-// interface, and a stub over messages.
+// The kubelet's access to its node's file system and resource usage: the
+// interface, and a client that implements it over the simulated network.
 // Upstream: the file system below /var/lib/kubelet and /etc/kubernetes, and
-// cadvisor. Different: what is used is told when it changes.
+// cadvisor. Different: usage is pushed when it changes rather than polled.
 
 import type { Call } from '../../kernel/call.ts';
 import type { Network, Stream } from '../../machinery/contract/component.ts';
 import type { ContainerStats, StatsRequest }
   from '../../machinery/contract/container-stats.ts';
 
-/** Text by path, each beginning with a slash. A file by itself has ''. */
+/** File contents by path. Paths start with a slash, except that a single file
+ *  with no directory has the path ''. */
 export type Files = Readonly<Record<string, string>>;
 
-/** Amounts in bytes. */
+/** An amount of memory and disk space, in bytes. */
 export interface Amount {
   readonly memory: number;
-  /** Bytes written to files and logs, without the image. */
+  /** Bytes written to files and logs, excluding the image. */
   readonly storage: number;
 }
-/** Memory and disk that programs of the machine use. */
+/** The memory and disk space in use on the node. */
 export interface Usage {
-  /** By the container's id. */
+  /** Usage by container ID. */
   readonly containers: Readonly<Record<string, Amount>>;
-  /** Used by the machine's own system. */
+  /** Usage by the node's operating system. */
   readonly system: Amount;
 }
 
 export interface Host {
-  /** Asks what running containers use. */
+  /** Returns the resource usage of the running containers. */
   stats(): Call<readonly ContainerStats[]>;
 
-  /** Puts these files, and no others, into a folder. Containers that have
-   *  mounted it see them at once. */
+  /** Replaces a directory's contents with these files. Containers that mount
+   *  the directory see the change immediately. */
   writeFolder(path: string, files: Files): Call<void>;
-  /** Bytes of all files in a folder. */
+  /** Returns the total size of the files in a directory, in bytes. */
   measure(path: string): Call<number>;
-  /** Delivers the files of a folder at once, and again after each change. */
+  /** Watches a directory. Delivers its files immediately, and again after each
+   *  change. */
   folder(
     path: string,
     deliver: (files: Files) => void,
@@ -45,19 +47,19 @@ export interface Host {
   usage(deliver: (usage: Usage) => void, closed: () => void): Stream;
 }
 
-/** Messages that the machine answers. */
+/** The requests that the kubelet sends to its node's operating system. */
 export type HostRequest =
   | { readonly writeFolder: string; readonly files: Files }
-  /** Answered by a number of bytes. */
+  /** Returns the size of a directory, in bytes. */
   | { readonly measure: string }
-  /** A stream of Files. */
+  /** Opens a stream of the directory's Files. */
   | { readonly readFolder: string }
-  /** A stream of Usage. */
+  /** Opens a stream of Usage updates. */
   | { readonly usage: 'all' }
-  /** Answered by a list of ContainerStats. */
+  /** Returns a list of ContainerStats. */
   | StatsRequest;
 
-/** `address` is where the machine is reached. */
+/** Creates a Host client that sends its requests to the node at `address`. */
 export function hostOver(network: Network, address: string): Host {
   const ask = <T>(request: HostRequest): Call<T> =>
     network.call(address, request) as Call<T>;
@@ -69,7 +71,7 @@ export function hostOver(network: Network, address: string): Host {
     const stream = network.open(address, request, {
       deliver: (items) => deliver(items.at(-1) as T), closed,
     });
-    // A refusal closes it as much as an end does.
+    // Treat a refused connection as a closed stream.
     stream.opened.then(undefined, closed);
     return stream;
   };

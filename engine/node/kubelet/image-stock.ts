@@ -1,6 +1,8 @@
-// Images on the node's disk, and which of them go when it fills up.
-// Upstream: pkg/kubelet/images/image_gc_manager.go. Same order and texts;
-// different: an image counts from its pull on, not from when it is noticed.
+// Tracks the images on the node's disk, and garbage collects unused ones when
+// the disk fills up.
+// Upstream: pkg/kubelet/images/image_gc_manager.go. Uses the same order and
+// messages. Different: an image's age counts from its pull, not from when it is
+// first detected.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
@@ -8,8 +10,8 @@ import type { Millis } from '../../machinery/api/meta.ts';
 import type { KubeletContext } from './context.ts';
 import type { Image } from './cri.ts';
 
-/** A younger image is never removed, since a container may be about to use
- *  it. */
+/** The minimum age for removing an image, since a container may be about to use
+ *  a new one. */
 const AGE_MS_MIN: Millis = 120_000;
 
 interface Stored {
@@ -24,7 +26,7 @@ export class ImageStock {
   /** Called with each image that was removed. */
   readonly #removed: (image: Image) => void;
   #isFirst = true;
-  /** Size of all images together. */
+  /** The total size of all images. */
   bytes = 0;
 
   constructor(
@@ -35,8 +37,8 @@ export class ImageStock {
     this.#removed = removed;
   }
 
-  /** Takes the list of all images on the disk. Those in the first list count as
-   *  infinitely old. */
+  /** Records the current list of images on disk. Images in the very first list
+   *  are treated as infinitely old. */
   observe(images: readonly Image[]): void {
     const now = this.#ctx.clock.now();
     const since = this.#isFirst ? -Infinity : now;
@@ -55,8 +57,8 @@ export class ImageStock {
     }
   }
 
-  /** Removes images that no container has, those first that were not used for
-   *  longest, until so much is free. Says how many bytes it freed. */
+  /** Removes unused images, least recently used first, until `bytes` have been
+   *  freed. Returns the number of bytes actually freed. */
   *free(bytes: number): Process<number> {
     const { clock, cri, log } = this.#ctx;
     const now = clock.now();

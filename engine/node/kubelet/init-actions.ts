@@ -1,7 +1,8 @@
-// What has to be done about a Pod's init containers and sidecars.
+// Decides which of a Pod's init containers and sidecars to start or kill.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go
-// (computeInitContainerActions). Same: it looks from the last one backwards,
-// because of those that have done their work only the last one may be left.
+// (computeInitContainerActions). Like upstream, it scans backward from the last
+// init container, because all completed ones but the last may have been
+// removed.
 
 import { isSidecar } from '../../machinery/api/pods.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
@@ -15,9 +16,11 @@ import type { RuntimePod } from './runtime-pod.ts';
 import { specHash } from './start-container.ts';
 
 export interface InitActions {
-  /** All init containers are through, or started if they are sidecars. */
+  /** True once all init containers have completed and all sidecars have
+   *  started. */
   readonly isDone: boolean;
-  /** An init container failed for good, and so has the Pod. */
+  /** True if an init container failed and will not restart, which fails the
+   *  Pod. */
   readonly hasFailed: boolean;
   readonly kill: readonly Kill[];
   /** Containers to start, in the order of the spec. */
@@ -42,7 +45,7 @@ export function initActions(
   const kill: Kill[] = [];
   const start = new Set<v1.Container>();
   let isDone = hasBegun;
-  // Whether all before the one that is looked at were through already.
+  // True once initialization is known to have moved past the current container.
   let isBehind = hasBegun;
   for (let i = inits.length - 1; i >= 0; i -= 1) {
     const container = inits[i]!;
@@ -67,8 +70,8 @@ export function initActions(
   return { isDone, hasFailed: false, kill, start: ordered };
 }
 
-/** Leaves out containers of earlier sandboxes: a new sandbox starts with the
- *  first init container. */
+/** Filters out the containers of earlier sandboxes, because a new sandbox
+ *  starts over from the first init container. */
 function inNewestSandbox(runtime: RuntimePod): RuntimePod {
   const id = readySandbox(runtime)?.id;
   const { sandboxes, containers } = runtime;
@@ -80,7 +83,7 @@ function inNewestSandbox(runtime: RuntimePod): RuntimePod {
 }
 
 interface Step {
-  /** The next one may start. */
+  /** Whether the next init container may start. */
   readonly isThrough: boolean;
   readonly isAgain: boolean;
   readonly kill?: Kill;
@@ -99,7 +102,8 @@ function initStep(
   return isToRun(pod, container, now) ? AGAIN : 'failed';
 }
 
-/** The next one waits for a sidecar's start, and not for its health. */
+/** Decides what to do with a sidecar. The next container waits for the sidecar
+ *  to start, but not for it to stay healthy. */
 function sidecarStep(
   pod: v1.Pod,
   container: v1.Container,

@@ -1,7 +1,7 @@
-// What others want to read of this node's containers' logs.
+// Serves the logs of this node's containers, as for `kubectl logs`.
 // Upstream: pkg/kubelet/kubelet_pods.go (GetKubeletContainerLogs) and
-// pkg/kubelet/kuberuntime/logs. Same refusals; different: who follows a log
-// asks again from where it is.
+// pkg/kubelet/kuberuntime/logs. Returns the same errors. Different: a client
+// follows a log by requesting it again from its last position.
 
 import type { Process } from '../../kernel/process.ts';
 import { badRequest, isNotFound } from '../../machinery/api/errors.ts';
@@ -15,7 +15,7 @@ import { statusNamed } from './runtime-pod.ts';
 
 export interface LogRequest {
   readonly log: LogOptions & {
-    /** The Pod's. */
+    /** The Pod's UID. */
     readonly uid: string;
     readonly pod: string;
     readonly container: string;
@@ -50,7 +50,8 @@ export function* readLog(
   }
 }
 
-/** Nine digits behind the second, whatever the clock can tell. */
+/** Formats a log line. Timestamps are padded to nine fractional digits,
+ *  although the clock has only microseconds. */
 function shown({ at, text }: LogLine, hasTime: boolean): string {
   return hasTime ? `${at.slice(0, -1)}000Z ${text}` : text;
 }
@@ -67,8 +68,8 @@ function sinceOf(
   return formatMicroTime(since).slice(0, -1);
 }
 
-/** The id of the container whose log is wanted: the present one or, with
- *  `previous`, the one before. Throws a BadRequest if there was none. */
+/** Returns the ID of the container whose log is requested: the current one or,
+ *  with `previous`, the one before it. Throws BadRequest if there is none. */
 function containerIdOf(
   status: v1.PodStatus,
   { pod, container, previous = false }: LogRequest['log'],

@@ -1,9 +1,9 @@
-// Gives a container its hostname, and the files by which it finds others. The
-// runtime has both files at hand for most Pods; only where a Pod says something
-// about them does the kubelet write them.
+// Determines a Pod's hostname, /etc/hosts and /etc/resolv.conf. The runtime
+// provides default versions of both files, so the kubelet writes them only if
+// the Pod's spec customizes them.
 // Upstream: pkg/kubelet/kubelet_pods.go (GeneratePodHostNameAndDomain,
-// makeHostsMount) and network/dns/dns.go. Same texts; different: resolv.conf
-// comes as a mount, too, and the node's own one is always the same.
+// makeHostsMount) and network/dns/dns.go. The contents are the same. Different:
+// resolv.conf is also a mount, and the node's own resolv.conf never varies.
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { ComponentContext } from '../../machinery/contract/component.ts';
@@ -17,16 +17,16 @@ import type { Mount, SandboxConfig } from './cri.ts';
 import { portMappingsOf } from './port-mappings.ts';
 
 const DOMAIN = `svc.${CLUSTER_DOMAIN}`;
-/** Linux takes no longer hostname. */
+/** The maximum length of a Pod's hostname. */
 const LENGTH_MAX = 63;
 
-/** Resolver of kind's nodes, which knows no name of the cluster. */
+/** The resolv.conf of a kind node, which cannot resolve cluster names. */
 const OF_NODE: ResolvConf = {
   nameservers: [NODE_DNS], searches: [], options: ['ndots:0'],
 };
 
 export function hostnameOf({ metadata, spec }: v1.Pod): string {
-  // Pods in the host's network share its hostname, too.
+  // A hostNetwork Pod also shares the node's hostname.
   if (spec.hostNetwork === true && spec.nodeName) return spec.nodeName;
   if (spec.hostnameOverride !== undefined) return spec.hostnameOverride;
   const own = spec.hostname || metadata.name.slice(0, LENGTH_MAX)
@@ -35,7 +35,8 @@ export function hostnameOf({ metadata, spec }: v1.Pod): string {
     ? `${own}.${spec.subdomain}.${metadata.namespace}.${DOMAIN}` : own;
 }
 
-/** Describes the Pod's sandbox, without fields that are as for most Pods. */
+/** Builds the Pod's CRI sandbox config, omitting fields that have their
+ *  defaults. */
 export function sandboxConfig(pod: v1.Pod, attempt: number): SandboxConfig {
   const { name, namespace = '', uid } = pod.metadata;
   const hostname = hostnameOf(pod);
@@ -48,7 +49,8 @@ export function sandboxConfig(pod: v1.Pod, attempt: number): SandboxConfig {
   };
 }
 
-/** Mounts for what the Pod says itself about names; none for most Pods. */
+/** Returns mounts for /etc/hosts and /etc/resolv.conf if the Pod customizes
+ *  them. Most Pods need neither. */
 export function nameMounts(
   { client }: Pick<ComponentContext, 'client'>,
   pod: v1.Pod,
@@ -72,8 +74,8 @@ export function nameMounts(
   return mounts;
 }
 
-/** Gives the policy that counts. Pods in the host's network find the cluster's
- *  names only if they ask for them. */
+/** Returns the effective dnsPolicy. A hostNetwork Pod uses cluster DNS only if
+ *  it specifies ClusterFirstWithHostNet. */
 function dnsPolicyOf({ dnsPolicy, hostNetwork }: v1.PodSpec): string {
   if (dnsPolicy === 'ClusterFirstWithHostNet') return 'ClusterFirst';
   if (dnsPolicy === undefined || dnsPolicy === 'ClusterFirst') {
@@ -104,7 +106,8 @@ function withConfig(
   };
 }
 
-/** Cuts both lists to what a resolver reads, and warns of it by an Event. */
+/** Truncates the nameserver and search lists to the resolver's limits, and
+ *  calls `warn` for each list that was too long. */
 function withinLimits(
   conf: ResolvConf,
   warn: (message: string) => void,

@@ -1,5 +1,5 @@
-// What evictions and the clearing of images need to know of a kubelet.
-// Upstream: pkg/kubelet/kubelet.go (where it makes its eviction manager).
+// Connects the eviction manager and image garbage collection to the kubelet.
+// Upstream: pkg/kubelet/kubelet.go (where it creates its eviction manager).
 
 import type { Process } from '../../kernel/process.ts';
 import { wholeValue } from '../../machinery/api/quantity.ts';
@@ -49,8 +49,8 @@ export function evictionHost(
   };
 }
 
-/** Removes unused images when the disk is fuller than
- *  --image-gc-high-threshold, until it is below the low one. */
+/** If disk usage has reached --image-gc-high-threshold, removes unused images
+ *  until it is down to --image-gc-low-threshold. */
 export function* clearImages(
   { ctx, images: { stock } }: PodServices,
   { name, flags }: NodeIdentity,

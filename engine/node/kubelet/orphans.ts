@@ -1,5 +1,5 @@
-// What a Pod leaves behind on its node: its sandboxes, and after a kubelet's
-// restart all that runs of Pods that are gone.
+// Cleans up after deleted Pods: removes their sandboxes and, after a kubelet
+// restart, kills containers whose Pods no longer exist.
 // Upstream: HandlePodCleanups in pkg/kubelet/kubelet_pods.go, and the garbage
 // collection of pkg/kubelet/kuberuntime.
 
@@ -24,7 +24,7 @@ export function* removeSandboxes(
   }
 }
 
-/** Ends every container on the node whose Pod is not among the `known`. */
+/** Kills every container on the node whose Pod UID is not in `known`. */
 export function* endOrphans(
   services: PodServices, known: ReadonlyMap<string, unknown>,
 ): Process {

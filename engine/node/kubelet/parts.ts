@@ -1,6 +1,7 @@
-// Parts of the kubelet that somebody else may do: what becomes of one Pod. Its
-// node, its Leases, volumes and the looks at the runtime stay the kubelet's.
-// Upstream: no such seam; a kubelet's sync of one Pod is SyncPod of
+// Extension points that let custom code, such as a learner's, replace how the
+// kubelet handles a single Pod. Node status, Leases, volumes and polling of the
+// runtime always stay built in.
+// Upstream: has no such extension points. The real per-Pod sync is SyncPod of
 // pkg/kubelet/kubelet.go.
 
 import type { Call } from '../../kernel/call.ts';
@@ -13,19 +14,21 @@ import type { ReadManifest } from './static-pods.ts';
 import type { Synced, SyncResult } from './sync-containers.ts';
 
 export interface KubeletParts {
-  /** Reads the manifests of static Pods; by default only JSON. */
+  /** Parses static Pod manifests. The default supports only JSON. */
   readonly readManifest?: ReadManifest;
-  /** Makes the runtime match a Pod that is to run. It is called after each
-   *  change, and never twice at once for one Pod; volumes are there. */
+  /** Reconciles the runtime's containers with a Pod that should be running. It
+   *  is called after each change, once the volumes are mounted, and never
+   *  concurrently for the same Pod. */
   readonly syncPod?: (
     services: PodServices,
     synced: Synced,
     isOver: () => boolean,
   ) => Process<SyncResult>;
-  /** Ends a Pod that is being deleted, and deletes its object. It is called
-   *  again, after each change and once a minute, until the object is gone. */
+  /** Terminates a Pod that is being deleted, and deletes its API object. It is
+   *  called again after each change, and once a minute, until the object is
+   *  gone. */
   readonly endPod?: (services: PodServices, ending: Synced) => Process;
-  /** Asks one container, as long as it runs, and says what follows. */
+  /** Probes one container for as long as it runs, and reports the results. */
   readonly probe?: ProbePart;
 }
 
@@ -35,23 +38,24 @@ export type ProbePart = (
   target: ProbeTarget,
 ) => Work<void>;
 
-/** One container, as a probe that is given sees it. */
+/** The container that a custom probe implementation checks. */
 export interface ProbeTarget {
-  /** Asks it once. */
+  /** Runs the probe against the container once. */
   ask(): Call<'success' | 'failure'>;
-  /** Sets the probe's result, which decides about readiness and restarts. */
+  /** Reports the probe's result, which determines readiness and restarts. */
   tell(result: 'success' | 'failure'): void;
-  /** Whether its startup probe has passed, or it has none. */
+  /** Whether the container has passed its startup probe, or has none. */
   readonly hasStarted: boolean;
-  /** Whether it has ended, or is about to. */
+  /** Whether probing should stop, because the container has exited or is about
+   *  to. */
   readonly isOver: boolean;
 }
 
-/** What the given sync reports of a Pod. */
+/** The Pod status that a custom sync function reports. */
 export interface Told {
   readonly phase: v1.PodPhase;
   readonly isReady: boolean;
-  /** Whether the phase also counts when the Pod is over; else the kubelet sees
-   *  that by itself. */
+  /** Whether to use `phase` even after the Pod has finished. Otherwise the
+   *  kubelet determines the final phase itself. */
   readonly saysEnd?: boolean;
 }

@@ -1,7 +1,7 @@
-// The single steps of a sync, for whoever syncs Pods in the kubelet's place:
-// each is one call to the runtime, with the Events that the kubelet writes
-// about it.
-// Upstream: the parts of SyncPod in pkg/kubelet/kuberuntime. Same calls.
+// The building blocks for a custom Pod sync function. Each step makes one call
+// to the container runtime and records the same Events as the kubelet.
+// Upstream: the steps of SyncPod in pkg/kubelet/kuberuntime. Makes the same
+// calls.
 
 import type { Call } from '../../kernel/call.ts';
 import type { Process } from '../../kernel/process.ts';
@@ -31,21 +31,21 @@ import { configOf, postStart } from './start-container.ts';
 import type { Synced } from './sync-containers.ts';
 import { graceSecondsOf, PodKiller } from './termination.ts';
 
-/** How often `told` checks whether the API server has the status. */
+/** How often `told()` checks whether the status has reached the API server. */
 const SETTLE_MS: Millis = 20;
 
-/** A container of a Pod, the newest of its name. */
+/** The most recent instance of one of a Pod's containers. */
 export interface PodContainer {
   readonly id: ContainerId;
   readonly name: string;
   readonly state: 'created' | 'running' | 'exited';
-  /** Exit code, and whether another container follows. Both only once it has
-   *  ended. */
+  /** The exit code, and whether the container will be restarted. Both are set
+   *  only after it has exited. */
   readonly exitCode?: number;
   readonly restart?: 'now' | 'later' | 'never';
-  /** How many containers of this name the Pod had before. */
+  /** How many earlier instances of this container the Pod has had. */
   readonly restartCount: number;
-  /** The container runs, and no probe says that it is not ready. */
+  /** True if the container is running and no probe marks it as not ready. */
   readonly isReady: boolean;
 }
 
@@ -57,14 +57,16 @@ export interface PodNow {
 
 export interface StepOptions {
   readonly exits: Exits;
-  /** The Pod is to go: its last sandbox counts, even once it is stopped. */
+  /** True if the Pod is terminating, in which case its last sandbox is
+   *  inspected even after it has stopped. */
   readonly isEnding?: boolean;
-  /** Decides about restarts; by default as the kubelet does. */
+  /** Decides whether to restart a container. Defaults to the kubelet's
+   *  logic. */
   readonly afterExit?: AfterExit;
 }
 
 export class PodSteps {
-  /** Time until the next container's back-off is over. */
+  /** The time until the earliest container restart backoff expires. */
   waitMs: Millis | undefined;
   /** Whether a step has changed anything, and whether one has failed. */
   hasActed = false;
@@ -72,9 +74,10 @@ export class PodSteps {
   readonly #services: PodServices;
   readonly #synced: Synced;
   readonly #options: StepOptions;
-  /** Images that were pulled for a container of this sync. */
+  /** The names of the containers whose images were pulled during this sync. */
   readonly #pulled = new Set<string>();
-  /** Containers whose wait this sync has told of, however often it lists. */
+  /** Containers that already got a BackOff Event in this sync, so that repeated
+   *  list() calls do not record it again. */
   readonly #waiting = new Set<string>();
 
   constructor(services: PodServices, synced: Synced, options: StepOptions) {
@@ -83,12 +86,12 @@ export class PodSteps {
     this.#options = options;
   }
 
-  /** The Pod as the API server last showed it. */
+  /** The latest version of the Pod received from the API server. */
   get pod(): v1.Pod {
     return this.#synced.pod;
   }
 
-  /** Asks the runtime what there is of the Pod. */
+  /** Fetches the Pod's current sandbox and containers from the runtime. */
   list(): Call<PodNow> {
     return this.#begin(function* (this: PodSteps): Process<PodNow> {
       const runtime = yield* this.#services.pleg.refresh(this.#synced.uid);
@@ -109,8 +112,8 @@ export class PodSteps {
     return this.#begin(() => this.#services.images.has(image));
   }
 
-  /** Fails with what the registry says, and again at once if asked too soon
-   *  after a failure. */
+  /** Pulls the container's image. Fails with the registry's error, or
+   *  immediately if the backoff from an earlier failure has not expired. */
   pullImage(container: v1.Container): Call<void> {
     return this.#act(function* (this: PodSteps): Process {
       const { images } = this.#services;
@@ -120,12 +123,13 @@ export class PodSteps {
     });
   }
 
-  /** Fails if there is one already that is ready. */
+  /** Creates the Pod's sandbox. Fails if the Pod already has a ready one. */
   runPodSandbox(): Call<SandboxId> {
     return this.#act(this.#runPodSandbox);
   }
 
-  /** Fails if there is one of that name already that has not ended. */
+  /** Creates a container. Fails if one with the same name has not exited
+   *  yet. */
   createContainer(
     sandbox: SandboxId,
     container: v1.Container,
@@ -133,12 +137,14 @@ export class PodSteps {
     return this.#act(() => this.#create(sandbox, container));
   }
 
-  /** Once it runs, and its postStart hook has ended. */
+  /** Starts a container. Resolves once it is running and its postStart hook has
+   *  finished. */
   startContainer(id: ContainerId, container: v1.Container): Call<void> {
     return this.#act(() => this.#start(id, container));
   }
 
-  /** Runs the container's preStop hook, at most so long; ends with it. */
+  /** Runs the container's preStop hook and waits for it, for at most
+   *  `withinMs`. */
   preStop(
     id: ContainerId, container: v1.Container, withinMs: Millis,
   ): Call<void> {
@@ -155,7 +161,8 @@ export class PodSteps {
     });
   }
 
-  /** SIGTERM, then SIGKILL after the grace; once it has ended. */
+  /** Sends SIGTERM, then SIGKILL after the grace period. Resolves once the
+   *  container has exited. */
   stopContainer(
     id: ContainerId, container: v1.Container, graceMs: Millis,
   ): Call<void> {
@@ -176,7 +183,8 @@ export class PodSteps {
     });
   }
 
-  /** Does what `tell` does, and ends once the API server has the status. */
+  /** Like `tell`, but resolves only after the API server has stored the
+   *  status. */
   told(told: Told): Call<void> {
     return this.#begin(function* (this: PodSteps): Process {
       this.tell(told);
@@ -187,7 +195,7 @@ export class PodSteps {
     });
   }
 
-  /** Writes the Pod's status, if it is another one than before. */
+  /** Writes the Pod's status, if it has changed. */
   tell(told: Told): void {
     const { told: all, writer } = this.#services;
     all.set(this.#synced.uid, told);
@@ -284,7 +292,8 @@ export class PodSteps {
     if (last !== undefined && !isThere) {
       yield* new PodKiller(ctx, pod, graceSecondsOf(pod) * 1_000).run(runtime);
     }
-    // The runtime refuses a name that is taken.
+    // If a ready sandbox exists, reuse its attempt number, so that the runtime
+    // rejects the duplicate name.
     const attempt = last === undefined ? 0
       : last.metadata.attempt + (isThere ? 0 : 1);
     try {
@@ -363,15 +372,17 @@ export class PodSteps {
     return this.#failed(container, { reason, message });
   }
 
-  /** The container's status says it until it runs. */
+  /** Records a start failure, which the container's status shows until it
+   *  runs. */
   #failed({ name }: v1.Container, failure: StartFailure): ApiError {
     this.#synced.failures.set(name, failure);
     return new ApiError(failure.reason, failure.message);
   }
 }
 
-/** The attempt of the next container with this name. While one has not ended
- *  its number is used again, so that the runtime refuses a duplicate. */
+/** Returns the attempt number for the next container with this name. If the
+ *  latest one has not exited, its number is reused, so that the runtime rejects
+ *  the duplicate. */
 function attemptOf(runtime: RuntimePod, name: string): number {
   const now = newestOf(runtime, name);
   if (now === undefined) return 0;

@@ -1,6 +1,6 @@
-// Connections that the API server hands on to a port inside a Pod.
+// Handles port-forward connections that the API server proxies to a Pod.
 // Upstream: pkg/kubelet/server (getPortForward) and its streaming. Different:
-// one request and one reply for each connection.
+// each connection carries one request and one reply.
 
 import type { Process } from '../../kernel/process.ts';
 import { ApiError } from '../../machinery/api/errors.ts';
@@ -13,7 +13,7 @@ import type { PodServices } from './pod-services.ts';
 import { readySandbox } from './runtime-pod.ts';
 
 export interface ForwardRequest extends PortForwardOptions {
-  /** Uid of the Pod. */
+  /** The UID of the Pod to forward to. */
   readonly forward: string;
 }
 
@@ -29,7 +29,8 @@ export function* forwardPort(
       'unable to upgrade connection: pod does not exist');
   }
   const { sandbox, packet } = connection;
-  // Permission to forward to one Pod leads into no other Pod's sandbox.
+  // Permission to forward to one Pod must not give access to another Pod's
+  // sandbox.
   if (!pod.sandboxes.some(({ id }) => id === sandbox)) {
     throw new ApiError('InternalError', sandboxIsGone(sandbox));
   }

@@ -1,11 +1,12 @@
-// Host ports of a Pod, as its sandbox is told of them.
+// Converts a Pod's hostPorts into the port mappings for its sandbox.
 // Upstream: MakePortMappings of pkg/kubelet/container/helpers.go, and
-// generatePodSandboxConfig, which looks at no init container. Same.
+// generatePodSandboxConfig, which also ignores init containers.
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { PortMapping } from './cri.ts';
 
-/** Gives none for a Pod in the host's network, whose ports are the host's. */
+/** Returns the Pod's port mappings. A hostNetwork Pod needs none, because it
+ *  binds the node's ports directly. */
 export function portMappingsOf({ spec }: v1.Pod): readonly PortMapping[] {
   if (spec.hostNetwork === true) return [];
   return spec.containers.flatMap(({ ports = [] }) => ports)

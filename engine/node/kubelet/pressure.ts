@@ -1,8 +1,8 @@
-// What a node has left of its memory and its disk, and what its kubelet wants
-// to keep free.
-// Upstream: pkg/kubelet/eviction (helpers.go, defaults_linux.go). Same
-// defaults; left out: soft thresholds, inodes and process ids, and a disk of
-// their own for images.
+// Eviction signals and thresholds: how much memory and disk a node has
+// available, and how much the kubelet tries to keep free.
+// Upstream: pkg/kubelet/eviction (helpers.go, defaults_linux.go). Uses the same
+// defaults. Not simulated: soft thresholds, inodes, process IDs, and a separate
+// disk for images.
 
 import { wholeValue } from '../../machinery/api/quantity.ts';
 
@@ -19,7 +19,7 @@ export const SIGNALS = {
 export type Signal = keyof typeof SIGNALS;
 export type Pressure = typeof SIGNALS[Signal]['condition'];
 
-/** Amounts in bytes. */
+/** The available amount and the capacity of a resource, in bytes. */
 export interface Observation {
   readonly available: number;
   readonly capacity: number;
@@ -28,11 +28,12 @@ export type Observations = Readonly<Record<Signal, Observation>>;
 
 export interface Threshold {
   readonly signal: Signal;
-  /** The least amount that must be available, for a capacity in bytes. */
+  /** Returns the minimum bytes that must stay available, given the capacity. */
   readonly least: (capacity: number) => number;
 }
 
-/** 'memory.available<100Mi,nodefs.available<10%' */
+/** Parses eviction thresholds such as
+ *  'memory.available<100Mi,nodefs.available<10%'. */
 export function thresholdsOf(text: string): readonly Threshold[] {
   return text.split(',').flatMap((part): Threshold[] => {
     const [signal = '', value = ''] = part.split('<');
@@ -46,8 +47,8 @@ export function thresholdsOf(text: string): readonly Threshold[] {
   });
 }
 
-/** Thresholds that are crossed, memory first, because a node without memory
- *  stops working. */
+/** Returns the thresholds that are crossed. Memory comes first, because a node
+ *  that runs out of memory stops working. */
 export function thresholdsMet(
   thresholds: readonly Threshold[],
   observed: Observations,

@@ -1,6 +1,7 @@
-// Looks whether the Secrets exist with which a Pod's images are pulled. What
-// they say does not matter: the registry asks nobody who they are.
-// Upstream: getPullSecretsForPod of pkg/kubelet/kubelet_pods.go. Same Event.
+// Checks that a Pod's imagePullSecrets exist. Their contents are ignored,
+// because the simulated registry does not authenticate clients.
+// Upstream: getPullSecretsForPod of pkg/kubelet/kubelet_pods.go. Records the
+// same Event.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';

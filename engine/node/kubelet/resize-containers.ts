@@ -1,6 +1,6 @@
-// Telling containers that run what they may use from now on.
-// Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go
-// (doPodResizeAction). Simpler: only a memory's limit means anything here.
+// Applies an in-place resize to a Pod's running containers.
+// Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go (doPodResizeAction).
+// Simpler: only the memory limit has any effect.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
@@ -10,7 +10,8 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import type { PodServices } from './pod-services.ts';
 import { isRunning, newestOf } from './runtime-pod.ts';
 
-/** Whether one could not be told. */
+/** Updates the resources of running containers. Returns true if any update
+ *  failed. */
 export function* resizeContainers(
   { ctx, pleg, resizes }: PodServices,
   pod: v1.Pod,

@@ -1,7 +1,8 @@
-// Giving Pods that run more or less of the node.
-// Upstream: pkg/kubelet/allocation (allocation_manager.go) and pkg/kubelet/
-// events (pod_resize messages). Same conditions, Events and texts; different:
-// what waits for room is looked at when a Pod leaves, and not by the clock.
+// Admits and tracks in-place resizes of running Pods.
+// Upstream: pkg/kubelet/allocation (allocation_manager.go) and
+// pkg/kubelet/events (pod_resize messages). Uses the same conditions, Events
+// and messages. Different: deferred resizes are retried when a Pod leaves the
+// node, not on a timer.
 
 import { isEqual } from '../../machinery/api/equal.ts';
 import { offered, podRequests } from '../../machinery/api/pods.ts';
@@ -13,14 +14,14 @@ import type { KubeletContext } from './context.ts';
 import type { Verdict } from './pod-conditions.ts';
 
 interface Pending {
-  /** The Pod with the resources that it asks for. */
+  /** The Pod with its desired resources. */
   readonly pod: v1.Pod;
   readonly reason: 'Deferred' | 'Infeasible';
   readonly message: string;
 }
 interface UnderWay {
-  /** Containers that still run with what they had before, and whether they
-   *  have to start anew for it. */
+  /** Containers that still run with their old resources, and whether each needs
+   *  a restart or an in-place update. */
   readonly left: Map<string, 'restart' | 'update'>;
   error?: string | undefined;
 }
@@ -34,8 +35,8 @@ export class Resizes {
     this.#ctx = ctx;
   }
 
-  /** The Pod with the resources that it has from now on: those that it asks
-   *  for if the node has them, else those that it had. */
+  /** Admits or defers a resize. Returns the Pod with its allocated resources:
+   *  the desired ones if they fit on the node, otherwise the previous ones. */
   settle(
     before: v1.Pod,
     pod: v1.Pod,
@@ -68,7 +69,7 @@ export class Resizes {
     return given;
   }
 
-  /** Pods whose resize waits for room, with the resources that they ask for. */
+  /** Returns the Pods whose resize is pending, with their desired resources. */
   waiting(): readonly v1.Pod[] {
     return [...this.#pending.values()].map(({ pod }) => pod);
   }
@@ -83,7 +84,8 @@ export class Resizes {
     return this.#underWay.get(uid)?.left.get(container);
   }
 
-  /** The container has it now, or could not be given it. */
+  /** Records that a container was resized, or that resizing it failed with
+   *  `error`. */
   done(uid: string, container: string, error?: string): void {
     const underWay = this.#underWay.get(uid);
     if (underWay === undefined) return;
@@ -91,7 +93,8 @@ export class Resizes {
     if (error === undefined) underWay.left.delete(container);
   }
 
-  /** Ends what no container waits for any more; true if it did. */
+  /** Completes the resize if all containers have been resized. Returns whether
+   *  it did. */
   finish(pod: v1.Pod): boolean {
     const { uid } = pod.metadata;
     if (this.#underWay.get(uid)?.left.size !== 0) return false;

@@ -1,8 +1,8 @@
-// One container's end may have all of its Pod's containers begin anew, init
-// containers included, in the same sandbox.
+// Implements RestartAllContainers: when one container exits, all of the Pod's
+// containers, including init containers, restart in the same sandbox.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go
-// (getContainersToReset) and pkg/kubelet/status/generate.go. Same order,
-// condition and texts.
+// (getContainersToReset) and pkg/kubelet/status/generate.go. Uses the same
+// order, condition and messages.
 
 import type { Process } from '../../kernel/process.ts';
 import { conditionOf } from '../../machinery/api/conditions.ts';
@@ -22,7 +22,7 @@ const REASON = 'RestartingAllContainers';
 const MESSAGE =
   'The container is removed because RestartAllContainers in place';
 
-/** State of a container that was removed because all restart. */
+/** The states reported for a container that RestartAllContainers removed. */
 export const REMOVED: {
   readonly waiting: v1.ContainerStateWaiting;
   readonly terminated: v1.ContainerStateTerminated;
@@ -57,12 +57,13 @@ export function restartsAll(pod: v1.Pod, runtime: RuntimePod): boolean {
       asksForIt(container, newestOf(runtime, container.name)));
 }
 
-/** Whether the last status said that they are being removed. */
+/** Returns whether the Pod's AllContainersRestarting condition is True. */
 export function isRestartingAll(pod: v1.Pod): boolean {
   return conditionOf(pod, TYPE)?.status === 'True';
 }
 
-/** The Pod's condition, if a rule of its containers could ever ask for it. */
+/** Returns the AllContainersRestarting condition, or nothing if no container
+ *  has a RestartAllContainers rule. */
 export function restartCondition(
   pod: v1.Pod,
   runtime: RuntimePod,
@@ -81,9 +82,9 @@ export function restartCondition(
   }];
 }
 
-/** Removes all containers of a Pod without a grace period. The one whose rule
- *  asked for the restart goes last, so that a kubelet that is restarted
- *  meanwhile still finds the reason. */
+/** Removes all of a Pod's containers without a grace period. The container that
+ *  triggered the restart is removed last, so that a kubelet that restarts
+ *  midway can still see the trigger. */
 export function* removeAll(
   { ctx, pleg }: PodServices,
   pod: v1.Pod,

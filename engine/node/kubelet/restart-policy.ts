@@ -1,6 +1,6 @@
-// Whether a container that ended is to run again: by its own rules, then by
-// its own policy, then by its Pod's.
-// Upstream: pkg/api/v1/pod/util.go (ContainerShouldRestart). Same.
+// Decides whether an exited container restarts, based on its
+// restartPolicyRules, then its own restartPolicy, then the Pod's.
+// Upstream: pkg/api/v1/pod/util.go (ContainerShouldRestart). Behaves the same.
 
 import { isSidecar } from '../../machinery/api/pods.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
@@ -15,8 +15,8 @@ export function restartsAfter(
   return policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0);
 }
 
-/** The first rule that speaks of this exit code. Any rule restarts, be it this
- *  container or all of them. */
+/** Returns the first restart rule that matches the exit code. Every rule causes
+ *  a restart, either of this container or of all of them. */
 export function matchingRule(
   { restartPolicy, restartPolicyRules }: v1.Container,
   exitCode: number,
@@ -28,8 +28,9 @@ export function matchingRule(
   });
 }
 
-/** Whether what the kubelet itself has ended starts again. Rules do not count:
- *  they are about programs that ended by themselves. */
+/** Returns whether a container that the kubelet killed is restarted. Restart
+ *  rules are ignored, because they apply only to containers that exit on their
+ *  own. */
 export function restartsWhenKilled(
   { spec }: v1.Pod,
   container: v1.Container,

@@ -1,7 +1,8 @@
-// What is to become of a container that has ended, from its ends alone.
+// Decides whether and when to restart a container, based only on its exit
+// history.
 // Upstream: pkg/kubelet/kuberuntime (doBackOff) and ShouldContainerBeRestarted
-// of pkg/kubelet/container/helpers.go. Different: the wait is found in the
-// list of ends, where upstream keeps how far it has got.
+// of pkg/kubelet/container/helpers.go. Different: the backoff is computed from
+// the list of exits, whereas upstream stores the current backoff.
 
 import type { Millis } from '../../machinery/api/meta.ts';
 import { isSidecar } from '../../machinery/api/pods.ts';
@@ -13,7 +14,7 @@ import type { Step } from './backoff.ts';
 import type { ContainerId, ContainerStatus } from './cri.ts';
 import { named } from './runtime-pod.ts';
 
-/** One run of a container, with times of the kubelet's clock. */
+/** One completed run of a container. Times are on the kubelet's clock. */
 export interface Exit {
   readonly code: number;
   readonly startedAt: Millis;
@@ -25,7 +26,8 @@ export type Restart =
   | { readonly do: 'wait'; readonly until: Millis }
   | { readonly do: 'leave' };
 
-/** A sidecar always comes again; an init container only until it is done. */
+/** Returns a container's effective restart policy. A sidecar always restarts,
+ *  and an init container restarts only until it succeeds. */
 export function policyOf(
   { spec }: v1.Pod,
   container: v1.Container,
@@ -36,7 +38,8 @@ export function policyOf(
   return isInit && policy === 'Always' ? 'OnFailure' : policy;
 }
 
-/** `exits` are all its runs, the oldest first. */
+/** Decides whether to restart a container. `exits` lists all of its runs,
+ *  oldest first. */
 export type AfterExit = (
   policy: v1.RestartPolicy,
   exits: readonly Exit[],
@@ -61,13 +64,13 @@ export function afterExit(
   return until <= now ? { do: 'start' } : { do: 'wait', until };
 }
 
-/** The ends of all containers that this kubelet has seen, also of those that
- *  the runtime has cleared away since. */
+/** The exit history of every container that this kubelet has seen, including
+ *  containers that the runtime has since removed. */
 export class Exits {
   readonly #byName = new Map<string, Map<ContainerId, Exit>>();
 
-  /** All runs of one container, oldest first, after adding those that ended
-   *  since the last call. */
+  /** Records any new exits of a container, and returns all of its runs, oldest
+   *  first. */
   seen(
     uid: string,
     name: string,

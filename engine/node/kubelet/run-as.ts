@@ -1,14 +1,15 @@
-// Who a container's program runs as, and whether it may.
+// Determines which user a container runs as, and enforces runAsNonRoot.
 // Upstream: pkg/kubelet/kuberuntime/security_context_others.go
-// (verifyRunAsNonRoot). Same texts. Different: an image that nobody has
-// described has whatever user its Pod wants.
+// (verifyRunAsNonRoot). Uses the same messages. Different: an image whose user
+// is unknown to the simulator always passes the check.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { KubeletContext } from './context.ts';
 import { formatPod } from './events.ts';
 
-/** Why the container may not start; undefined if it may. */
+/** Returns why the container violates runAsNonRoot, or undefined if it may
+ *  start. */
 export function* rootProblem(
   { cri }: KubeletContext,
   pod: v1.Pod,
@@ -31,7 +32,7 @@ export function* rootProblem(
       + `cannot verify user is non-root ${about}`;
 }
 
-/** The user in a container's status. */
+/** Returns the UID, GID and groups to report in a container's status. */
 export function userOf(pod: v1.Pod, container: v1.Container): v1.ContainerUser {
   const { runAsUser: uid = 0, runAsGroup: gid = 0 } = wishes(pod, container);
   const { fsGroup, supplementalGroups = [] } = pod.spec.securityContext ?? {};
@@ -47,7 +48,7 @@ const ROOT: v1.ContainerUser = {
   linux: { uid: 0, gid: 0, supplementalGroups: [0] },
 };
 
-/** A container's own word counts before its Pod's. */
+/** Merges the security contexts. The container's fields override the Pod's. */
 function wishes(
   { spec }: v1.Pod,
   { securityContext: own }: v1.Container,

@@ -1,6 +1,7 @@
-// By which handler of its node's runtime a Pod is run.
-// Upstream: pkg/kubelet/runtimeclass. Different: a class is read when a Pod
-// that names it gets a sandbox; upstream's kubelet watches them all.
+// Resolves a Pod's RuntimeClass to a handler of the node's container runtime.
+// Upstream: pkg/kubelet/runtimeclass. Different: the RuntimeClass is fetched
+// when a Pod's sandbox is created, whereas the real kubelet watches all of
+// them.
 
 import type { Process } from '../../kernel/process.ts';
 import { ApiError } from '../../machinery/api/errors.ts';
@@ -8,7 +9,8 @@ import type { RuntimeClass } from '../../machinery/api/nodev1.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { Client } from '../../machinery/contract/component.ts';
 
-/** The runtime's own choice if it is empty, or why there is none to have. */
+/** The handler to use (absent for the runtime's default), or why the lookup
+ *  failed. */
 export type FoundHandler =
   | { readonly handler?: string }
   | { readonly problem: string };

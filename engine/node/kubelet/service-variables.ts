@@ -1,7 +1,8 @@
-// Variables by which a container finds the Services that exist when it starts.
+// Builds the environment variables, such as WEB_SERVICE_HOST, that describe the
+// Services that exist when a container starts.
 // Upstream: pkg/kubelet/envvars, and getServiceEnvVarMap of kubelet_pods.go.
-// Same variables. Different: the kubelet watches Services from its first Pod
-// on, so that a node without Pods has no watch more.
+// Sets the same variables. Different: the kubelet starts watching Services only
+// when it gets its first Pod, which saves a watch on empty nodes.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
@@ -14,7 +15,7 @@ import { MissingObject } from './object-cache.ts';
 
 type Variables = Record<string, string>;
 
-/** Service that every container is told of. */
+/** Every container gets the variables for this Service, in any namespace. */
 const API_SERVICE = 'default/kubernetes';
 const WITH_ADDRESS = { fieldSelector: 'spec.clusterIP!=None' };
 
@@ -26,13 +27,14 @@ export class ServiceVariables {
     this.#ctx = ctx;
   }
 
-  /** Begins to watch. The informer has no handler, so no change of a Service
-   *  wakes the kubelet. */
+  /** Starts watching Services. The informer has no event handlers, so Service
+   *  changes do not wake the kubelet. */
   follow(): Informer<v1.Service> {
     return this.#informer ??= this.#ctx.informer(services, WITH_ADDRESS);
   }
 
-  /** Throws MissingObject if the Services cannot be known yet. */
+  /** Returns the Pod's Service variables. Throws MissingObject if the Services
+   *  cannot be listed yet. */
   *of(pod: v1.Pod): Process<Variables> {
     const informer = this.follow();
     // Static Pods have to start without an API server.
@@ -43,13 +45,14 @@ export class ServiceVariables {
     return variables;
   }
 
-  /** Asks at once, where the informer may still wait for its next try. */
+  /** Lists Services directly, because the informer may be waiting to retry. */
   *#ask(): Process<readonly v1.Service[]> {
     try {
       return (yield* this.#ctx.client.services.list(WITH_ADDRESS)).items;
     } catch (error) {
       if (!isApiError(error)) throw error;
-      // Users who attach a kubelet to a real cluster need not have this right.
+      // A kubelet attached to a real cluster may lack permission to list
+      // Services.
       if (error.reason === 'Forbidden') return [];
       throw new MissingObject('services have not yet been read at least once, '
         + 'cannot construct envvars');
@@ -61,8 +64,8 @@ function isStatic({ metadata }: v1.Pod): boolean {
   return metadata.annotations?.['kubernetes.io/config.source'] === 'file';
 }
 
-/** Chooses the Services that a Pod is told of. One of its own namespace that is
- *  called `kubernetes` takes the place of the API's. */
+/** Selects the Services for which a Pod gets variables. A Service named
+ *  `kubernetes` in the Pod's namespace overrides default/kubernetes. */
 function toldTo(
   { metadata: { namespace }, spec }: v1.Pod,
   all: readonly v1.Service[],
@@ -89,7 +92,7 @@ function addVariables(into: Variables, { metadata, spec }: v1.Service): void {
       into[`${prefix}_PORT`] = url;
     }
     if (name) into[`${prefix}_SERVICE_PORT_${variableName(name)}`] = `${port}`;
-    // Docker's links had these four for each port.
+    // These four variables per port are compatible with Docker links.
     const link = `${prefix}_PORT_${port}_${protocol}`;
     into[link] = url;
     into[`${link}_PROTO`] = scheme;

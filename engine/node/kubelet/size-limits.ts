@@ -1,7 +1,8 @@
-// Ends Pods whose emptyDir has outgrown its sizeLimit.
+// Evicts Pods whose emptyDir volume exceeds its sizeLimit.
 // Upstream: emptyDirLimitEviction of pkg/kubelet/eviction/eviction_manager.go,
-// by the volumes' sizes of pkg/kubelet/server/stats. Same texts; different: a
-// node measures nothing while no Pod has such a limit.
+// using the volume sizes from pkg/kubelet/server/stats. The messages are the
+// same. Different: volumes are measured only while a Pod on the node has such a
+// limit.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
@@ -31,7 +32,7 @@ export class SizeLimits {
     this.#host = host;
   }
 
-  /** Begins to measure, if the Pod has a limit. */
+  /** Starts measuring volumes periodically, if the Pod has a sizeLimit. */
   watch(pod: v1.Pod): void {
     if (this.#isAtWork || !hasLimit(pod)) return;
     this.#isAtWork = true;
@@ -62,7 +63,7 @@ export class SizeLimits {
     }
   }
 
-  /** Measures a folder. If the machine does not answer, it counts as empty. */
+  /** Returns a directory's size in bytes, or 0 if the node does not respond. */
   *#measured(path: string): Process<number> {
     try {
       return yield* this.#ctx.host.measure(path);

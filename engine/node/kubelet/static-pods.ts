@@ -1,8 +1,8 @@
-// Pods that a node runs without being asked by the API server: their
-// manifests lie in a folder of the machine. The API server is shown a copy of
-// each, the mirror Pod.
+// Static Pods, which the kubelet runs from manifest files on the node rather
+// than from the API server. For each one, it creates a mirror Pod in the API
+// server.
 // Upstream: pkg/kubelet/config (file.go, common.go) and pkg/kubelet/pod
-// (mirror_client.go). Same names, annotations and rules.
+// (mirror_client.go). Uses the same names, annotations and rules.
 
 import type { Process } from '../../kernel/process.ts';
 import { isAlreadyExists, isApiError, isNotFound }
@@ -19,21 +19,23 @@ export const MANIFESTS = '/etc/kubernetes/manifests';
 const HASH = 'kubernetes.io/config.hash';
 const MIRROR = 'kubernetes.io/config.mirror';
 const SOURCE = 'kubernetes.io/config.source';
-/** Wait before a mirror Pod that was refused is created again. */
+/** The delay before retrying when a mirror Pod could not be created. */
 const AGAIN_MS: Millis = 10_000;
 const RECONNECT_MS: Millis = 1_000;
 
-/** Reads a manifest's objects, with their defaults; throws an Error for what
- *  is none, and for a Pod that no API server would take. */
+/** Parses a manifest into objects, with defaults applied. Throws if the text is
+ *  not a manifest, or contains a Pod that the API server would reject. */
 export type ReadManifest = (text: string) => readonly unknown[];
 
 export interface StaticPodsHost {
   readonly nodeName: string;
-  /** The Node as the API server has it, which owns the mirrors. */
+  /** Returns the Node object from the API server, which owns the mirror
+   *  Pods. */
   node(): v1.Node | undefined;
   add(pod: v1.Pod): void;
   remove(pod: v1.Pod): void;
-  /** The Pod's mirror is new: its status has to be told anew. */
+  /** Called when a static Pod has a new mirror Pod, so its status must be
+   *  written again. */
   mirrored(uid: string): void;
 }
 
@@ -43,11 +45,12 @@ export class StaticPods {
   readonly #host: StaticPodsHost;
   /** Static Pods by uid. */
   readonly #pods = new Map<string, v1.Pod>();
-  /** Pods that still run though their manifest is gone: uid to key. */
+  /** Pods still terminating after their manifest was removed, as a map from UID
+   *  to key. */
   readonly #ending = new Map<string, string>();
-  /** Mirror Pods as the API server has them, by key. */
+  /** The mirror Pods observed in the API server, by key. */
   readonly #mirrors = new Map<string, v1.Pod>();
-  /** Whether the folder has been looked at. */
+  /** Whether the manifest directory has been read at least once. */
   hasSynced = false;
 
   constructor(
@@ -67,15 +70,15 @@ export class StaticPods {
     });
   }
 
-  /** The Pod that the API server knows it by; undefined if there is none. Any
-   *  other Pod is its own. */
+  /** Returns the API object that represents a Pod: the mirror Pod (or
+   *  undefined) for a static Pod, and the Pod itself otherwise. */
   shownAs(pod: v1.Pod): v1.Pod | undefined {
     const own = this.#pods.get(pod.metadata.uid);
     return own === undefined ? pod : this.#mirrors.get(keyOf(pod));
   }
 
-  /** Takes a mirror Pod that the watch shows. Deletes it if its manifest has
-   *  changed or is gone. */
+  /** Handles a watch event for a mirror Pod. Deletes the mirror if its manifest
+   *  has changed or been removed. */
   observe(mirror: v1.Pod): void {
     const key = keyOf(mirror);
     const before = this.#mirrors.get(key);
@@ -90,7 +93,8 @@ export class StaticPods {
     }
   }
 
-  /** Takes the news that a mirror Pod was deleted. */
+  /** Handles the deletion of a mirror Pod, recreating it if the static Pod
+   *  still exists. */
   gone(mirror: v1.Pod): void {
     const key = keyOf(mirror);
     if (this.#mirrors.get(key)?.metadata.uid === mirror.metadata.uid) {
@@ -101,8 +105,8 @@ export class StaticPods {
     }
   }
 
-  /** Takes the news that a Pod has left nothing on the node. A static Pod of
-   *  the same name may start now. */
+  /** Called when a Pod has been fully cleaned up from the node, so that a new
+   *  static Pod with the same name can start. */
   finished(uid: string): void {
     const key = this.#ending.get(uid);
     this.#ending.delete(uid);
@@ -188,8 +192,8 @@ export class StaticPods {
     this.#ctx.spawn('mirror pods', () => this.#create(pod));
   }
 
-  /** Creates a mirror Pod; tries again until it exists or its manifest is
-   *  gone. */
+  /** Creates a mirror Pod, retrying until it exists or its manifest is
+   *  removed. */
   *#create(pod: v1.Pod): Process {
     const { client, clock } = this.#ctx;
     const { uid, name, namespace = '', labels, annotations } = pod.metadata;

@@ -1,6 +1,7 @@
-// What is in a volume that the kubelet itself fills.
-// Upstream: pkg/volume/{configmap,secret,downwardapi,projected}. Same files;
-// different: a service account's token is a text that nobody checks.
+// Generates the files in configMap, secret, downwardAPI and projected volumes.
+// Upstream: pkg/volume/{configmap,secret,downwardapi,projected}. Produces the
+// same files. Different: a service account token is a placeholder string that
+// is never verified.
 
 import type { Process } from '../../kernel/process.ts';
 import { remembering } from '../../machinery/base/memo.ts';
@@ -16,16 +17,16 @@ export interface Sources {
   readonly secrets: Source;
 }
 interface Source {
-  /** Throws MissingObject. */
+  /** Returns the object's data. Throws MissingObject if it does not exist. */
   get(pod: v1.Pod, name: string): Process<Data>;
 }
 
-/** Below a mount. Text that is put together anew each time makes a slow key
- *  of an object. */
+/** Prefixes a path with '/'. Memoized, because a freshly concatenated string is
+ *  slow to use as an object key. */
 const rooted = remembering(256, (path) => `/${path}`);
 
-/** Files of a volume; undefined if it begins empty. Throws MissingObject if a
- *  ConfigMap or Secret is missing. */
+/** Returns a volume's files, or undefined if the kubelet does not populate it.
+ *  Throws MissingObject if a ConfigMap or Secret is missing. */
 export function* volumeContent(
   pod: v1.Pod,
   volume: v1.Volume,
@@ -49,7 +50,8 @@ export function* volumeContent(
   return all;
 }
 
-/** A volume of one source is a projection of that alone. */
+/** Returns a volume's sources, treating a single-source volume as a projected
+ *  volume with one entry. */
 function sourcesOf(
   { configMap, secret, downwardAPI, projected }: v1.Volume,
 ): readonly v1.VolumeProjection[] | undefined {
@@ -111,7 +113,8 @@ function addDownward(
   }
 }
 
-/** The part of a volume that a subPath mounts: one file, or a folder. */
+/** Returns the files that a subPath mounts, which is one file or a
+ *  directory. */
 export function filesBelow(files: Files, subPath: string): Files {
   const at = rooted(subPath);
   const text = files[at];

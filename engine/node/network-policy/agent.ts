@@ -1,8 +1,8 @@
-// Agent for NetworkPolicies: watches them, Pods and Namespaces, and keeps the
-// filters of its node's kernel up to date. Kubernetes itself only stores
-// policies; this is the network plugin's part.
+// The NetworkPolicy agent watches policies, Pods and Namespaces, and keeps its
+// node's packet filters up to date. Kubernetes itself only stores policies.
+// Enforcing them is the network plugin's job.
 // Upstream: Calico's Felix, or kube-network-policies. Different: it starts with
-// the cluster's first policy, and writes all of its filters at each change.
+// the cluster's first policy, and rewrites all filters on every change.
 
 import type { Process } from '../../kernel/process.ts';
 import { isEqual } from '../../machinery/api/equal.ts';
@@ -23,10 +23,11 @@ export interface NetworkPolicyContext extends ComponentContext {
   readonly firewall: Firewall;
 }
 
-/** Pause after a sync. It is far shorter than the making of a sandbox, so a new
- *  Pod's filter is there before the Pod. */
+/** The minimum pause between syncs. It is much shorter than sandbox creation,
+ *  so a new Pod's filter is installed before the Pod starts. */
 const PAUSE_MS: Millis = 10;
-/** Time after which a kernel that has lost its filters gets them again. */
+/** The resync interval, which restores the filters if the node has lost
+ *  them. */
 const RESYNC_MS: Millis = 90_000;
 
 export function networkPolicyAgent(ctx: NetworkPolicyContext): void {
@@ -54,7 +55,7 @@ export function networkPolicyAgent(ctx: NetworkPolicyContext): void {
         labelsOf: (name) => spaces.get(name)?.metadata.labels,
       }, node));
     } catch (error) {
-      // Kernels that are down have no Pods to guard.
+      // Ignore an unreachable node, because it has no running Pods to protect.
       if (!isApiError(error)) throw error;
     }
   }
@@ -71,7 +72,7 @@ export function networkPolicyAgent(ctx: NetworkPolicyContext): void {
   });
 }
 
-/** Gives all of a Pod that can change and that a filter depends on. */
+/** Returns the Pod fields that can change and that affect the filters. */
 function selectedBy(pod: v1.Pod): unknown {
   const { metadata: { uid, labels }, spec, status } = pod;
   return [uid, labels, spec.nodeName, status?.podIP, isFinished(pod)];

@@ -1,8 +1,9 @@
-// Compiles NetworkPolicies into filters: selectors become the addresses of
-// Pods, and names of ports their numbers.
-// Upstream: the comments of api/networking/v1/types.go, and test/e2e/network/
-// netpol. Where these leave it to the plugin, as Calico does: a Pod in its
-// node's network counts as the node, and a block of addresses may hold Pods.
+// Compiles NetworkPolicies into packet filters, resolving selectors to Pod IPs
+// and named ports to numbers.
+// Upstream: the comments of api/networking/v1/types.go, and
+// test/e2e/network/netpol. Where these leave the behavior to the plugin, this
+// follows Calico: a hostNetwork Pod counts as its node, and an ipBlock can
+// match Pod IPs.
 
 import { defined } from '../../machinery/api/defined.ts';
 import { keyOf } from '../../machinery/api/key.ts';
@@ -18,12 +19,12 @@ import type { Allowance, Direction, Guard, PodFilter, PortRange }
 
 export interface PolicyInputs {
   readonly policies: readonly NetworkPolicy[];
-  /** Pods of all nodes. */
+  /** All Pods in the cluster, not only those on this node. */
   readonly pods: readonly v1.Pod[];
   readonly labelsOf: (namespace: string) => v1.Namespace['metadata']['labels'];
 }
 
-/** Rule of either direction. Empty lists mean all. */
+/** An ingress or egress rule. An empty list matches all peers or all ports. */
 interface Rule {
   readonly policy: NetworkPolicy;
   readonly peers: readonly NetworkPolicyPeer[];
@@ -33,8 +34,8 @@ interface Rule {
 const TYPES = { ingress: 'Ingress', egress: 'Egress' } as const;
 const PORT_MAX = 65_535;
 
-/** Gives a filter for each Pod of the node, also for one that has no address
- *  yet: so a Pod is isolated before its first program starts. */
+/** Returns a filter for each Pod on the node, including Pods without an IP yet,
+ *  so that a Pod is isolated before its first container starts. */
 export function filtersOf(
   inputs: PolicyInputs,
   node: string,
@@ -50,9 +51,9 @@ export function filtersOf(
 
 class Compiler {
   readonly #inputs: PolicyInputs;
-  /** Pods that have an address of their own now. */
+  /** The Pods that currently have their own IP address. */
   readonly #addressed: readonly v1.Pod[];
-  /** Addresses by the list of peers that they were found for. */
+  /** A cache of the addresses that each list of peers resolves to. */
   readonly #peers = new Map<Rule['peers'], Allowance['peers']>();
 
   constructor(inputs: PolicyInputs) {
@@ -62,8 +63,9 @@ class Compiler {
   }
 
   // #region guard
-  /** Gives undefined for a Pod that no policy selects: it is open. Policies
-   *  that do select it add up, and none takes back what another allows. */
+  /** Combines the policies that select a Pod. They are additive: none can deny
+   *  what another allows. Returns undefined if no policy selects the Pod, which
+   *  allows all traffic. */
   guardOf(pod: v1.Pod, direction: Direction): Guard | undefined {
     const policies = this.#inputs.policies.filter(({ metadata, spec }) =>
       metadata.namespace === pod.metadata.namespace
@@ -79,7 +81,7 @@ class Compiler {
   }
   // #endregion guard
 
-  /** `server` is the Pod in which names of ports are looked up. */
+  /** Compiles one rule. Named ports are resolved against the Pod `server`. */
   #allowance(rule: Rule, server?: v1.Pod): Allowance {
     return defined({
       policy: rule.policy.metadata.name,
@@ -89,7 +91,8 @@ class Compiler {
     });
   }
 
-  /** Looks names of ports up in each Pod at the far end. */
+  /** Compiles an egress rule, resolving named ports against each destination
+   *  Pod. */
   #outwards(rule: Rule): readonly Allowance[] {
     const byNumber = this.#allowance(rule);
     const ports = rule.ports.filter(({ port }) => typeof port === 'string');
@@ -118,8 +121,8 @@ class Compiler {
     return this.#peers.get(peers);
   }
 
-  /** Asks both selectors of a peer. Without one for namespaces it
-   *  means the policy's own. */
+  /** Returns whether a Pod matches both of a peer's selectors. Without a
+   *  namespaceSelector, only the policy's own namespace matches. */
   #isPeer(
     policy: NetworkPolicy,
     { podSelector = {}, namespaceSelector, ipBlock }: NetworkPolicyPeer,
@@ -130,7 +133,8 @@ class Compiler {
     if (namespaceSelector === undefined) {
       return namespace === policy.metadata.namespace;
     }
-    // Labels of a namespace that is not known yet would fit every NotIn.
+    // Never match an unknown namespace, since its missing labels would satisfy
+    // any NotIn.
     const labels = this.#inputs.labelsOf(namespace);
     return labels !== undefined && matchesLabels(namespaceSelector, labels);
   }
@@ -144,7 +148,8 @@ function rulesOf(policy: NetworkPolicy, direction: Direction): readonly Rule[] {
     : egress.map(({ to = [], ports = [] }) => ({ policy, peers: to, ports }));
 }
 
-/** Gives undefined for a name that the server has not. */
+/** Resolves a policy port to a range. Returns undefined for a named port that
+ *  `server` does not define. */
 function rangeOf(
   { protocol = 'TCP', port, endPort }: NetworkPolicyPort,
   server: v1.Pod | undefined,

@@ -1,3 +1,3 @@
-// Agent of the network plugin that enforces NetworkPolicies on its node.
+// Exports the network plugin's agent, which enforces NetworkPolicies on a node.
 
 export { networkPolicyAgent } from './agent.ts';

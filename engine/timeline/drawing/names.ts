@@ -1,14 +1,16 @@
-// Names beside the lanes have a column of their own, and may not run out of it.
+// Shortens the labels of timeline lanes so that they fit in their column.
 import { html } from './html.ts';
 import type { Html } from './html.ts';
 
-/** Pods of one ReplicaSet differ in their last letters. */
+/** Matches the template hash and random suffix in a Pod name. Only the suffix
+ *  differs among the Pods of one ReplicaSet. */
 const HASH = /-[a-z0-9]{8,10}-([a-z0-9]{5})$/;
-/** So many letters at its end tell a long name from its neighbours. */
+/** How many trailing characters a truncated name keeps, to stay
+ *  distinguishable. */
 const END = 5;
 
-/** 'pod/web-6484466965-2659j' as 'pod/web-…2659j' where all of it has no
- *  room. */
+/** Shortens a name to `lengthMax`, so that 'pod/web-6484466965-2659j' becomes
+ *  'pod/web-…2659j'. */
 export function fitted(name: string, lengthMax: number): string {
   if (name.length <= lengthMax) return name;
   const short = name.replace(HASH, '-…$1');
@@ -16,7 +18,7 @@ export function fitted(name: string, lengthMax: number): string {
     : `${name.slice(0, Math.max(1, lengthMax - END - 1))}…${name.slice(-END)}`;
 }
 
-/** The whole name appears where somebody points at it. */
+/** Renders a name. If it has to be shortened, a tooltip shows it in full. */
 export function nameText(name: string, lengthMax: number): Html {
   const short = fitted(name, lengthMax);
   return short === name ? html`${name}`

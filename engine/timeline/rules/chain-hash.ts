@@ -1,12 +1,13 @@
-// Hashes from which kube-proxy makes the names of its chains.
+// Computes the hashes that kube-proxy uses in its chain names.
 // Upstream: portProtoHash of pkg/proxy/iptables and hashAndTruncate of
-// pkg/proxy/nftables. Same.
+// pkg/proxy/nftables. Produces the same hashes.
 
 import { sha256 } from '../../machinery/formats/sha256.ts';
 
 const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
-/** Gives the first `length` letters of a text's SHA-256 in base 32. */
+/** Returns the first `length` characters of a string's SHA-256 hash in
+ *  base32. */
 export function chainHash(text: string, length: number): string {
   const bits = BigInt(`0x${sha256(text)}`);
   return Array.from({ length }, (_, at) =>

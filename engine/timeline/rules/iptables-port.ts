@@ -1,6 +1,6 @@
-// Rules of one port of a Service, as `iptables-save` prints them.
-// Upstream: syncProxyRules of pkg/proxy/iptables. Same lines; different: they
-// keep their comments when a node has more than 1,000 endpoints.
+// Generates the rules for one Service port, as `iptables-save` prints them.
+// Upstream: syncProxyRules of pkg/proxy/iptables. Produces the same lines.
+// Different: rule comments are kept even with more than 1,000 endpoints.
 
 import { isInRange } from '../../machinery/packets/address-range.ts';
 import { CLUSTER_CIDR, isPodAddress }
@@ -22,7 +22,8 @@ export interface IptablesLine extends Line {
 type Meeting = Omit<Line, 'text'>;
 
 const HASH_LENGTH = 16;
-/** Denominator of the kernel's chances, which shows in their last digits. */
+/** Linux stores a probability as a fraction of 2^31, which affects the last
+ *  digits that iptables-save prints. */
 const CHANCES = 0x8000_0000;
 const MASQUERADE = '-j KUBE-MARK-MASQ';
 const BY_SOURCE = '--mask 255.255.255.255 --rsource';
@@ -32,9 +33,9 @@ export function comment(text: string): string {
 }
 
 export class IptablesPort {
-  /** Lines in the order in which a connection may meet them. */
+  /** The rules, in the order in which a connection can traverse them. */
   readonly lines: IptablesLine[] = [];
-  /** Chains of the table nat that belong to this port alone. */
+  /** The chains in the nat table that belong only to this Service port. */
   readonly chains = new Set<string>();
   readonly #rules: ServiceRules;
   readonly #layout: Layout;
@@ -60,7 +61,7 @@ export class IptablesPort {
     this.#healthCheck();
   }
 
-  /** Sends what comes for an address to the port's own chains. */
+  /** Adds the rules that jump from a Service address to this port's chains. */
   #capture(door: Door): void {
     const { via, ip, port, action, policy } = door;
     const { sources, hasExternalChain } = this.#layout;
@@ -81,8 +82,9 @@ export class IptablesPort {
     this.#add('nat', 'KUBE-NODEPORTS', `${to} ${jump}`, { leads });
   }
 
-  /** Lets the source ranges through. The table nat cannot drop, so all others
-   *  pass unchanged, and the table filter drops them. */
+  /** Adds the rules for loadBalancerSourceRanges. The nat table cannot drop
+   *  packets, so other sources pass through untranslated and the filter table
+   *  drops them. */
   #firewall(): void {
     const { sources, doors } = this.#layout;
     if (sources === undefined) return;
@@ -132,7 +134,8 @@ export class IptablesPort {
       { leads: (hop) => isSentOn(policy, hop) });
   }
 
-  /** Refuses or drops what comes for an address without targets. */
+  /** Adds the REJECT or DROP rule for a Service address that has no
+   *  endpoints. */
   #stop(door: Door): void {
     const { via, ip, port, action } = door;
     if (typeof action !== 'string') return;
@@ -205,7 +208,7 @@ export class IptablesPort {
       this.#name + this.#protocol + addressOf(target), HASH_LENGTH));
   }
 
-  /** Names a chain, and so declares it. */
+  /** Returns a chain's name and adds it to the set of declared chains. */
   #chain(kind: string, hash = this.#hash): string {
     const chain = `KUBE-${kind}-${hash}`;
     this.chains.add(chain);
@@ -222,8 +225,9 @@ export class IptablesPort {
   }
 }
 
-/** kube-proxy writes a chance with ten decimals, the kernel rounds it, and
- *  iptables-save prints that with eleven. */
+/** Formats the match for a random choice. kube-proxy writes the probability
+ *  with ten decimals, Linux rounds it, and iptables-save prints the result with
+ *  eleven. */
 function statistic(chance: number): string {
   if (chance >= 1) return '';
   const kept = Math.round(Number(chance.toFixed(10)) * CHANCES) / CHANCES;

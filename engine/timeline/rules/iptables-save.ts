@@ -1,7 +1,8 @@
-// Text of `iptables-save` on a node whose kube-proxy is in the mode iptables.
-// Upstream: iptables-save 1.8.9 after pkg/proxy/iptables. Same lines, without
-// the comments that have a date; different: Services stand in the order of
-// their last change, where upstream's order is that of a Go map.
+// Renders `iptables-save` output for a node whose kube-proxy is in iptables
+// mode.
+// Upstream: iptables-save 1.8.9 with the rules of pkg/proxy/iptables. Produces
+// the same lines, minus the timestamp comments. Different: Services are ordered
+// by their last change, whereas upstream's order comes from a Go map.
 
 import type { ServiceRules } from '../../machinery/packets/rules.ts';
 import { comment, IptablesPort } from './iptables-port.ts';
@@ -11,9 +12,11 @@ import type { RuleNode } from './layout.ts';
 type Chains = Readonly<Record<string, readonly string[]>>;
 
 interface Table {
-  /** Chains of the kernel's hooks, in the order in which they are printed. */
+  /** The built-in chains (netfilter hooks), in the order in which they are
+   *  printed. */
   readonly hooks: Chains;
-  /** Chains that kube-proxy always has; Services' rules come before these. */
+  /** The chains that kube-proxy always creates. Per-Service rules are printed
+   *  before their fixed rules. */
   readonly own: Chains;
 }
 

@@ -1,6 +1,7 @@
-// Text of `ipvsadm -Ln` on a node whose kube-proxy is in the mode ipvs.
-// Upstream: ipvsadm after pkg/proxy/ipvs. Held against no recording; different:
-// it counts no connections, and the mode's ipsets and iptables are left out.
+// Renders `ipvsadm -Ln` output for a node whose kube-proxy is in IPVS mode.
+// Upstream: ipvsadm with the rules of pkg/proxy/ipvs. Not verified against real
+// output. Different: connection counts are always zero, and the mode's ipsets
+// and iptables rules are omitted.
 
 import type { ServiceRules } from '../../machinery/packets/rules.ts';
 import { addressOf, isAimedAt, isChosen, layoutOf } from './layout.ts';
@@ -22,7 +23,8 @@ export function ipvsadm(
   return [...HEAD, ...lines.map(({ text }) => text)];
 }
 
-/** Gives a virtual server for each address of a port, with its real servers. */
+/** Returns one virtual server for each address of a Service port, followed by
+ *  its real servers. */
 export function ipvsLines(
   rules: ServiceRules,
   nodeIP: string,

@@ -1,6 +1,7 @@
-// Layout of one port's rules: which addresses lead to which chains of targets.
-// The texts of all modes are printed from it.
-// Upstream: the head of the loop over Services in each mode's syncProxyRules.
+// A mode-independent description of one Service port's rules: which addresses
+// lead to which chains of endpoints. The iptables, nftables and IPVS output is
+// rendered from it.
+// Upstream: the start of the loop over Services in each mode's syncProxyRules.
 
 import { isInRange } from '../../machinery/packets/address-range.ts';
 import type { RuleHop } from '../../machinery/packets/hops.ts';
@@ -11,47 +12,54 @@ import type { Action, ServiceRules, Target }
 /** Node whose rules are printed. */
 export interface RuleNode {
   readonly ip: string;
-  /** Range of all cluster IPs: '10.96.0.0/16'. */
+  /** The CIDR of all cluster IPs, such as '10.96.0.0/16'. */
   readonly serviceRange: string;
-  /** Tells whether the endpoint with this address is on the node. */
+  /** Returns whether the endpoint with this IP runs on the node. */
   has(ip: string): boolean;
 }
 
 export type Policy = 'cluster' | 'local';
 
-/** Address at which a port is reached. A node port has the node's. */
+/** An address at which a Service port can be reached. A node port uses the
+ *  node's IP. */
 export interface Door {
   readonly via: Via;
   readonly ip: string;
   readonly port: number;
-  /** Policy for a client outside of the cluster, and its action. */
+  /** The traffic policy for clients outside the cluster, and the resulting
+   *  action. */
   readonly policy: Policy;
   readonly action: Action;
 }
 
-/** Line of a text, and what it has to do with a connection. */
+/** One line of printed rules, with predicates that say whether a traced
+ *  connection matched it. */
 export interface Line {
   readonly text: string;
-  /** Tells whether the connection met this line on its way to the targets. */
+  /** Returns whether the connection matched this line on its way to the
+   *  endpoint list. */
   readonly leads?: (hop: RuleHop) => boolean;
-  /** Tells whether it met this line while its target was chosen. */
+  /** Returns whether the connection reached this line while its endpoint was
+   *  being selected. */
   readonly chooses?: (hop: RuleHop) => boolean;
 }
 
 export interface Layout {
   readonly doors: readonly Door[];
-  /** Targets of each policy that is in use and has some. */
+  /** The endpoints for each traffic policy that is in use and has any. */
   readonly chains: ReadonlyMap<Policy, readonly Target[]>;
-  /** Targets of all chains, each once. */
+  /** The endpoints of all chains, deduplicated. */
   readonly targets: readonly Target[];
-  /** True if addresses beside the cluster IP lead to targets, be it only for
-   *  clients within the cluster. */
+  /** True if an address other than the cluster IP leads to endpoints, even if
+   *  only for clients inside the cluster. */
   readonly hasExternalChain: boolean;
-  /** Ranges that may use the balancer's addresses; undefined if all may. */
+  /** The source CIDRs allowed to use the load balancer IPs, or undefined to
+   *  allow all. */
   readonly sources: readonly string[] | undefined;
 }
 
-/** Number of chances that a trace shows of those that a connection passed. */
+/** The maximum number of skipped probability rules that a trace shows before
+ *  the one that matched. */
 const PASSED_MAX = 3;
 
 export function layoutOf(rules: ServiceRules, nodeIP: string): Layout {
@@ -60,7 +68,7 @@ export function layoutOf(rules: ServiceRules, nodeIP: string): Layout {
   const chains = new Map<Policy, readonly Target[]>();
   for (const policy of ['cluster', 'local'] as const) {
     const action = rules[policy] ?? rules.cluster;
-    // Clients within the cluster get the policy Cluster at external addresses.
+    // In-cluster clients get the Cluster policy even at external addresses.
     const isUsed = doors.some((door) => door.policy === policy)
       || (policy === 'cluster' && isExternal);
     if (isUsed && typeof action !== 'string') chains.set(policy, action);
@@ -90,8 +98,9 @@ function doorsOf(rules: ServiceRules, nodeIP: string): readonly Door[] {
   ];
 }
 
-/** Adds the balancer's own addresses if the node may come: a node that has such
- *  an address sends from it. */
+/** Returns the allowed source ranges. If they include the node, the load
+ *  balancer IPs are added, because a node that holds such an IP uses it as its
+ *  source address. */
 function sourcesOf(
   { sourceRanges, loadBalancerIPs }: ServiceRules,
   nodeIP: string,
@@ -111,13 +120,14 @@ export function isAimedAt({ via, ip }: Door, hop: RuleHop): boolean {
     && (via === 'node port' || hop.aimedAt === ip);
 }
 
-/** Tells whether a connection met the rule that refuses or drops at this
- *  address of a Service, because the Service has no endpoint for it. */
+/** Returns whether a connection hit the reject or drop rule that this Service
+ *  address has when there are no endpoints for it. */
 export function isStoppedAt(door: Door, hop: RuleHop): boolean {
   return isAimedAt(door, hop) && hop.part === door.policy;
 }
 
-/** Tells whether a connection came from an external address to a policy. */
+/** Returns whether a connection to an external address was sent to the chain of
+ *  this traffic policy. */
 export function isSentOn(policy: Policy, { via, part }: RuleHop): boolean {
   return via !== 'cluster IP' && part === policy;
 }
@@ -130,8 +140,9 @@ export function isChosen(target: Target, hop: RuleHop): boolean {
   return taken !== undefined && addressOf(taken) === addressOf(target);
 }
 
-/** Tells whether a connection drew at this one of `count` chances, and soon
- *  before its last draw. */
+/** Returns whether a trace should show probability rule `place` of `count`:
+ *  either it matched, or it is one of the last few that were tried before the
+ *  match. */
 export function isDrawnAt(place: number, count: number, hop: RuleHop): boolean {
   const { by, chosen = count - 1 } = hop;
   return by !== 'affinity' && place <= chosen && place >= chosen - PASSED_MAX;

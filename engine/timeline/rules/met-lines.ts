@@ -1,6 +1,6 @@
-// Lines of a node's rules that one connection has met, without those that only
-// mark it.
-// Upstream: `nft monitor trace`, and the target TRACE of iptables.
+// Finds the lines of a node's proxy rules that one connection matched, omitting
+// rules that only mark packets.
+// Upstream: `nft monitor trace`, and the TRACE target of iptables.
 
 import type { RuleHop } from '../../machinery/packets/hops.ts';
 import { IptablesPort } from './iptables-port.ts';
@@ -10,9 +10,11 @@ import { OTHER_PORT } from './nft-ruleset.ts';
 import { NftablesPort } from './nftables-port.ts';
 
 export interface MetLines {
-  /** Lines that led it to a list of targets, or stopped it. */
+  /** The rules that sent the connection to a list of endpoints, or blocked
+   *  it. */
   readonly leading: readonly string[];
-  /** Lines that chose its target and put the target's address in. */
+  /** The rules that selected the endpoint and rewrote the destination
+   *  (DNAT). */
   readonly choosing: readonly string[];
 }
 

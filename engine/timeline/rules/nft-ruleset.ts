@@ -1,15 +1,16 @@
-// Text of `nft list ruleset` on a node whose kube-proxy is in the mode
-// nftables.
-// Upstream: nft 1.0.6 after pkg/proxy/nftables. Same lines of the table for
-// IPv4. Different: chains of Services stand in the order of their last change,
-// none lingers empty, and sets of clients are printed without their elements.
+// Renders `nft list ruleset` output for a node whose kube-proxy is in nftables
+// mode.
+// Upstream: nft 1.0.6 with the rules of pkg/proxy/nftables. Produces the same
+// lines for the IPv4 table. Different: Service chains are ordered by their last
+// change, stale empty chains do not linger, and affinity sets are printed
+// without their elements.
 
 import { CLUSTER_CIDR } from '../../machinery/packets/addresses.ts';
 import type { ServiceRules } from '../../machinery/packets/rules.ts';
 import type { RuleNode } from './layout.ts';
 import { MARK, NftablesPort } from './nftables-port.ts';
 
-/** Element of a set or a map, with what nft sorts it by. */
+/** An element of an nftables set or map, with the fields that nft sorts by. */
 interface Element {
   readonly text: string;
   readonly ip: string;
@@ -23,7 +24,7 @@ export const OTHER_PORT = 'ip daddr @cluster-ips reject comment '
 const PORT = 'inet_proto . inet_service';
 const ADDRESS = `ipv4_addr . ${PORT}`;
 const WITHOUT = 'vmap to drop or reject packets to';
-/** Key and comment of each map. */
+/** The key type and comment of each verdict map, by name. */
 const MAPS: Readonly<Record<string, readonly [string, string]>> = {
   'no-endpoint-services': [ADDRESS, `${WITHOUT} services with no endpoints`],
   'no-endpoint-nodeports':
@@ -33,7 +34,7 @@ const MAPS: Readonly<Record<string, readonly [string, string]>> = {
   'service-ips': [ADDRESS, 'ClusterIP, ExternalIP and LoadBalancer IP traffic'],
   'service-nodeports': [PORT, 'NodePort traffic'],
 };
-/** Protocols in the order of their numbers. */
+/** The protocols, sorted by IP protocol number. */
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP'];
 const UNITS = [['d', 86_400], ['h', 3_600], ['m', 60], ['s', 1]] as const;
 
@@ -92,7 +93,7 @@ function maps(ports: readonly NftablesPort[]): readonly (readonly string[])[] {
   ]));
 }
 
-/** Prints each element once, `perLine` of them in a line. */
+/** Prints the distinct elements in sorted order, `perLine` to a line. */
 function elements(all: readonly Element[], perLine: number): readonly string[] {
   const sorted = all.map((each) => ({ text: each.text, rank: rankOf(each) }))
     .sort((a, b) => a.rank - b.rank);
@@ -106,14 +107,15 @@ function elements(all: readonly Element[], perLine: number): readonly string[] {
   return lines;
 }
 
-/** nft sorts plain addresses by their number, and keys of several parts by
- *  their bytes from the last to the first. */
+/** Returns an element's sort key. nft sorts plain addresses numerically, and
+ *  concatenated keys by their bytes from last to first. */
 function rankOf({ ip, protocol, port = 0 }: Element): number {
   const address = ip.split('.').map((part) => Number(part) || 0);
   if (protocol === undefined) {
     return address.reduce((sum, byte) => sum * 256 + byte, 0);
   }
-  // Two bits for the protocol keep the rank within a number's 53.
+  // Using only two bits for the protocol keeps the rank within 53-bit
+  // precision.
   const high = (((port & 255) << 8) | (port >> 8)) * 4
     + PROTOCOLS.indexOf(protocol);
   return address.reduceRight((sum, byte) => sum * 256 + byte, high);

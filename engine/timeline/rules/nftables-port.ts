@@ -1,6 +1,6 @@
-// Rules of one port of a Service, as `nft list ruleset` prints them: elements
-// of the table's maps, and chains.
-// Upstream: syncProxyRules of pkg/proxy/nftables. Same lines.
+// Generates the map elements and chains for one Service port, as `nft list
+// ruleset` prints them.
+// Upstream: syncProxyRules of pkg/proxy/nftables. Produces the same lines.
 
 import { CLUSTER_CIDR, isPodAddress }
   from '../../machinery/packets/addresses.ts';
@@ -14,9 +14,10 @@ import {
 import type { Door, Layout, Line, Policy } from './layout.ts';
 
 export interface NftLine extends Line {
-  /** Name of the map or the chain that has this line. */
+  /** The name of the map or chain that contains this line. */
   readonly within: string;
-  /** Address that an element of a map is for; absent for a chain's rule. */
+  /** The Service address that a map element matches. Absent for a rule in a
+   *  chain. */
   readonly door?: Door;
 }
 
@@ -24,16 +25,17 @@ const HASH_LENGTH = 8;
 export const MARK = 'meta mark set meta mark | 0x00004000';
 
 export class NftablesPort {
-  /** Lines in the order in which a connection may meet them. */
+  /** The rules, in the order in which a connection can traverse them. */
   readonly lines: NftLine[] = [];
-  /** Chains that belong to this port alone. */
+  /** The chains that belong only to this Service port. */
   readonly chains = new Set<string>();
-  /** Sets of clients, one for each target of a Service with affinity. */
+  /** The names of the client IP sets, one per endpoint if the Service has
+   *  session affinity. */
   readonly affinitySets: string[] = [];
   readonly rules: ServiceRules;
   readonly layout: Layout;
   readonly #protocol: string;
-  /** Beginning of its chains' names, behind their kind and their hash. */
+  /** The part of this port's chain names that follows the kind and the hash. */
   readonly #base: string;
 
   constructor(rules: ServiceRules, nodeIP: string) {
@@ -117,8 +119,8 @@ export class NftablesPort {
       (hop) => isStoppedAt(door, hop));
   }
 
-  /** Translates in one rule, unless each target needs a chain of its own that
-   *  remembers the client. */
+  /** Adds the rules that select an endpoint. One DNAT rule is enough, unless
+   *  session affinity requires a chain per endpoint to remember the client. */
   #choose(policy: Policy, targets: readonly Target[]): void {
     if (targets.length === 0) return;
     const within = this.#policyChain(policy);
@@ -173,7 +175,7 @@ export class NftablesPort {
     return this.#chain(policy === 'local' ? 'local' : 'service');
   }
 
-  /** Names a chain, and so declares it. */
+  /** Returns a chain's name and adds it to the set of declared chains. */
   #chain(kind: string, target?: Target): string {
     const chain = this.#name(kind, target);
     this.chains.add(chain);

@@ -1,5 +1,5 @@
-// Rules that one node's kernel has, read from the journal, and their text in
-// the mode of the node's kube-proxy.
+// Reconstructs one node's proxy rules from the run's journal, and renders them
+// in the format of its kube-proxy mode.
 
 import type * as discoveryv1 from '../../machinery/api/discoveryv1.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
@@ -15,17 +15,17 @@ import { nftRuleset } from './nft-ruleset.ts';
 const PRINTERS = {
   iptables: iptablesSave, nftables: nftRuleset, ipvs: ipvsadm,
 };
-/** Faults after which a machine's kernel remembers nothing. */
+/** The faults that wipe a node's netfilter rules. */
 const ENDS: readonly string[] = [...CRASHES, 'stop', 'replace'];
 
 export class NodeRules {
   readonly table = new RuleTable();
-  /** Address of the node; '' until it has registered. */
+  /** The node's IP address, or '' until it has registered. */
   ip = '';
   readonly #node: string;
-  /** Addresses that EndpointSlices have last placed on this node. */
+  /** The endpoint IPs that EndpointSlices last reported on this node. */
   readonly #own = new Set<string>();
-  /** Reason for which the kernel has no table; undefined while it has one. */
+  /** Why the node has no rules, or undefined if it has some. */
   #lack: string | undefined = 'no kube-proxy has written any. Each starts with '
     + 'the cluster\'s first Service.';
 
@@ -33,7 +33,7 @@ export class NodeRules {
     this.#node = node;
   }
 
-  /** Takes the entries of a journal one by one, in order. */
+  /** Processes the next journal entry. Entries must be passed in order. */
   read(entry: JournalEntry): void {
     if (entry.kind === 'stored') this.#stored(entry);
     if (entry.kind === 'rules' && entry.node === this.#node) {
@@ -47,8 +47,8 @@ export class NodeRules {
     }
   }
 
-  /** Gives the text, or a sentence on why there is none. `serviceRange` is the
-   *  API server's service-cluster-ip-range. */
+  /** Returns the rendered rules, or a sentence that explains why there are
+   *  none. `serviceRange` is the API server's service-cluster-ip-range. */
   text(serviceRange = '10.96.0.0/16'): string {
     if (this.#lack) return `${this.#node} has no rules: ${this.#lack}`;
     const has = (ip: string): boolean => this.#own.has(ip);

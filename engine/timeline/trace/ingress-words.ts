@@ -1,4 +1,5 @@
-// Sentences for the hops of a request within the Ingress controller.
+// Generates the request trace messages for the steps inside the Ingress
+// controller.
 
 import { defined } from '../../machinery/api/defined.ts';
 import type { IngressHop, IngressMatch, IngressStep }

@@ -1,12 +1,12 @@
-// Mistakes in manifests that explain a request's end: a port, a protocol or a
-// namespace that is not the one meant. Waiting mends none of them.
+// Diagnoses manifest mistakes that explain a failed request, such as the wrong
+// port, protocol or namespace. None of these resolve themselves over time.
 
 import type { Key } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { ArrivesHop, RuleHop } from '../../machinery/packets/hops.ts';
 import type { Moment } from './past.ts';
 
-/** Gives labels or a selector as kubectl's `-l` takes them. */
+/** Formats labels or a selector in the syntax of kubectl's `-l` flag. */
 export function labelsText(labels: v1.ServiceSpec['selector'] = {}): string {
   return Object.entries(labels).map((label) => label.join('=')).join(',');
 }
@@ -15,14 +15,15 @@ function portsOf({ past, at }: Moment, key: Key): readonly v1.ServicePort[] {
   return past.services.at(key, at)?.value?.spec.ports ?? [];
 }
 
-/** Lists the ports of a Service: '80 (http), 53/UDP'. */
+/** Formats a Service's ports, such as '80 (http), 53/UDP'. */
 export function portsText(moment: Moment, service: Key): string {
   return portsOf(moment, service).map(({ port, name, protocol = 'TCP' }) =>
     `${port}${protocol === 'TCP' ? '' : `/${protocol}`}${
       name ? ` (${name})` : ''}`).join(', ');
 }
 
-/** Finds a targetPort whose name none of the Pods at these addresses has. */
+/** Returns an explanation if the Service has a named targetPort that none of
+ *  the Pods at these addresses defines. */
 export function unknownPortName(
   moment: Moment,
   { service, port, protocol }: RuleHop['rules'],
@@ -39,7 +40,8 @@ export function unknownPortName(
     + `its ready Pods has a ${protocol} port of that name.`;
 }
 
-/** Says which ports are open in a Pod that refuses, and who chose this one. */
+/** Explains a refused connection: lists the ports that the Pod listens on, and
+ *  mentions the Service's targetPort if that is the refused port. */
 export function otherPorts(
   moment: Moment,
   { port, open = [] }: ArrivesHop,
@@ -50,7 +52,7 @@ export function otherPorts(
     isTarget ? `, and the Service's targetPort is ${port}` : ''}.`;
 }
 
-/** Says why a Service's selector finds no Pod. */
+/** Explains why a Service's selector matches no Pods. */
 export function selectorReason(
   { past, at }: Moment,
   service: v1.Service | undefined,
@@ -69,7 +71,8 @@ export function selectorReason(
       labels}, but a Service selects only in its own, ${own}.`;
 }
 
-/** Points to a Service of this short name in another namespace. */
+/** Returns a hint if a Service with this short name exists in another
+ *  namespace. */
 export function otherNamespace(
   { past, at }: Moment,
   name: string,

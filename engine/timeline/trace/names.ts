@@ -1,5 +1,5 @@
-// Tells a resolver's search in a few sentences: what it asked in vain, and who
-// gave the last reply.
+// Generates the request trace messages for a DNS lookup: which queries failed,
+// and which server sent the last reply.
 
 import { isEndpointReady } from '../../machinery/api/endpoint-slice.ts';
 import type { AskedQuestion, AsksHop } from '../../machinery/packets/hops.ts';
@@ -17,7 +17,7 @@ const FAILURES: Readonly<Record<string, string>> = {
 };
 const SUFFIX = `.svc.${CLUSTER_DOMAIN}`;
 
-/** Says who asks for which name, and what comes of it. */
+/** Describes which Pod looked up which name, and the result. */
 export function askWords(
   { pod, name, addresses, questions = [] }: AsksHop,
 ): string {
@@ -27,14 +27,15 @@ export function askWords(
   return `${short(pod)} asks for the name ${name}: ${end}.`;
 }
 
-/** Tells whether the last question came to no name server, so that its way
- *  says why. */
+/** Returns whether the last query never reached a DNS server, in which case its
+ *  network path explains the failure. */
 export function isUnheard({ questions = [] }: AsksHop): boolean {
   const result = questions.at(-1)?.result;
   return result === 'timeout' || result === 'refused';
 }
 
-/** Lists the questions, and says why a name is missing if the journal knows. */
+/** Lists the DNS queries, and explains why the name did not resolve if the
+ *  run's journal shows the cause. */
 export function askReason(moment: Moment, hop: AsksHop): string | undefined {
   const { questions = [], way = [], addresses } = hop;
   if (questions.length === 0) {

@@ -1,5 +1,5 @@
-// Past of a cluster, as far as it explains the way of a request: who had which
-// address, what the EndpointSlices said, and what was broken.
+// The cluster history needed to explain a request's path: who had each IP
+// address, what the EndpointSlices contained, and which faults were active.
 
 import type { Micros } from '../../kernel/time.ts';
 import type * as discoveryv1 from '../../machinery/api/discoveryv1.ts';
@@ -10,21 +10,23 @@ import type { EntryOf, JournalEntry }
   from '../../machinery/contract/journal.ts';
 import { standingAfter } from '../downtime.ts';
 
-/** Value with the time from which it holds. */
+/** A value and the time at which it took effect. */
 export interface Since<T> {
   readonly at: Micros;
   readonly value: T;
 }
 
-/** Cluster at the time of one request. */
+/** The cluster's state at the time of one request. */
 export interface Moment {
   readonly past: Past;
   readonly at: Micros;
-  /** Service that the request is for, if its client or a rule names one. */
+  /** The Service that the request targets, if the client or a rule identifies
+   *  one. */
   readonly service?: Key;
 }
 
-/** Values by name over time; those of one name come in the order of time. */
+/** A history of values for each name. Values must be added in chronological
+ *  order. */
 class Histories<T> {
   readonly #byName = new Map<string, Since<T>[]>();
 
@@ -33,7 +35,7 @@ class Histories<T> {
     this.#byName.get(name)!.push({ at, value });
   }
 
-  /** Gives the values of a name up to a time, the oldest first. */
+  /** Returns a name's values up to the given time, oldest first. */
   until(name: string, at: Micros): readonly Since<T>[] {
     return this.#byName.get(name)?.filter((each) => each.at <= at) ?? [];
   }
@@ -42,43 +44,45 @@ class Histories<T> {
     return this.#byName.get(name)?.findLast((each) => each.at <= at);
   }
 
-  /** Gives the value that each name has at a time. */
+  /** Returns the value of every name at the given time. */
   allAt(at: Micros): readonly T[] {
     return [...this.#byName.keys()].flatMap((name) => this.at(name, at) ?? [])
       .map(({ value }) => value);
   }
 }
 
-/** Endpoints of a Service in all of its slices, by address. */
+/** A Service's endpoints across all of its EndpointSlices, by IP address. */
 export type Endpoints = ReadonlyMap<string, discoveryv1.Endpoint>;
 
 export class Past {
-  /** Pod that had an address last, also after its end. */
+  /** The Pod that most recently had each IP, even if it has since
+   *  terminated. */
   readonly podsByIP = new Histories<v1.Pod>();
-  /** Addresses of the Pods of each name; a StatefulSet's come back. */
+  /** The IP addresses used by each Pod name. StatefulSet Pods reuse their
+   *  names. */
   readonly podAddresses = new Histories<string>();
   readonly nodesByIP = new Histories<string>();
-  /** Address of each node, which it keeps for ever. */
+  /** The IP address of each node, which never changes. */
   readonly nodeAddresses = new Map<string, string>();
   readonly namespaces = new Histories<v1.Namespace | undefined>();
   readonly servicesByIP = new Histories<v1.Service>();
   readonly services = new Histories<v1.Service | undefined>();
   readonly endpoints = new Histories<Endpoints>();
-  /** Last start, signal or end of a container of each Pod. */
+  /** The most recent container start, signal or exit in each Pod. */
   readonly processes = new Histories<EntryOf<'process'>>();
-  /** Fault that has taken a component or a machine down; undefined once it is
-   *  up again. */
+  /** The fault that took each component or machine down, or undefined once it
+   *  is back up. */
   readonly outages = new Histories<EntryOf<'fault'> | undefined>();
-  /** Sides of the partitions that stand, under the name ''. */
+  /** The sides of each active network partition, stored under the name ''. */
   readonly partitions = new Histories<readonly (readonly string[][])[]>();
-  /** Last change of each node's rules. */
+  /** The most recent change to each node's proxy rules. */
   readonly rules = new Histories<EntryOf<'rules'>>();
-  /** True for a node to whose Pods its provider's network has a route. Nodes
-   *  outside of a cloud have no entry. */
+  /** Whether the cloud network has a route to each node's Pods. Nodes outside a
+   *  cloud have no entry. */
   readonly routes = new Histories<boolean>();
   readonly #slices = new Map<Key, Map<Key, discoveryv1.EndpointSlice>>();
 
-  /** Takes the entries of a journal one by one, in order. */
+  /** Processes the next journal entry. Entries must be passed in order. */
   read(entry: JournalEntry): void {
     const { at } = entry;
     if (entry.kind === 'stored') this.#stored(entry);

@@ -1,6 +1,7 @@
-// containerd with its CRI plugin. Upstream: containerd 2.2, internal/cri
-// (server, config) and core/remotes/docker/resolver.go; the times are those of
-// the recorded runtime, from one Event to the next.
+// The defaults, timing and error messages of containerd with its CRI plugin.
+// Upstream: containerd 2.2, internal/cri (server, config) and
+// core/remotes/docker/resolver.go. The durations are the gaps between Events in
+// a recording of the real runtime.
 
 import { ApiError } from '../../../machinery/api/errors.ts';
 import type { PullRefusal } from '../registry.ts';
@@ -15,7 +16,8 @@ export const containerd: Product = {
   preparesAt: 'start',
   createMs: [10, 22],
   startMs: [50, 115],
-  // stopContainer waits with its caller's context, and returns when that ends.
+  // containerd's stopContainer waits on its caller's context, and returns when
+  // that context is canceled.
   killsForTheGone: false,
   wipesAfterReboot: false,
   objection: () => undefined,

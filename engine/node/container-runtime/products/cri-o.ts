@@ -1,9 +1,10 @@
-// CRI-O. Upstream: cri-o 1.36 (server, internal/oci, internal/storage,
-// pkg/config), with the configuration of its packages: crun runs containers,
-// and short image names are Docker Hub's. It lets the OCI runtime create a
-// container where containerd only writes it down, so what each step takes is
-// the recorded containerd's, the other way round. Different: the addresses in
-// Go's print of a map are left out.
+// The defaults, timing and error messages of CRI-O.
+// Upstream: cri-o 1.36 (server, internal/oci, internal/storage, pkg/config),
+// configured as in its packages: crun runs containers, and short image names
+// resolve to Docker Hub. CRI-O calls the OCI runtime when it creates a
+// container, whereas containerd only records metadata at that point, so the
+// create and start durations are containerd's recorded ones, swapped.
+// Different: messages omit the pointer addresses that Go prints for a map.
 
 import { ApiError } from '../../../machinery/api/errors.ts';
 import type { PodMetadata } from '../../kubelet/cri.ts';
@@ -12,7 +13,7 @@ import type { Product } from './product.ts';
 
 const NO_NETWORK = 'no CNI configuration file in /etc/cni/net.d/. Has your '
   + 'network provider started?';
-/** crun starts no container with a lower memory limit. */
+/** The lowest memory limit, in bytes, with which crun starts a container. */
 const LEAST_MEMORY = 500 * 1_024;
 
 export const criO: Product = {
@@ -24,7 +25,8 @@ export const criO: Product = {
   preparesAt: 'create',
   createMs: [50, 115],
   startMs: [10, 22],
-  // StopLoopForContainer has a context of its own.
+  // CRI-O's StopLoopForContainer uses its own context, so it outlives its
+  // caller.
   killsForTheGone: true,
   wipesAfterReboot: true,
   objection: ({ memoryLimit = LEAST_MEMORY }) => (memoryLimit >= LEAST_MEMORY

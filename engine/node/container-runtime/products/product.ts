@@ -1,7 +1,8 @@
-// What tells one container runtime from another: its names, its defaults, its
-// words, and which step does what. runtime.ts does the rest for all of them.
-// Upstream: containerd and CRI-O are two programs. Different: here they share
-// one, because the kubelet sees nothing else of them.
+// The differences between container runtimes: names, defaults, error messages,
+// and which CRI call does what. The shared behavior is in runtime.ts.
+// Upstream: containerd and CRI-O are separate programs. Different: they share
+// one implementation here, because the kubelet can observe no other
+// differences.
 
 import type { ApiError } from '../../../machinery/api/errors.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
@@ -16,49 +17,52 @@ export interface Product {
   readonly version: RuntimeVersion;
   /** The socket on which the runtime listens. */
   readonly socket: string;
-  /** Handlers that it is installed with. The first one runs Pods that name
+  /** The handlers installed by default. The first runs Pods that specify
    *  none. */
   readonly handlers: readonly [string, ...string[]];
-  /** Why a sandbox cannot be made whose own container's image cannot be
-   *  pulled. Absent where that image comes with the runtime; elsewhere the
-   *  first sandbox has it pulled. */
+  /** Formats the error for a sandbox whose pause image cannot be pulled. If
+   *  set, the image is pulled for the first sandbox. Absent if the image ships
+   *  with the runtime. */
   readonly withoutPause?: (pod: PodMetadata, why: string) => string;
-  /** At which call the runtime finds out that a container's program is
+  /** The CRI call in which the runtime detects that a container's executable is
    *  missing. */
   readonly preparesAt: 'create' | 'start';
   readonly createMs: Range;
   readonly startMs: Range;
-  /** Whether a container that was told to end is killed after its grace even if
-   *  whoever asked for that has gone meanwhile. */
+  /** Whether a stopping container is still killed after its grace period if the
+   *  caller that requested the stop has gone away. */
   readonly killsForTheGone: boolean;
-  /** Whether it forgets the sandboxes and containers that ended with their
-   *  machine. */
+  /** Whether the runtime discards its old sandboxes and containers after the
+   *  node reboots. */
   readonly wipesAfterReboot: boolean;
-  /** Why it will not create such a container; undefined if it will. */
+  /** Returns why the runtime refuses to create this container, or undefined if
+   *  it accepts it. */
   readonly objection: (config: ContainerConfig) => string | undefined;
   readonly words: Words;
 }
 
-/** Texts of the runtime that end up in Events and in the status of Pods and
- *  nodes. */
+/** The runtime's error messages, which appear in Events and in Pod and node
+ *  status. */
 export interface Words {
-  /** The network plugin's error if it has no configuration. */
+  /** The error when the CNI plugin has no configuration. */
   readonly noNetwork: string;
-  /** Why a sandbox gets no network, or why it is not taken from it. */
+  /** The errors when setting up or tearing down a sandbox's network fails. */
   cannotAttach(pod: PodMetadata, id: SandboxId, why: string): string;
   cannotDetach(pod: PodMetadata, id: SandboxId): string;
-  /** Says that nothing listens on a port that somebody forwards. */
+  /** The port-forward error when nothing is listening on the port. */
   cannotForward(id: SandboxId, port: number): string;
   unknownHandler(
     handler: string,
     known: readonly string[],
     id: SandboxId,
   ): string;
-  /** `command` is not among the image's files. */
+  /** The error when `command` does not exist in the image. */
   cannotFind(command: string): string;
-  /** Why `kubectl exec` cannot run a command that is not there; `id` is the
-   *  attempt's. Absent if it has the OCI runtime's own words and exit code. */
+  /** The `kubectl exec` error when the command does not exist. `id` is the exec
+   *  ID. Absent if the OCI runtime's own message and exit code are passed
+   *  through. */
   readonly cannotExec?: (command: string, id: string) => string;
-  /** `image` has its registry, its path and its tag or digest. */
+  /** The error for a failed pull. `image` is the full reference, with registry,
+   *  path, and tag or digest. */
   cannotPull(image: string, why: PullRefusal): ApiError;
 }
