@@ -1,5 +1,5 @@
-// Facts that a picture of a request's way needs beside the sentences: among
-// which endpoints a rule chose, and what had become of machines and Pods.
+// The data that a diagram of a request trace needs in addition to the messages:
+// the endpoints that a rule chose from, and the state of the nodes and Pods.
 
 import { defined } from '../../machinery/api/defined.ts';
 import type { Key } from '../../machinery/api/meta.ts';
@@ -9,15 +9,16 @@ import { machineOf } from './reasons.ts';
 import { labelsText } from './mistakes.ts';
 import type { Moment } from './past.ts';
 
-/** 'dark': the machine has no power. 'sold': it is gone. 'ending': a container
- *  of the Pod has got a signal. 'ended': it runs no more. */
+/** What is wrong with a node or Pod. 'dark': the machine is down. 'sold': its
+ *  VM was deleted. 'ending': one of the Pod's containers was sent a signal.
+ *  'ended': the container has exited. */
 export type TraceDamage = 'dark' | 'sold' | 'ending' | 'ended';
 
-/** Endpoint to which a rule may send a connection. */
+/** An endpoint to which a kube-proxy rule can send a connection. */
 export interface TraceTarget {
-  /** '10.244.1.2:80' */
+  /** The endpoint's IP and port, such as '10.244.1.2:80'. */
   readonly address: string;
-  /** Share of all new connections that the rule sends here, from 0 to 1. */
+  /** The fraction of new connections that the rule sends here, from 0 to 1. */
   readonly share: number;
   readonly node?: string;
   readonly pod?: Key;
@@ -27,8 +28,8 @@ export interface TraceTarget {
 export interface TraceChoice {
   readonly by: 'chance' | 'affinity' | 'turn';
   readonly targets: readonly TraceTarget[];
-  /** Index in `targets` of the one that got the connection; absent if the rule
-   *  chose none. */
+  /** The index in `targets` of the endpoint that got the connection. Absent if
+   *  the rule chose none. */
   readonly chosen?: number;
 }
 
@@ -43,8 +44,8 @@ export function damageOf(
   return last?.value.what === 'exited' ? 'ended' : undefined;
 }
 
-/** Says why a chosen Pod is an endpoint, if it runs something else than all
- *  the others do: most likely nobody meant the selector to match it. */
+/** Returns a hint if the chosen Pod runs different containers than all other
+ *  endpoints, which suggests that the selector matches it by accident. */
 export function strayReason(
   { past, at }: Moment,
   { chosen = -1, rules: { service } }: RuleHop,
@@ -70,7 +71,8 @@ export function choiceOf(
   targets: readonly Target[],
 ): TraceChoice {
   const [namespace] = service.split('/');
-  // Chances in iptables are shares of what the targets before have let pass.
+  // An iptables probability applies only to the traffic that earlier rules did
+  // not take.
   let left = 1;
   const shared = targets.map(({ ip, port, chance, pod }): TraceTarget => {
     const share = mode === 'iptables' ? left * chance : 1 / targets.length;

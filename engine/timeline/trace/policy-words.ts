@@ -1,4 +1,4 @@
-// Words for what a NetworkPolicy has done with a connection.
+// Generates the request trace messages for NetworkPolicy decisions.
 
 import { keyOf } from '../../machinery/api/key.ts';
 import type { PolicyHop } from '../../machinery/packets/hops.ts';
@@ -6,7 +6,7 @@ import { labelsText } from './mistakes.ts';
 import { shortKey as short } from '../describe.ts';
 import type { Moment } from './past.ts';
 
-/** Says which policy lets a connection pass, or that none does. */
+/** Describes which policy allowed a connection, or why it was dropped. */
 export function policyWords(hop: PolicyHop): string {
   const { direction, policies, allowedBy, node } = hop;
   const pod = short(hop.pod);
@@ -25,7 +25,7 @@ export function policyWords(hop: PolicyHop): string {
       + 'and none allows this.';
 }
 
-/** Says what a rule would have had to allow. */
+/** Describes the peer and port that a policy would have needed to allow. */
 export function policyReason({ past, at }: Moment, hop: PolicyHop): string {
   const { direction, peer, port, protocol } = hop;
   const pod = past.podsByIP.at(peer, at)?.value;

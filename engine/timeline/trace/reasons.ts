@@ -1,5 +1,5 @@
-// Reasons for the end of a request that no hop can know: that a machine is
-// dead, that rules are old, that a Pod is gone. They come from the journal.
+// Explains request failures with facts from the run's journal that the packet's
+// hops do not record, such as a crashed node, stale rules or a deleted Pod.
 
 import { isEndpointReady } from '../../machinery/api/endpoint-slice.ts';
 import type { Micros } from '../../kernel/time.ts';
@@ -22,7 +22,8 @@ const DOWN: Readonly<Record<string, string>> = {
   sell: 'was sold', 'shut-down': 'was shut down',
 };
 
-/** Names the machine that has an address, as its own or as a Pod's. */
+/** Returns the node that owns an IP address, or that runs the Pod that owns
+ *  it. */
 export function machineOf(
   { past, at }: Moment,
   ip: string,
@@ -31,7 +32,8 @@ export function machineOf(
     ?? past.podsByIP.at(ip, at)?.value.spec.nodeName;
 }
 
-/** Says why a rule refuses, drops, or leads to who is not ready any more. */
+/** Explains why a rule rejects or drops a connection, or routes it to an
+ *  endpoint that is no longer ready. */
 export function ruleReason(moment: Moment, hop: RuleHop): string | undefined {
   const { past, at } = moment;
   const { rules: { service }, node, part } = hop;
@@ -68,7 +70,7 @@ export function ruleReason(moment: Moment, hop: RuleHop): string | undefined {
     ageReason(moment, node)}`;
 }
 
-/** Says why nobody listens where a packet has arrived. */
+/** Explains why nothing is listening on the port where a packet arrived. */
 export function refusalReason(
   moment: Moment,
   hop: ArrivesHop,
@@ -97,7 +99,7 @@ export function refusalReason(
   return (declared + unprobed).trim() || undefined;
 }
 
-/** Says why a packet is lost. */
+/** Explains why a packet was lost. */
 export function lossReason(
   moment: Moment,
   hop: LostHop,
@@ -149,7 +151,7 @@ function silenceReason(
     + 'rules keep it.';
 }
 
-/** Says why a node's rules lag behind what is stored. */
+/** Explains why a node's rules lag behind the state in the API server. */
 function ageReason(moment: Moment, node: string): string {
   const last = moment.past.rules.at(node, moment.at)?.value;
   if (last?.by === 'world') {
@@ -163,7 +165,7 @@ function ageReason(moment: Moment, node: string): string {
     : `The rules of ${node} are from ${time(last.at)}`}: ${cause}`;
 }
 
-/** Says why a Service has no ready endpoint. */
+/** Explains why a Service has no ready endpoints. */
 export function emptyReason(moment: Moment, service: Key): string {
   const { past, at } = moment;
   const { size = 0 } = past.endpoints.at(service, at)?.value ?? {};

@@ -1,5 +1,5 @@
-// Words for what a kernel's rules have done with a connection: which rule it
-// met, and what chose its target.
+// Generates the request trace messages for kube-proxy rules: which rule a
+// connection matched, and how its endpoint was selected.
 
 import type { RuleHop } from '../../machinery/packets/hops.ts';
 import { actionOf } from '../../machinery/packets/rule-table.ts';
@@ -7,10 +7,11 @@ import { drawsOf, ruleName } from '../../machinery/packets/rules.ts';
 import type { Target } from '../../machinery/packets/rules.ts';
 import { shortKey as short } from '../describe.ts';
 
-/** Number of rules that a connection may pass and still have each told. */
+/** The maximum number of probability rules to describe one by one. Beyond that,
+ *  the earlier ones are summarized. */
 const DRAWS_MAX = 4;
 
-/** Says which rule a connection meets, and what that does. */
+/** Describes which rule a connection matched, and what the rule did. */
 export function matchWords(hop: RuleHop): string {
   const { node, rules, via, part } = hop;
   const meets = `On ${node} it meets the rule for the ${via} of ${
@@ -33,7 +34,7 @@ export function matchWords(hop: RuleHop): string {
   }endpoint${action.length === 1 ? '' : 's'}.`;
 }
 
-/** Says what chose among the targets of a rule. */
+/** Describes how a rule selected one of its endpoints. */
 export function choiceWords(hop: RuleHop, targets: readonly Target[]): string {
   const { by = 0, chosen, mode } = hop;
   const target = targets[chosen ?? -1];

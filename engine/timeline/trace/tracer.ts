@@ -1,5 +1,5 @@
-// Tracer: tells the way of one request in sentences, a step for each hop, so
-// that a terminal can print it and a picture can read it aloud.
+// Explains the path of one request in plain sentences, one step per hop, for
+// printing in a terminal or narrating a diagram.
 
 import type { Key } from '../../machinery/api/meta.ts';
 import type { EntryOf, JournalEntry }
@@ -25,28 +25,31 @@ import { choiceWords, matchWords } from './rule-words.ts';
 
 export interface TraceStep {
   readonly hop: NetworkHop['hop'];
-  /** One or two sentences on what happens. */
+  /** One or two sentences that describe what happens at this step. */
   readonly says: string;
-  /** Reason that the journal gives for it. */
+  /** The cause, if the run's journal reveals one. */
   readonly because?: string;
-  /** Lines of the node's rules that the connection met here, in order. */
+  /** The lines of the node's rules that the connection matched here, in
+   *  order. */
   readonly lines?: readonly string[];
-  /** Machine at which the request is after this step; absent outside. */
+  /** The node that the request is on after this step. Absent outside the
+   *  cluster. */
   readonly node?: string;
-  /** Pod at which it is, or which a rule has chosen. */
+  /** The Pod that the request has reached, or that a rule has selected. */
   readonly pod?: Key;
-  /** Set on the step at which a try fails. */
+  /** Set on the step at which an attempt fails. */
   readonly isFatal?: true;
-  /** Service whose rule it meets at this step: 'web', 'ferry/web'. */
+  /** The Service whose rule matches at this step, such as 'web' or
+   *  'ferry/web'. */
   readonly rule?: string;
-  /** Endpoints among which a rule chooses at this step. */
+  /** The endpoints that a rule selects from at this step. */
   readonly choice?: TraceChoice;
-  /** State of the step's machine or Pod, if that is not well. */
+  /** What is wrong with this step's node or Pod, if anything. */
   readonly damage?: TraceDamage;
 }
 
 export interface Trace {
-  /** Sentence on who asked whom, and what came of it. */
+  /** A one-line summary of the client, the destination and the outcome. */
   readonly title: string;
   readonly outcome: EntryOf<'routed'>['outcome'];
   readonly steps: readonly TraceStep[];
@@ -81,17 +84,19 @@ const GIVEN_UP: Readonly<Record<GivesUpHop['why'], string>> = {
 export class RequestTracer {
   readonly #past = new Past();
 
-  /** Takes the entries of a journal one by one, in order. */
+  /** Processes the next journal entry. Entries must be passed in order. */
   read(entry: JournalEntry): void {
     this.#past.read(entry);
   }
 
-  /** Tells a request whose entry, and all before it, have been read. */
+  /** Builds the trace of a request. Its journal entry, and all earlier ones,
+   *  must already have been passed to read(). */
   trace(entry: EntryOf<'routed'>): Trace {
     const { client, service, host, outcome, hops, sentAt, at } = entry;
     const moment = { past: this.#past, at: sentAt, service };
     const steps = hops.flatMap((hop) => {
-      // Processes may end while a request is on its way to them.
+      // Use the state at arrival, because a process can exit while the request
+      // is in flight.
       const then = hop.hop === 'arrives' ? { ...moment, at } : moment;
       return [told(then, hop)].flat()
         .map((step) => defined({
@@ -104,7 +109,8 @@ export class RequestTracer {
   }
 }
 
-/** Tells the request at `index` of a whole journal. */
+/** Builds the trace of the request recorded at `index` in a complete
+ *  journal. */
 export function traceRequest(
   entries: Iterable<JournalEntry>,
   index: number,
@@ -119,7 +125,7 @@ export function traceRequest(
   throw new Error(`expected a request at entry ${index} of the journal`);
 }
 
-/** Gives a trace as numbered lines, with each reason below its step. */
+/** Formats a trace as numbered lines, with each cause below its step. */
 export function traceText({ title, steps }: Trace): string {
   return [title, ...steps.flatMap(({ says, because, isFatal }, at) => [
     `${isFatal ? 'x' : ' '} ${at + 1}. ${says}`,
@@ -174,7 +180,8 @@ function told(moment: Moment, hop: NetworkHop): Told | readonly Told[] {
   }
 }
 
-/** Tells the way of a question only if it came to no name server. */
+/** Builds the steps of a DNS lookup. The query's network path is included only
+ *  if it never reached a DNS server. */
 function askSteps(moment: Moment, hop: AsksHop): readonly Told[] {
   const { node, pod, addresses, way = [] } = hop;
   const steps = isUnheard(hop)

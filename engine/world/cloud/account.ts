@@ -1,6 +1,6 @@
-// Account at a provider: all that the cluster's owner has there. It outlives
-// each outage of the provider's API, which only shows and changes it.
-// Upstream: a provider's project, with its one private network.
+// The cluster's cloud account, with its VMs, load balancers and routes. This
+// state survives outages of the cloud API, which only reads and modifies it.
+// Upstream: a cloud project with a single private network.
 
 import type { Route }
   from '../../control-plane/cloud-controller-manager/cloud.ts';
@@ -14,7 +14,7 @@ export class Account {
   readonly provider: Provider;
   readonly instances: Instances;
   readonly balancers: Balancers;
-  /** Machine that gets the packets for each range. */
+  /** The route table, which maps each destination CIDR to a node. */
   readonly #routes = new Map<string, NodeName>();
 
   constructor(provider: Provider) {
@@ -30,7 +30,8 @@ export class Account {
     }));
   }
 
-  /** Throws an ApiError for a machine that is gone or a range that is taken. */
+  /** Adds a route. Throws an ApiError if the VM does not exist or the CIDR is
+   *  routed to another node. */
   createRoute({ targetNode, destinationCIDR }: Route): void {
     if (!this.instances.find(targetNode)) {
       throw badRequest('instance not found');

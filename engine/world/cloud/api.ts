@@ -1,7 +1,8 @@
-// API of a provider: it takes its time, and refuses whoever asks too often.
-// Upstream: a provider's API, and the code that fits it to cloud-provider's
-// interfaces. Different: an order is one request, answered when it is done. The
-// times and limits are of a usual size, and are no provider's own.
+// The simulated cloud provider API, with realistic latency and rate limiting.
+// Upstream: a provider's API, and its adapter to the cloud-provider interfaces.
+// Different: each operation is a single request that returns when the work is
+// done. The latencies and limits are typical values, not those of a specific
+// provider.
 
 import type { Cloud, CloudRequest }
   from '../../control-plane/cloud-controller-manager/cloud.ts';
@@ -21,7 +22,8 @@ type Span = readonly [Millis, Millis];
 
 const ANSWER: Span = [40, 120];
 const CHANGE: Span = [2_000, 4_000];
-/** Time until a new balancer is handed over. Its health checks run by then. */
+/** How long provisioning a new load balancer takes. Its health checks start
+ *  before this is over. */
 const BUILD: Span = [20_000, 30_000];
 
 interface Operation {

@@ -1,5 +1,6 @@
-// Load balancers that the provider has built, and the nodes behind each.
-// Upstream: a provider's network load balancers. Different: one address each.
+// The cloud provider's load balancers, and the nodes behind each of them.
+// Upstream: a provider's network load balancers. Different: each has exactly
+// one address.
 
 import { badRequest } from '../../machinery/api/errors.ts';
 import { keyOf } from '../../machinery/api/key.ts';
@@ -7,14 +8,15 @@ import type { Key, NodeName } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { Provider } from './provider.ts';
 
-/** Number of balancers that an account may have. Their IPs fit into a /24. */
+/** The maximum number of load balancers per account, so that their IPs fit in a
+ *  /24. */
 const QUOTA = 250;
 
-/** Verdict of the health checks on a node. */
+/** A node's state according to the load balancer's health checks. */
 export interface Health {
   /** Absent until the first check. */
   isHealthy?: boolean;
-  /** Number of checks in a row that have said otherwise. */
+  /** The number of consecutive checks that have contradicted `isHealthy`. */
   doubts: number;
 }
 
@@ -22,16 +24,17 @@ export interface Balancer {
   readonly service: Key;
   readonly ingress: v1.LoadBalancerIngress;
   readonly ports: readonly number[];
-  /** Ranges of the clients that it serves; empty for all. */
+  /** The client CIDRs that are allowed to connect. Empty allows all. */
   readonly sourceRanges: readonly string[];
-  /** True if a node is healthy only while it has a ready endpoint. */
+  /** True if a node counts as healthy only while it runs a ready endpoint
+   *  (externalTrafficPolicy: Local). */
   readonly isLocal: boolean;
   targets: ReadonlyMap<NodeName, Health>;
 }
 
 export class Balancers {
   readonly #provider: Provider;
-  /** Balancers by their Service's uid: a name that comes again gets another. */
+  /** Load balancers by Service UID, so a recreated Service gets a new one. */
   readonly #all = new Map<string, Balancer>();
   #lastNumber = 0;
 
@@ -47,12 +50,13 @@ export class Balancers {
     return this.#all.get(metadata.uid);
   }
 
-  /** Finds the balancer with this IP or host name. */
+  /** Finds the load balancer with this IP address or host name. */
   at(address: string): Balancer | undefined {
     return this.list().find(({ ingress }) => addressOf(ingress) === address);
   }
 
-  /** Throws an ApiError with the provider's reason for a refusal. */
+  /** Creates or updates a Service's load balancer. Throws an ApiError if the
+   *  provider rejects the request. */
   ensure(service: v1.Service, nodes: readonly NodeName[]): Balancer {
     const { metadata, spec } = service;
     const old = this.of(service);
@@ -81,8 +85,8 @@ export class Balancers {
     this.#all.delete(metadata.uid);
   }
 
-  /** Hands addresses out in turn, so that one which was given up is not the
-   *  next to be used. */
+  /** Allocates addresses round-robin, so that a released address is not reused
+   *  immediately. */
   #ingressFor(
     wish: string | undefined,
     old: Balancer | undefined,
@@ -107,8 +111,8 @@ export class Balancers {
   }
 }
 
-/** Gives the nodes that get new connections: the healthy ones, or all if none
- *  is, since then there is nothing to lose. */
+/** Returns the nodes that receive new connections: the healthy ones, or all of
+ *  them if none is healthy (failing open). */
 export function nodesInUse({ targets }: Balancer): readonly NodeName[] {
   const all = [...targets.keys()];
   const healthy = all.filter((node) => targets.get(node)!.isHealthy);

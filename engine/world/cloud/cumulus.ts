@@ -1,5 +1,7 @@
-// Cumulus, a made-up provider. Its balancers pass packets on with their IP, and
-// its stopped machines stay. Upstream: much like cloud-provider-gcp.
+// Cumulus, a fictional cloud provider. Its load balancers pass packets through
+// with the load balancer IP as the destination, and stopped VMs continue to
+// exist.
+// Upstream: similar to cloud-provider-gcp.
 
 import type { Provider } from './provider.ts';
 
@@ -7,7 +9,7 @@ export const cumulus: Provider = {
   name: 'cumulus',
   region: 'north',
   keepsStopped: true,
-  // Address 10 of this range is that of example.com.
+  // Skip 198.51.100.10, which is the address of example.com.
   ingressOf: (number) => ({
     ip: `198.51.100.${number < 10 ? number : number + 1}`, ipMode: 'VIP',
   }),

@@ -1,7 +1,8 @@
-// Health checks of the load balancers: they need neither the provider's API nor
-// Kubernetes, and so notice a lost machine long before both.
-// Upstream: a balancer's probes of kube-proxy's port 10256, or of a Service's
-// healthCheckNodePort. Different: a check is no packet, and takes no time.
+// The load balancers' health checks. They depend on neither the cloud API nor
+// Kubernetes, so they detect a failed node long before either does.
+// Upstream: a load balancer's probes of kube-proxy's port 10256, or of a
+// Service's healthCheckNodePort. Different: checks send no packets and take no
+// time.
 
 import type { Millis, NodeName } from '../../machinery/api/meta.ts';
 import type { ComponentContext, Recording }
@@ -9,10 +10,11 @@ import type { ComponentContext, Recording }
 import type { Balancer, Balancers, Health } from './balancers.ts';
 
 const CHECK_MS: Millis = 5_000;
-/** Number of checks in a row that change a verdict. */
+/** The number of consecutive checks needed to change a node's health state. */
 const THRESHOLD = 2;
 
-/** Tells whether the node answers a check of this balancer with 200. */
+/** Returns whether the node answers this load balancer's health check with
+ *  200. */
 export type Probe = (node: NodeName, balancer: Balancer) => boolean;
 
 export function healthChecks(
@@ -38,8 +40,8 @@ export function healthChecks(
   });
 }
 
-/** Notes one check's result, and tells whether the verdict is another now. The
- *  first check of a node counts by itself. */
+/** Records a check result and returns whether the node's health state changed.
+ *  A node's first check sets the state immediately. */
 function changes(health: Health, isWell: boolean): boolean {
   health.doubts = isWell === health.isHealthy ? 0 : health.doubts + 1;
   if (health.isHealthy !== undefined && health.doubts < THRESHOLD) return false;

@@ -1,4 +1,4 @@
-// Door of the simulated cloud: machines, balancers and routes behind an API.
+// Exports the simulated cloud: VMs, load balancers and routes behind an API.
 
 export { Account } from './account.ts';
 export { cloudApi } from './api.ts';

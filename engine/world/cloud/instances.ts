@@ -1,5 +1,5 @@
-// Machines that a cluster's owner has rented. The provider knows whether one is
-// switched on, and nothing of what runs there: a crashed one is "running".
+// The cluster's cloud VMs. The provider knows only whether a VM is powered on,
+// not what runs on it, so a crashed VM still counts as running.
 // Upstream: a provider's compute service.
 
 import type { InstanceMetadata }
@@ -10,7 +10,7 @@ export interface Order {
   readonly name: string;
   readonly ip: string;
   readonly cpu: string;
-  /** Absent: the first zone of the provider's region. */
+  /** Defaults to the first zone of the provider's region. */
   readonly zone: string | undefined;
 }
 
@@ -42,8 +42,8 @@ export class Instances {
     });
   }
 
-  /** Finds the machine of a Node. One with a providerID means that machine and
-   *  no other of the same name. */
+  /** Finds a Node's VM. If `providerID` is given, it must match, so a
+   *  replacement VM with the same name is not returned. */
   find(name: string, providerID = ''): Instance | undefined {
     const found = this.#byName.get(name);
     return providerID === '' || found?.providerID === providerID

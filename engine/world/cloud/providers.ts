@@ -1,4 +1,4 @@
-// Providers that a cluster may run on, by name.
+// The cloud providers that a cluster can run on, by name.
 // Upstream: RegisterCloudProvider of cloud-provider/plugins.go.
 
 import { cumulus } from './cumulus.ts';

@@ -1,6 +1,6 @@
-// Stratus, a made-up provider. Its balancers have a host name and connect to
-// node ports, and a machine that stops is removed. Upstream: the balancers are
-// like those of cloud-provider-aws.
+// Stratus, a fictional cloud provider. Its load balancers have a host name and
+// proxy to node ports, and a VM that stops is deleted.
+// Upstream: the load balancers are like those of cloud-provider-aws.
 
 import type { Provider } from './provider.ts';
 

@@ -1,3 +1,3 @@
-// Exports the component that stands for the network beyond the cluster.
+// Exports the component that simulates the network outside the cluster.
 
 export { internet, INTERNET_ROUTES } from './internet.ts';

@@ -1,7 +1,7 @@
-// Internet of a cluster with DNS Pods: a name server that knows example.com and
-// little else, and the one page that these names lead to.
-// Upstream: the resolver of the nodes' network. Different: the addresses are
-// from the ranges that RFC 5737 and RFC 3849 keep for examples.
+// A minimal simulated internet for clusters that run DNS Pods: a DNS server
+// that knows example.com, .net and .org, and the one web page that they serve.
+// Upstream: the resolver of the nodes' network. Different: the addresses come
+// from the documentation ranges of RFC 5737 and RFC 3849.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ServerContext } from '../../machinery/contract/component.ts';
@@ -13,8 +13,8 @@ import { routeTo } from '../../machinery/packets/addresses.ts';
 import type { Delivery, Packet, PacketMessage }
   from '../../machinery/packets/packet.ts';
 
-/** Addresses at which the name server answers: the nodes' own, and two that
- *  tutorials name. All are routes of the simulated network. */
+/** The addresses of the simulated DNS server: the nodes' resolver, plus two
+ *  public ones that tutorials use. All exist only in the simulated network. */
 const SERVERS = [NODE_DNS, '8.8.8.8', '1.1.1.1'];
 const SITE = '198.51.100.10';
 const DOMAINS = ['example.com', 'example.net', 'example.org'];
@@ -30,7 +30,7 @@ const RECORDS: readonly DnsRecord[] = [
   { name: reverseName(SITE), type: 'PTR', ttl: TTL, data: 'example.com.' },
 ];
 
-/** Network addresses at which the component listens. */
+/** The simulated network addresses on which this component listens. */
 export const INTERNET_ROUTES = [...SERVERS, SITE].map(routeTo);
 
 export function internet({ network }: ServerContext): void {

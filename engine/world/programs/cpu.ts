@@ -1,25 +1,25 @@
-// CPU time that a container uses: a little while its program waits for
-// requests, and some for each that it answers.
+// Tracks a container's CPU time: a small baseline while it waits for requests,
+// plus a fixed cost for each request that it serves.
 // Upstream: the kernel's cpuacct, as cadvisor reads it. Different: nothing else
-// costs time, and only the last whole window is remembered.
+// uses CPU, and only the last complete window is kept.
 
 import type { Millis } from '../../machinery/api/meta.ts';
 import { CPU_WINDOW_MS } from '../../machinery/contract/container-stats.ts';
 
-/** CPU time for each request where the image's description has none. */
+/** The default CPU time per request, for images that do not specify one. */
 const REQUEST_MS: Millis = 5;
-/** Share of a core that a waiting server uses. */
+/** The fraction of a core that an idle server uses. */
 const IDLE = 0.001;
 
 export class CpuMeter {
-  /** CPU time that a request costs. */
+  /** The CPU time that each request costs. */
   requestMs = REQUEST_MS;
-  /** Number of the window in which #now is counted, from the cluster's
-   *  beginning. */
+  /** The index of the current measurement window, counted from the cluster's
+   *  start. */
   #window = 0;
-  /** Requests of the window under way. */
+  /** The number of requests in the current window. */
   #now = 0;
-  /** Requests of the window before. */
+  /** The number of requests in the previous window. */
   #last = 0;
 
   answered(now: Millis): void {
@@ -27,8 +27,8 @@ export class CpuMeter {
     this.#now += 1;
   }
 
-  /** Gives the CPU time used in the last whole window, of which the container
-   *  has been there for `ms`. */
+  /** Returns the CPU time used in the last complete window. `ms` is how much of
+   *  that window the container existed for. */
   used(now: Millis, ms: Millis, isWaiting: boolean): Millis {
     this.#turn(now);
     return this.#last * this.requestMs + (isWaiting ? ms * IDLE : 0);

@@ -1,6 +1,7 @@
-// What a machine has on its disk beside its containers' own writing, put there
-// when a file is first looked at. Upstream: containerd's snapshots, the
-// kubelet's volumes and the runtime's log files.
+// Populates a node's disk with image files, volumes and logs, lazily on first
+// file access.
+// Upstream: containerd's snapshots, the kubelet's volumes and the runtime's log
+// files.
 
 import { fnv32a } from '../../machinery/api/hash.ts';
 import type { Clock } from '../../machinery/contract/component.ts';
@@ -24,12 +25,12 @@ const LOGS = '/var/log/pods';
 const PODS = '/var/lib/kubelet/pods';
 const TASKS = '/run/containerd/io.containerd.runtime.v2.task/k8s.io';
 
-/** Files of the machine's own system. */
+/** The directories of the node's operating system. */
 const MACHINE = [
   '/etc/kubernetes/manifests', '/home', '/mnt', '/opt', '/root', '/srv', '/tmp',
   '/usr/bin', '/var/lib/kubelet/pods', '/var/log/containers', LOGS,
 ];
-/** Directories and files that every image has, parents first. */
+/** The directories that every image has, parents first. */
 const IMAGE = [
   '/bin', '/data', '/dev', '/etc', '/home', '/mnt', '/opt', '/proc', '/root',
   '/run', '/sbin', '/srv', '/sys', '/tmp', '/usr', '/usr/bin', '/usr/local',
@@ -47,8 +48,8 @@ export class FileSystem {
 
   readonly #folders: Folders;
 
-  /** `folders` may have been filled before there was a disk; `records` keeps
-   *  what has to outlive the machine's crash. */
+  /** `folders` may already have content from before the disk was created.
+   *  `records` persists the files that must survive a node crash. */
   constructor(
     clock: Pick<Clock, 'date'>,
     folders = new Folders(),
@@ -61,7 +62,7 @@ export class FileSystem {
     for (const path of MACHINE) this.disk.makeDirectory(path);
   }
 
-  /** The tree of a container, with its image's files and its mounts. */
+  /** Builds a container's file tree from its image's files and its mounts. */
   treeOf(spec: TaskSpec): FileTree {
     const root = `${TASKS}/${spec.id}/rootfs`;
     this.#unpack(root, spec, contentOf(spec));
@@ -73,7 +74,8 @@ export class FileSystem {
       const path = normal(mount.containerPath);
       const isFile = this.disk.find(from)?.kind === 'file';
       this.disk.makeDirectory(root + (isFile ? parentOf(path) : path));
-      // A file is mounted over an empty one, which its folder lists.
+      // Mount a file over an empty placeholder, so that directory listings show
+      // it.
       if (isFile && this.disk.find(root + path) === undefined) {
         this.disk.place(root + path, '');
       }
@@ -83,7 +85,8 @@ export class FileSystem {
     return new FileTree(this.disk, { from: root, isReadOnly }, mounts);
   }
 
-  /** Replaces the files of a volume, if the disk already has it. */
+  /** Replaces a volume's files, if the volume has already been written to
+   *  disk. */
   refill(path: string, files: Files): void {
     const folder = normal(path);
     if (!this.#filled.has(folder)) return;
@@ -98,8 +101,8 @@ export class FileSystem {
     }
   }
 
-  /** Puts the logs of all containers into their files, if one that mounts some
-   *  of them looks. */
+  /** Writes all containers' logs to their files, but only if `reader` has a
+   *  mount through which it can see them. */
   writeLogs(reader: TaskSpec, containers: Iterable<Container>): void {
     const sees = reader.mounts.some(({ hostPath }) =>
       isWithin(LOGS, normal(hostPath))
@@ -108,7 +111,7 @@ export class FileSystem {
     try {
       for (const container of containers) this.#writeLog(container);
     } catch (error) {
-      // On a full disk a log ends where it is.
+      // If the disk is full, the log file is simply left incomplete.
       if (!(error instanceof FileProblem)) throw error;
     }
   }
@@ -124,8 +127,8 @@ export class FileSystem {
     this.#logged.set(spec.id, next);
   }
 
-  /** Removes a container's files and, with its last container, those of the
-   *  Pod. */
+  /** Removes a container's files, and also the Pod's if this was its last
+   *  container. */
   forget(spec: TaskSpec, isLast: boolean): void {
     const paths = [`${TASKS}/${spec.id}`, logPathOf(spec)];
     if (isLast) {
@@ -140,7 +143,8 @@ export class FileSystem {
     }
   }
 
-  /** Bytes of all files below a folder of the machine. */
+  /** Returns the total size of the files under a directory on the node, in
+   *  bytes. */
   bytesBelow(folder: string): number {
     const path = normal(folder);
     const found = this.disk.find(path);
@@ -168,7 +172,7 @@ export class FileSystem {
     files: Readonly<Record<string, string>> | undefined,
   ): void {
     this.#filled.add(path);
-    // The volume itself is a file where one key of a ConfigMap is mounted.
+    // The mount is a single file if it selects one key of a ConfigMap.
     const isFolder = files?.[''] === undefined;
     if (isFolder) this.disk.makeDirectory(path);
     const isVolume = isFolder && files !== undefined && isWithin(path, PODS);
@@ -180,14 +184,15 @@ export class FileSystem {
     }
   }
 
-  /** Makes the folder of a volume's present version, and the links to it. All
-   *  files change at one moment, when `..data` leads to the next version.
+  /** Creates the directory for a volume's current version, and the symlinks to
+   *  it. All files change atomically when `..data` is pointed at the next
+   *  version.
    *  Upstream: pkg/volume/util/atomic_writer.go. */
   #linkVersion(path: string, files: Files): string {
     const date = this.#clock.date();
     const time = date.slice(0, 19).replace(/\D/g, '_');
     const version = `..${time}.${fnv32a(path + date)}`;
-    // Links from before the machine's last start may still be there.
+    // Remove any symlinks left over from before the node's last reboot.
     this.#clear(path);
     this.disk.makeDirectory(`${path}/${version}`);
     this.disk.link(version, `${path}/..data`, true);
@@ -198,7 +203,8 @@ export class FileSystem {
     return `${path}/${version}`;
   }
 
-  /** Upstream's kubelet links each log where collectors look for it. */
+  /** Upstream's kubelet symlinks each log into /var/log/containers, where log
+   *  collectors expect it. */
   #linkLog(spec: TaskSpec, path: string): void {
     const [namespace = '', pod = ''] = spec.pod.split('/');
     const name = `${pod}_${namespace}_${spec.container}-${spec.id}.log`;
@@ -213,7 +219,8 @@ function logPathOf(spec: TaskSpec): string {
     attempt}.log`;
 }
 
-/** A log line in the CRI's format: time, stream, F for a whole line, text. */
+/** Formats a line in the CRI log format: time, stream, F (full) or P (partial),
+ *  and text. */
 function recorded({ at, stream, text }: LogLine): string {
   const isWhole = text.endsWith('\n');
   return `${at.slice(0, -1)}000Z ${stream} ${isWhole ? 'F' : 'P'} ${

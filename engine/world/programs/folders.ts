@@ -1,7 +1,6 @@
-// Folders of the machine that its kubelet fills, or reads: volumes made of
-// ConfigMaps and Secrets, and the manifests of static Pods. They are known
-// before there is a file system, so that a machine whose files nobody looks at
-// needs none.
+// The node directories that the kubelet writes or watches: ConfigMap and Secret
+// volumes, and static Pod manifests. They are stored outside the file system,
+// so that a node needs none until a program accesses a file.
 
 import type { ServerStream } from '../../machinery/contract/component.ts';
 import type { TaskMount } from '../../node/container-runtime/shim.ts';
@@ -11,22 +10,24 @@ export type Files = NonNullable<TaskMount['files']>;
 
 export class Folders {
   readonly #files = new Map<string, Files>();
-  /** Streams that follow a folder, by its path. */
+  /** The streams that watch each directory, by path. */
   readonly #readers = new Map<string, Set<ServerStream>>();
 
-  /** Files of a folder; undefined if the kubelet has never filled it. */
+  /** Returns a directory's files, or undefined if the kubelet never wrote
+   *  it. */
   get(path: string): Files | undefined {
     return this.#files.get(normal(path));
   }
 
-  /** Replaces all files of a folder. */
+  /** Replaces all files in a directory and notifies its watchers. */
   fill(path: string, files: Files): void {
     const whole = normal(path);
     this.#files.set(whole, files);
     for (const reader of this.#readers.get(whole) ?? []) reader.push([files]);
   }
 
-  /** Tells what is there, and again after each change. */
+  /** Sends a directory's files to the stream now, and again after each
+   *  change. */
   follow(path: string, stream: ServerStream): void {
     const whole = normal(path);
     const readers = this.#readers.get(whole) ?? new Set();

@@ -1,7 +1,8 @@
-// Reads what a container leaves behind about its end: a file that it wrote, or
-// else the end of its log, if its Pod wants that.
-// Upstream: getTerminationMessage of pkg/kubelet/kuberuntime. Same limits;
-// different: the machine reads the file, and not the kubelet.
+// Reads a container's termination message from its terminationMessagePath or,
+// with FallbackToLogsOnError, from the end of its log.
+// Upstream: getTerminationMessage of pkg/kubelet/kuberuntime. Uses the same
+// limits. Different: the simulated machine reads the file rather than the
+// kubelet.
 
 import type { Container } from './container.ts';
 import { TERMINATION_LOG } from './files.ts';
@@ -14,7 +15,8 @@ export function lastWords(
   container: Container,
 ): { readonly message?: string } {
   const { messagePath = TERMINATION_LOG, messageFromLog } = container.spec;
-  // Containers that have never looked at a file have written none.
+  // A container that never accessed its file system cannot have written the
+  // file.
   const text = container.hasFiles && container.files.isFile(messagePath)
     ? container.files.read(messagePath).slice(0, LENGTH_MAX) : '';
   if (text !== '') return { message: text };

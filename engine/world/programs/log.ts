@@ -1,18 +1,18 @@
-// What a container has written, line by line with the machine's time.
-// Upstream: containerd, internal/cri/io/logger.go, and the kubelet's rotation
-// of log files. Different: kept in memory, and never more than a few
-// thousand lines.
+// A container's log, with each line timestamped by the node's clock.
+// Upstream: containerd, internal/cri/io/logger.go, and the kubelet's log
+// rotation. Different: the log is kept in memory and limited to a few thousand
+// lines.
 
 import { Signal } from '../../machinery/base/signal.ts';
 import type {
   LogLine, LogPart, LogQuery,
 } from '../../node/container-runtime/shim.ts';
 
-/** The log keeps at least so many lines. It drops the older half when it holds
- *  twice as many. */
+/** How many lines the log retains. When it holds twice as many, it drops the
+ *  older half. */
 const LINES_KEPT = 1_000;
 const LETTERS_KEPT = 100_000;
-/** A longer line is cut into several. */
+/** The maximum line length. Longer lines are split. */
 const LINE_MAX = 16_384;
 
 type Stream = LogLine['stream'];
@@ -22,10 +22,11 @@ export class Log {
   /** Number of dropped lines, so that positions in the log stay valid. */
   #dropped = 0;
   #letters = 0;
-  /** Text whose line has not ended yet. */
+  /** Buffered output that has not been terminated by a newline yet. */
   readonly #open = { stdout: '', stderr: '' };
   #isOver = false;
-  /** Fired by the next line; there only while somebody waits for it. */
+  /** Fires when the next line is written. Set only while a reader is
+   *  waiting. */
   #more: Signal | undefined;
 
   write(text: string, stream: Stream, at: string): void {
@@ -41,7 +42,8 @@ export class Log {
     this.#open[stream] = whole.slice(from);
   }
 
-  /** The program has ended: nothing follows. */
+  /** Flushes partial lines and marks the log as complete, after the program
+   *  exits. */
   close(at: string): void {
     for (const stream of ['stdout', 'stderr'] as const) {
       const text = this.#open[stream];
@@ -63,7 +65,8 @@ export class Log {
     return { lines: lines.filter(({ at }) => at >= since), next, isOver };
   }
 
-  /** The wait for a line after `next`; undefined if there is no need to. */
+  /** Returns a signal that fires when there is a line at position `next`.
+   *  Returns undefined if there already is one, or the log is closed. */
   after(next: number): Signal | undefined {
     if (this.#isOver || next < this.#dropped + this.#lines.length) {
       return undefined;
@@ -72,7 +75,7 @@ export class Log {
     return this.#more;
   }
 
-  /** All kept lines as one text, without their times. */
+  /** Returns all retained lines as one string, without timestamps. */
   text(): string {
     const { stdout, stderr } = this.#open;
     return this.#lines.map(({ text }) => text).join('') + stdout + stderr;

@@ -1,8 +1,9 @@
-// Programs that only their image knows: its server, and commands such as
-// `/app/bin/health` that nobody has described.
-// Upstream: the images' files. Different: in an image that nobody knows, each
-// program that a manifest names is there. It serves if it is the container's
-// own, a probe passes while the container listens, and a hook always does.
+// Runs image-specific programs: the image's server, and commands such as
+// `/app/bin/health` that the simulator has no description of.
+// Upstream: the images' files. Different: in an unknown image, every program
+// that a manifest names exists. As the container's command, it runs a server.
+// As a probe, it passes while the container is listening. As a hook, it always
+// succeeds.
 
 import type { Process } from '../../kernel/process.ts';
 import type { Container } from './container.ts';
@@ -11,8 +12,8 @@ import { contentOf } from './images.ts';
 import { runService } from './service.ts';
 import type { Task } from './task.ts';
 
-/** Runs what no shell and no applet knows. Undefined if the image has no such
- *  program, as far as anybody can tell. */
+/** Runs a program that is neither a shell builtin nor an applet. Returns
+ *  undefined if the image is not known or assumed to contain it. */
 export function runOwnProgram(
   container: Container,
   task: Task,

@@ -1,12 +1,15 @@
-// Databases that do not start without a password, or the wish to have none.
+// The startup checks of database images, which exit unless a password is set or
+// explicitly waived.
 // Upstream: docker-entrypoint.sh of the images postgres, mysql and mariadb.
-// Same words. Simpler: each start finds an empty data folder.
+// Prints the same messages. Simpler: every start assumes an empty data
+// directory.
 
 import type { TaskSpec } from '../../node/container-runtime/shim.ts';
 
 type Env = TaskSpec['env'];
 
-/** True if one of them has a value, or a file that holds it. */
+/** Returns whether any of these variables is set, directly or through its _FILE
+ *  variant. */
 function hasOne(env: Env, names: readonly string[]): boolean {
   return names.some((name) =>
     Boolean(env[name]) || Boolean(env[`${name}_FILE`]));
@@ -32,7 +35,8 @@ const MYSQL = [
   'MYSQL_RANDOM_ROOT_PASSWORD',
 ];
 
-/** Begins a line as `date --rfc-3339=seconds` does in both images. */
+/** Builds the error line that MySQL and MariaDB share, timestamped like `date
+ *  --rfc-3339=seconds`. */
 function uninitialized(date: string): string {
   const written = date.replace('T', ' ').replace('Z', '+00:00');
   return `${written} [ERROR] [Entrypoint]: Database is uninitialized and `
@@ -53,7 +57,8 @@ const MARIADB = [
   'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD', 'MARIADB_RANDOM_ROOT_PASSWORD',
 ];
 
-/** Understands the names of MySQL's image, too. */
+/** Returns MariaDB's startup error if no password is configured. MySQL's
+ *  variables are accepted too. */
 export function mariadbProblem(env: Env, date: string): string | undefined {
   if (hasOne(env, [...MARIADB, ...MYSQL])) return undefined;
   const names = `${MARIADB.slice(0, -1).join(', ')} and ${MARIADB.at(-1)}`;

@@ -1,6 +1,6 @@
-// What a command reads, and the pipe that brings it from another one.
-// Upstream: the kernel's pipes, and here-documents. Different: a pipe holds
-// any amount of text.
+// A shell pipe, which also serves as a command's standard input.
+// Upstream: the kernel's pipes, and here-documents. Different: the buffer is
+// unbounded.
 
 import type { Process } from '../../kernel/process.ts';
 import { ExitRequest, SIGNAL_NUMBERS } from './task.ts';
@@ -9,17 +9,19 @@ import type { Task } from './task.ts';
 export class Pipe {
   #text: string;
   #isClosed: boolean;
-  /** Waits for more. */
+  /** The task that is blocked waiting for input, if any. */
   #reader: Task | undefined;
   #isRead = true;
 
-  /** With a text, the pipe holds that text and is closed. */
+  /** If `text` is given, the pipe starts with that content and is already
+   *  closed. */
   constructor(text?: string) {
     this.#text = text ?? '';
     this.#isClosed = text !== undefined;
   }
 
-  /** Ends the program that writes if nobody reads any more. */
+  /** Writes to the pipe. If the reading end is closed, the writer exits with
+   *  SIGPIPE. */
   write(text: string): void {
     if (!this.#isRead) throw new ExitRequest(128 + SIGNAL_NUMBERS.SIGPIPE);
     this.#text += text;
@@ -37,7 +39,8 @@ export class Pipe {
     this.#isRead = false;
   }
 
-  /** The next line with its newline; undefined at the end. */
+  /** Reads the next line, including its newline. Returns undefined at end of
+   *  input. */
   *line(task: Task): Process<string | undefined> {
     for (;;) {
       const end = this.#text.indexOf('\n') + 1;
@@ -58,8 +61,8 @@ export class Pipe {
     return text;
   }
 
-  /** Reads what has arrived, or waits for the next text; undefined at the
-   *  end. */
+  /** Reads the buffered text, waiting if there is none. Returns undefined at
+   *  end of input. */
   *some(task: Task): Process<string | undefined> {
     while (this.#text === '' && !this.#isClosed) yield* this.#more(task);
     const text = this.#text;
@@ -74,5 +77,5 @@ export class Pipe {
   }
 }
 
-/** Standard input of programs that get none. */
+/** An empty standard input, for programs that have none. */
 export const NOTHING = new Pipe('');

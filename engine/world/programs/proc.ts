@@ -1,11 +1,11 @@
-// Files of /proc about a container's processes.
-// Upstream: the kernel's procfs. Different: the lines that probes and scripts
-// read, and nothing of memory or descriptors.
+// Generates the /proc files that describe a container's processes.
+// Upstream: the kernel's procfs. Different: it has only the lines that probes
+// and scripts read, and no memory or file descriptor information.
 
 import type { Task } from './task.ts';
 
-/** Returns the text of a file such as /proc/1/status; '' for the folder of a
- *  process, undefined for what is not there. */
+/** Returns the contents of a file such as /proc/1/status. Returns '' for a
+ *  process directory, and undefined if the path does not exist. */
 export function processFile(
   tasks: Iterable<Task>,
   path: string,

@@ -1,12 +1,13 @@
-// Scripts that a container runs by their path: '/scripts/start.sh' of a
-// ConfigMap. Upstream: the kernel's execve, which reads the line "#!".
-// Different: each is a shell's, and a file of a volume may always be run.
+// Detects scripts that a container runs by path, such as '/scripts/start.sh'
+// from a ConfigMap.
+// Upstream: the kernel's execve, which reads the "#!" line. Different: every
+// script is a shell script, and files in volumes are always executable.
 
 import type { TaskSpec } from '../../node/container-runtime/shim.ts';
 import { isWithin, normal } from './disk/paths.ts';
 
-/** True if a path leads into a volume, where a script may lie. Volumes that the
- *  kubelet fills are known file by file. */
+/** Returns whether a path is inside a volume and could be a script. For volumes
+ *  that the kubelet populates, the file must also exist. */
 export function mayBeScript({ mounts }: TaskSpec, path: string): boolean {
   if (!path.startsWith('/')) return false;
   const whole = normal(path);

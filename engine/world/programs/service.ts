@@ -1,6 +1,7 @@
-// A program that answers on its ports until it is told to stop.
-// Upstream: the servers in the images. Different: it does what its image's
-// description says, and nothing else.
+// A simulated server program, which serves its ports until it is signaled to
+// stop.
+// Upstream: the servers in the images. Different: it does only what the
+// simulator's description of the image specifies.
 
 import type { Process } from '../../kernel/process.ts';
 import type { TaskSpec } from '../../node/container-runtime/shim.ts';
@@ -11,13 +12,13 @@ import type { Task } from './task.ts';
 import { answerWith } from './web.ts';
 
 const PLAIN: Service = { ports: [], exitCode: 0 };
-/** By these servers are told to end: SIGQUIT is nginx's, SIGINT postgres', and
- *  SIGWINCH httpd's. */
+/** The signals that stop a server. nginx uses SIGQUIT, postgres SIGINT, and
+ *  httpd SIGWINCH. */
 const ENDS = ['SIGTERM', 'SIGQUIT', 'SIGINT', 'SIGWINCH'] as const;
-/** Signals after which a server answers the requests that it has begun. */
+/** The signals after which a server finishes its in-flight requests. */
 const DRAINS: readonly string[] = ['SIGQUIT', 'SIGWINCH'];
 
-/** Matches mounts that the kubelet adds by itself. */
+/** Matches the mounts that the kubelet adds automatically. */
 const KUBELETS_OWN = /^\/(var\/run\/secrets\/|etc\/(hosts|resolv\.conf)$)/;
 
 export function* runService(
@@ -27,7 +28,8 @@ export function* runService(
 ): Process<number> {
   const { service = PLAIN } = image;
   const { exitCode, ignores = [], startsInMs = 0, lameDuckMs } = service;
-  // Commands of a manifest take the place of the image's entrypoint.
+  // A `command` in the manifest replaces the image's entrypoint, and skips its
+  // checks.
   const problem = container.spec.command.length > 0 ? undefined
     : service.problem?.(container.spec.env, container.clock.date());
   if (problem !== undefined) {
@@ -64,7 +66,8 @@ export function* runService(
   for (;;) yield task.pause();
 }
 
-/** Gives a port that the server needs and another program holds, if any. */
+/** Opens the server's ports. Returns the first port that is already in use, if
+ *  any. */
 function listen(
   container: Container,
   { files = {}, isUnknown }: ImageContent,
@@ -91,9 +94,9 @@ function listen(
   return undefined;
 }
 
-/** Says whether a known server listens where it does by itself. Arguments or a
- *  mounted file may tell it other ports, and a repository's own image may be
- *  made for them. */
+/** Returns whether a known server can be assumed to listen on its default
+ *  ports. Arguments or a mounted config file could change them, and so could an
+ *  image from another repository. */
 function isAsItCame({ image, command, args, mounts }: TaskSpec): boolean {
   return !image.includes('/') && command.length + args.length === 0
     && mounts.every(({ containerPath }) => KUBELETS_OWN.test(containerPath));
@@ -109,7 +112,8 @@ function greet(
   for (const line of says) container.print(`${line}\n`);
 }
 
-/** The kernel kills it once it wants more than its limit. */
+/** Schedules the server's memory allocations. It is OOM-killed if one exceeds
+ *  its limit. */
 function planMemory(
   container: Container,
   task: Task,

@@ -1,7 +1,7 @@
-// Memory and disk that are in use on one machine, told to its kubelet after
-// each change.
-// Upstream: cgroups and file systems, as cadvisor reads them. Different: only
-// what programs and scenarios say.
+// Tracks a node's memory and disk usage, and reports each change to its
+// kubelet.
+// Upstream: cgroups and file systems, as cadvisor reads them. Different: it
+// counts only the usage that programs and scenarios declare.
 
 import type { ServerStream } from '../../machinery/contract/component.ts';
 import { CPU_WINDOW_MS } from '../../machinery/contract/container-stats.ts';
@@ -18,7 +18,8 @@ export class UsageMeter {
   readonly #watchers = new Set<ServerStream>();
   #system = NOTHING;
 
-  /** `id` is a container's, or undefined for the rest of the machine. */
+  /** Sets the usage of container `id`, or of the node's system if `id` is
+   *  undefined. */
   take(id: string | undefined, taken: Partial<Amount>): void {
     if (id === undefined) this.#system = { ...this.#system, ...taken };
     else {
@@ -28,7 +29,7 @@ export class UsageMeter {
     this.#tell();
   }
 
-  /** The container's program has ended: what it wrote is still there. */
+  /** Releases an exited container's memory. Its files still use disk space. */
   ended(id: string): void {
     if (this.#containers.has(id)) this.take(id, { memory: 0 });
   }

@@ -1,12 +1,12 @@
-// Memory that a program uses at rest, for whoever asks what a Pod uses.
-// Upstream: the working set of a cgroup. Different: a number for each known
-// server, which neither limits nor evictions heed.
+// Estimates a program's idle memory usage, for Pod metrics.
+// Upstream: the working set of a cgroup. Different: it is a fixed number for
+// each known server, and limits and evictions ignore it.
 
 import { imageName } from '../../machinery/api/image-name.ts';
 import type { Container } from './container.ts';
 
 const MEBIBYTE = 2 ** 20;
-/** MiB of servers that nobody asks anything, by their image's name. */
+/** The memory usage of idle servers in MiB, by image name. */
 const SERVERS: Readonly<Record<string, number>> = {
   'caddy': 12, 'httpd': 7, 'mariadb': 90, 'memcached': 2, 'mongo': 120,
   'mysql': 380, 'nginx': 4, 'nginx-slim': 4, 'postgres': 28, 'redis': 4,
@@ -14,7 +14,7 @@ const SERVERS: Readonly<Record<string, number>> = {
 const UNKNOWN_SERVER = 14;
 const SHELL = 1;
 
-/** Gives bytes, and never more than the container may have. */
+/** Returns a container's idle memory usage in bytes, capped at its limit. */
 export function usualMemory(container: Container): number {
   const { spec, memoryLimit, isListening } = container;
   const name = imageName(spec.image);

@@ -1,5 +1,5 @@
-// What web servers answer from a folder of files.
-// Upstream: busybox httpd, nginx. Simpler: whole files, no ranges.
+// Serves static files for the simulated web servers.
+// Upstream: busybox httpd, nginx. Simpler: no range requests.
 
 import type { Answer, Container } from './container.ts';
 import { isWithin, normal } from './disk/paths.ts';
@@ -7,7 +7,8 @@ import { FileProblem } from './files.ts';
 
 const NOT_FOUND = { status: 404, body: '404 Not Found\n' };
 
-/** The container's files have to be there when it is asked. */
+/** Creates a handler that serves the files under `home`. The container's file
+ *  system must be mounted before the handler is called. */
 export function answerFrom(container: Container, home: string): Answer {
   return (path) => {
     const [bare = '/'] = path.split('?');
@@ -21,8 +22,8 @@ export function answerFrom(container: Container, home: string): Answer {
   };
 }
 
-/** Answers as `answer` does, for an image that serves `page`. It needs no disk
- *  until somebody has changed the container's files. */
+/** Like answerFrom, for an image whose default page is `page`. It does not need
+ *  the disk unless the container's files may have changed. */
 export function answerWith(
   container: Container,
   home: string,

@@ -1,8 +1,9 @@
-// Front of the cluster: it tells users at which address and through which node
-// they reach a Service. Each new connection goes through the next node.
-// Upstream: a load balancer before the nodes, and a route to the Services'
-// range. Different: outside of a cloud it knows at once which nodes answer,
-// where a real one needs some failed health checks.
+// Models the load balancer in front of the cluster. It picks the address and
+// node through which a simulated user reaches a Service, using the nodes
+// round-robin.
+// Upstream: a load balancer in front of the nodes, and a route to the Service
+// CIDR. Different: outside a cloud, it knows immediately which nodes respond,
+// whereas a real one needs several failed health checks.
 
 import type { LocalCapability } from '../../kernel/instance.ts';
 import type { Micros } from '../../kernel/time.ts';
@@ -19,45 +20,49 @@ import type { StoredState } from '../../machinery/contract/stored-state.ts';
 import { ingressAddress } from './ingress-address.ts';
 import type { TrafficRequest } from './request.ts';
 
-/** Cluster as its owner sees it, whatever its components know. */
+/** The actual cluster state that the load balancer routes by, regardless of
+ *  what any component has observed. */
 export interface Sight {
   readonly state: StoredState;
-  /** Gives the names of all machines, in the order in which they came. */
+  /** Returns the names of all machines, in the order in which they were
+   *  added. */
   machines(): readonly string[];
-  /** Tells whether a machine has asked balancers to leave it out. */
+  /** Returns whether a machine is marked as excluded from load balancers. */
   isExcluded?(machine: string): boolean;
   addressOf(machine: string): string;
-  /** Finds the cloud's load balancer with this IP or host name. */
+  /** Finds the cloud load balancer with this IP address or host name. */
   balancerAt?(address: string): CloudBalancer | undefined;
-  /** Tells whether a packet from outside comes to the machine's kernel. */
+  /** Returns whether packets from outside the cluster can reach the machine. */
   answers(machine: string): boolean;
 }
 
 export interface CloudBalancer {
-  /** IP or host name. */
+  /** The load balancer's IP address or host name. */
   readonly address: string;
   readonly service: Key;
   readonly ports: readonly number[];
-  /** Ranges of the clients that it serves; empty for all. */
+  /** The client CIDRs that are allowed to connect. Empty allows all. */
   readonly sourceRanges: readonly string[];
-  /** Nodes to which it hands connections, whether they answer or not. */
+  /** The nodes that it sends connections to, whether or not they respond. */
   readonly nodes: readonly string[];
 }
 
-/** Way of a new connection into the cluster. */
+/** The node and address through which a new connection enters the cluster. */
 export interface Door {
   readonly node: string;
-  /** Address that a user outside connects to, or the name that a Pod asks. */
+  /** The address that an external user connects to, or the name that a client
+   *  Pod resolves. */
   readonly host: string;
   readonly port: number;
-  /** Address of the cloud's balancer that has chosen the node. */
+  /** The address of the cloud load balancer that chose the node, if any. */
   readonly balancer?: string;
 }
 
 export interface FrontRequest extends TrafficRequest {
-  /** Address of a client outside. */
+  /** The IP address of the external client. */
   readonly source?: string;
-  /** True for a client that knows no names but those of balancers. */
+  /** True if the client can resolve only load balancer host names, not Ingress
+   *  hosts. */
   readonly knowsNoIngress?: true;
 }
 
@@ -68,7 +73,7 @@ const HTTPS = 443;
 
 export class Front implements LocalCapability {
   readonly #sight: Sight;
-  /** Place of the machine that each user came through last, by name. */
+  /** The round-robin position of each user, by name. */
   readonly #last = new Map<string, number>();
 
   constructor(sight: Sight) {
@@ -104,7 +109,7 @@ export class Front implements LocalCapability {
       const balancer = this.#sight.balancerAt?.(host.toLowerCase());
       if (balancer) return this.#doorThrough(request, balancer, port);
       if (!isAddress(host)) return this.#doorToName(request, host, port);
-      // Packets for a node's own address go to that node and to no other.
+      // A packet addressed to a node's own IP always goes to that node.
       const node = this.#sight.machines().find((each) =>
         this.#sight.addressOf(each) === host) ?? this.#nodeFor(request);
       return node === undefined ? 'no node' : { node, host, port };
@@ -114,8 +119,8 @@ export class Front implements LocalCapability {
     return node === undefined ? 'no client' : { node, host, port };
   }
 
-  /** Leads to the address of an Ingress. Where that is a Service's cluster IP,
-   *  the front stands before this Service as before any other. */
+  /** Routes a host name to its Ingress's address. If that is a cluster IP, the
+   *  request is routed like any other request for that Service. */
   #doorToName(request: FrontRequest, name: string, port: number): DoorResult {
     if (name.toLowerCase() === 'localhost') return 'localhost';
     if (request.knowsNoIngress) return 'no address';
@@ -140,14 +145,14 @@ export class Front implements LocalCapability {
     return this.#doorFor({ ...request, to: service, port });
   }
 
-  /** Takes the outermost address that a Service has: its balancer's, else a
-   *  node port, else its cluster IP. */
+  /** Routes an external request to the Service's outermost address: its load
+   *  balancer, else a node port, else its cluster IP. */
   #doorFromOutside(
     request: FrontRequest,
     { spec, status }: v1.Service,
     { port, nodePort }: v1.ServicePort,
   ): DoorResult {
-    // Balancers ask each node whether it has an endpoint, if that matters.
+    // With a healthCheckNodePort, prefer nodes that have a ready endpoint.
     const fit = spec.healthCheckNodePort === undefined ? []
       : readyEndpointsOf(this.#sight.state, request.to!)
         .map(({ endpoint }) => endpoint.nodeName);
@@ -166,8 +171,8 @@ export class Front implements LocalCapability {
       : { ...way, host: this.#sight.addressOf(node), port: nodePort };
   }
 
-  /** Chooses the next ready Pod of a Service that is a name alone. A Pod that
-   *  asks leaves the choice to its resolver. */
+  /** Picks the next ready Pod of a Service that has no cluster IP. A client Pod
+   *  leaves that choice to its DNS resolver instead. */
   #doorToPod(request: FrontRequest, asked: v1.ServicePort): DoorResult {
     const ready = readyEndpointsOf(this.#sight.state, request.to!);
     const name = `${request.traffic} to Pods`;
@@ -182,8 +187,8 @@ export class Front implements LocalCapability {
       ? asked.port : port);
   }
 
-  /** Chooses the next machine that is fit. A user who `stays` keeps the last
-   *  one: each node has affinities of its own. */
+  /** Picks the next eligible node, round-robin. If `stays` is set, the user
+   *  keeps the same node, because session affinity is tracked per node. */
   #nodeFor(
     { traffic: name, through }: FrontRequest,
     stays = false,
@@ -208,8 +213,8 @@ export class Front implements LocalCapability {
   }
 }
 
-/** Lists a Service's ready endpoints as they are stored, each with the ports of
- *  its slice. */
+/** Returns a Service's ready endpoints from the stored state, each with its
+ *  EndpointSlice's ports. */
 export function readyEndpointsOf(state: StoredState, service: Key): readonly {
   readonly endpoint: discoveryv1.Endpoint;
   readonly ports: readonly discoveryv1.EndpointPort[];
@@ -234,7 +239,8 @@ function refusalOf(
   return nodes.length === 0 ? 'no target' : undefined;
 }
 
-/** Gives the shortest name by which the Pod that asks finds the Service. */
+/** Returns the shortest DNS name by which the client Pod can reach the
+ *  Service. */
 function nameFor({ to = '', fromPod = '' }: TrafficRequest): string {
   const [namespace, name = ''] = to.split('/');
   return fromPod.startsWith(`${namespace}/`) ? name : `${name}.${namespace}`;

@@ -1,15 +1,15 @@
-// Addresses for the names that users outside of the cluster ask for.
-// Upstream: records that the cluster's owner, or external-dns, writes for the
-// hosts of Ingresses, and a wildcard record for all other names. Different:
-// nothing is cached.
+// Resolves the host names that external users request to Ingress addresses.
+// Upstream: the DNS records that an administrator or external-dns creates for
+// Ingress hosts, plus a wildcard record for all other names. Different: nothing
+// is cached.
 
 import { withoutDot } from '../../machinery/dns/message.ts';
 import type { Ingress } from '../../machinery/api/ingress.ts';
 import { coversHost } from '../../machinery/contract/ingress-names.ts';
 import type { StoredState } from '../../machinery/contract/stored-state.ts';
 
-/** Takes the address of an Ingress that has a rule for the name; if none has
- *  one, that of any Ingress. */
+/** Returns the address of an Ingress that has a rule for the name or, if none
+ *  does, the address of any Ingress. */
 export function ingressAddress(
   state: StoredState,
   name: string,

@@ -1,39 +1,43 @@
-// Request for users of the app, as a host or a scenario makes it.
+// The settings for simulated user traffic, supplied by a scenario or the
+// calling code.
 // Upstream: the flags of a load generator such as fortio.
 
 import type { Key, Millis } from '../../machinery/api/meta.ts';
 
-/** Users of a Service, for 'traffic'. The same name again replaces them. */
+/** Describes the traffic that a group of users sends. A new request with the
+ *  same name replaces the earlier one. */
 export interface TrafficRequest {
-  /** Name of the users in the journal. */
+  /** The name under which this traffic appears in the run's journal. */
   readonly traffic: string;
-  /** Service that they use: 'default/web'. */
+  /** The Service to send requests to, such as 'default/web'. */
   readonly to?: Key;
-  /** Name or address that they use, in the place of `to`. */
+  /** A host name or IP address to use instead of `to`. */
   readonly host?: string;
-  /** Port by number or, of a Service, by name. By default the Service's first
-   *  one, or 80, or with `isTls` 443. */
+  /** A port number, or the name of a Service port. Defaults to the Service's
+   *  first port, or else to 80 (443 with `isTls`). */
   readonly port?: number | string;
-  /** Path of each request, by default '/'. */
+  /** The path of each request. Defaults to '/'. */
   readonly path?: string;
-  /** True for HTTPS. The users refuse a certificate that is not for `host`. */
+  /** True for HTTPS. The users reject a certificate that is not valid for
+   *  `host`. */
   readonly isTls?: boolean;
-  /** Pod that sends the requests; by default they come from outside. */
+  /** The Pod that sends the requests. By default, they come from outside the
+   *  cluster. */
   readonly fromPod?: Key;
-  /** Node through which requests from outside come; by default each that
-   *  answers, in turn. */
+  /** The node through which external requests enter. By default, they rotate
+   *  among the nodes that respond. */
   readonly through?: string;
-  /** Requests a second, by default 10. 0 sends the users home. */
+  /** Requests per second. Defaults to 10, and 0 stops the traffic. */
   readonly rate?: number;
-  /** True for a single request, which is sent at once. */
+  /** True to send a single request immediately. */
   readonly once?: boolean;
-  /** Time that a try may take, by default 1 s. */
+  /** The timeout for each attempt. Defaults to 1 s. */
   readonly timeoutMs?: Millis;
-  /** Number of further tries after a request that failed, by default 0. */
+  /** How many times to retry a failed request. Defaults to 0. */
   readonly retries?: number;
-  /** Time for which a connection is used for further requests; by default each
-   *  request has a connection of its own. */
+  /** How long a connection is reused for further requests. By default, each
+   *  request opens a new connection. */
   readonly keepAliveMs?: Millis;
-  /** Time that a Pod works on each request, by default none. */
+  /** How long a Pod takes to process each request. Defaults to 0. */
   readonly latencyMs?: Millis;
 }

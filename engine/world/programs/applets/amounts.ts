@@ -1,6 +1,7 @@
-// Amounts as people read them. Upstream: busybox, libbb/human_readable.c.
+// Formats sizes in human-readable units. Upstream: busybox,
+// libbb/human_readable.c.
 
-/** '4.0K', '93.4G' */
+/** Formats a byte count, such as '4.0K' or '93.4G'. */
 export function humanBytes(bytes: number): string {
   let left = bytes;
   let unit = '';

@@ -1,5 +1,6 @@
-// Makes a tree of an awk program. Upstream: busybox, editors/awk.c. Simpler:
-// no functions of one's own, no getline, no pipes.
+// Parses an awk program into a syntax tree.
+// Upstream: busybox, editors/awk.c. Simpler: no user-defined functions, getline
+// or pipes.
 
 import { unescaped } from './format.ts';
 
@@ -8,7 +9,7 @@ export type Expression =
   | { readonly kind: 'number'; readonly value: number }
   | { readonly kind: 'regex'; readonly source: string }
   | { readonly kind: 'field'; readonly of: Expression }
-  /** With an index it is an element of an array. */
+  /** A variable, or an array element if `index` is set. */
   | {
     readonly kind: 'variable';
     readonly name: string;
@@ -21,13 +22,13 @@ export type Expression =
     readonly right: Expression;
   }
   | { readonly kind: 'not' | 'minus'; readonly of: Expression }
-  /** `operator` is '' for a plain '=', else '+' for '+='. */
+  /** An assignment. `operator` is '' for '=', '+' for '+=', and so on. */
   | {
     readonly kind: 'assign';
     readonly to: Expression;
     readonly operator: string;
     readonly value: Expression;
-    /** Whether its value is the one before: x++. */
+    /** True for postfix forms such as x++, which evaluate to the old value. */
     readonly isLate?: boolean;
   }
   | {
@@ -73,7 +74,7 @@ export type Statement =
 
 export interface Rule {
   readonly when: 'BEGIN' | 'END' | Expression | undefined;
-  /** Absent if the rule prints the line. */
+  /** Undefined for a rule without an action, which prints the line. */
   readonly action: Statement | undefined;
 }
 
@@ -86,7 +87,8 @@ const LEVELS: readonly (readonly string[])[] = [
   ['||'], ['&&'], ['~', '!~'], ['<', '<=', '==', '!=', '>', '>='], [' '],
   ['+', '-'], ['*', '/', '%'],
 ];
-/** Tokens that cannot begin a value, and so end a concatenation. */
+/** Tokens that cannot start an expression, and therefore end a
+ *  concatenation. */
 const ENDS_VALUE = /^([-+*/%<>=!~?:;,){}\]\n]|&&|\|\||in$|$)/;
 
 export class AwkParser {
@@ -289,7 +291,8 @@ export class AwkParser {
     return { kind: 'call', name, args };
   }
 
-  /** The token was its first letters. */
+  /** Parses a regex literal. The tokenizer has already consumed its first
+   *  `length` characters as an operator. */
   #regex(length: number): Expression {
     const from = this.#at - length + 1;
     const found = /(?:\\.|\[[^\]]*\]|[^/\\])*/y;

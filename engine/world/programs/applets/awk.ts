@@ -1,5 +1,6 @@
-// awk: fields, patterns, counts and sums. Upstream: busybox, editors/awk.c.
-// Simpler: see awk-parser.ts; a text that looks like a number counts as one.
+// An awk interpreter that supports fields, patterns, counts and sums.
+// Upstream: busybox, editors/awk.c. Simpler: see awk-parser.ts. Also, any
+// string that looks like a number is treated as one.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Streams } from '../program.ts';
@@ -13,10 +14,10 @@ import { regexOf } from './regex.ts';
 
 type Value = string | number;
 
-/** A program that goes on for ever would stop the world's clock. */
+/** Caps loop iterations, because an infinite loop would hang the simulation. */
 const ROUNDS_MAX = 1_000_000;
 
-/** `next`, `exit`, `break` and `continue` on their way. */
+/** Thrown to implement `next`, `exit`, `break` and `continue`. */
 class Jump {
   readonly kind: 'next' | 'exit' | 'break' | 'continue';
 
@@ -60,7 +61,7 @@ export function* awk(
 }
 
 class Run {
-  /** Once `exit` has said so. */
+  /** The exit code, once the program has called `exit`. */
   code: number | undefined;
   readonly #out: (text: string) => void;
   readonly #variables = new Map<string, Value>([
@@ -87,7 +88,8 @@ class Run {
     this.#split(line);
   }
 
-  /** False if the program has ended. */
+  /** Runs the rules for BEGIN, END or one input line. Returns false if the
+   *  program exited. */
   rules(rules: readonly Rule[], moment: 'BEGIN' | 'END' | 'line'): boolean {
     try {
       for (const { when, action } of rules) {
@@ -162,7 +164,7 @@ class Run {
     }
   }
 
-  /** Whether the loop ends with it. */
+  /** Runs one loop iteration. Returns true if it executed `break`. */
   #round(body: Statement): boolean {
     this.#rounds += 1;
     if (this.#rounds > ROUNDS_MAX) throw new Jump('exit');
@@ -339,7 +341,8 @@ function numberOf(value: Value): number {
   return typeof value === 'number' ? value : parseFloat(value) || 0;
 }
 
-/** A number as awk prints it: by %.6g. */
+/** Converts a value to a string. Like awk, it formats non-integers with
+ *  %.6g. */
 function textOf(value: Value): string {
   if (typeof value === 'string') return value;
   return Number.isInteger(value)

@@ -1,8 +1,8 @@
-// Programs that images bring beside their server. Probes, and people, ask
-// with them whether it answers.
+// The client programs that ship in server images, such as redis-cli and psql.
+// Probes and users run them to check that the server responds.
 // Upstream: redis-cli, postgresql's and mysql's clients, mongosh, nginx.
-// Simpler: a server keeps no data, so that only questions without any have
-// an answer. Others are refused in a sentence.
+// Simpler: the servers store no data, so only commands such as PING and SELECT
+// 1 work. Others fail with an explanation.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
@@ -16,7 +16,7 @@ import type { Options } from './options.ts';
 
 const CONNECT_MS: Millis = 3_000;
 
-/** Texts that a client writes, and its exit status. */
+/** A client's output and exit status. */
 interface Said {
   readonly status: number;
   readonly out?: string;
@@ -24,22 +24,23 @@ interface Said {
 }
 
 interface Asked {
-  /** '' if none is named: then it is asked by its socket. */
+  /** The server's host, or '' to connect over the local Unix socket. */
   readonly host: string;
   readonly port: number;
   readonly options: Options;
-  /** Undefined if the line has none. */
+  /** Undefined if the command line has no password. */
   readonly password: string | undefined;
   readonly shell: Shell;
 }
 
 interface Client {
   readonly port: number;
-  /** Letters that take what follows them. */
+  /** The short options that take a value. */
   readonly withValue: string;
-  /** Options that name the server's host and port. */
+  /** The names of the options that set the server's host and port. */
   readonly names: readonly [host: readonly string[], port: readonly string[]];
-  /** Beginning of the word that is a password: '-psecret'. */
+  /** The prefix of an argument that holds the password, such as '-p' in
+   *  '-psecret'. */
   readonly secret?: string;
   readonly answer: (asked: Asked) => Said;
   readonly refused: (asked: Asked) => Said;
@@ -63,7 +64,7 @@ function client(
       options, shell,
     };
     const { container } = shell;
-    // Paths are folders of the server's socket.
+    // A host that starts with '/' is the directory of the server's Unix socket.
     const isHere = asked.host === '' || asked.host.startsWith('/');
     const { outcome } = yield* container.host.reach(container, {
       host: isHere ? 'localhost' : asked.host, port: asked.port,
@@ -73,11 +74,11 @@ function client(
   };
 }
 
-/** Long options whose value is the next word. */
+/** Long options that take the next argument as their value. */
 const WITH_VALUE = new RegExp('^--(command|dbname|eval|execute|host|password'
   + '|port|user|username)$');
 
-/** `--host db` becomes `--host=db`. */
+/** Joins long options with their values, so `--host db` becomes `--host=db`. */
 function joined(args: readonly string[]): readonly string[] {
   const words: string[] = [];
   for (let i = 0; i < args.length; i += 1) {
@@ -93,7 +94,8 @@ function say(streams: Streams, { status, out = '', error = '' }: Said): number {
   return status;
 }
 
-/** Refuses what only a real client could do. */
+/** Builds the error for a command that the simulated client does not
+ *  support. */
 function unknown(name: string, knows: string, found: string): Said {
   return { status: 1, error: `this ${name} knows ${knows}, and not: ${found}` };
 }
@@ -130,7 +132,7 @@ const pgIsReady = client({
   }),
 });
 
-/** `SELECT 1;` */
+/** Matches a query for a constant, such as `SELECT 1;`. */
 const SELECT = /^\s*select\s+(\d+)\s*;?\s*$/i;
 
 const psql = client({
@@ -223,12 +225,13 @@ const NGINX_SIGNALS: Readonly<Record<string, string>> = {
   quit: 'QUIT', reload: 'HUP', stop: 'TERM',
 };
 
-/** `nginx -s quit` signals the server; without -s, -t and -v it is one. */
+/** The nginx command. `nginx -s quit` signals the running server. Without -s,
+ *  -t or -v, it starts the server. */
 const nginx: Command = ({ task, container }, args, streams) => {
   const options = optionsOf(args, 'sgcp');
   const signal = signalOf(NGINX_SIGNALS[valueOf(options, 's') ?? ''] ?? '');
   if (options.letters.has('v') || options.letters.has('V')) {
-    // Takes the version from the image's tag, as far as that has one.
+    // Take the version from the image tag, defaulting any missing parts.
     const [, line = '1.27', patch = '.0'] =
       /:(\d+\.\d+)(\.\d+)?[^/]*$/.exec(container.spec.image) ?? [];
     streams.error(`nginx version: nginx/${line}${patch}\n`);

@@ -1,5 +1,6 @@
-// date, with its formats. Upstream: busybox, coreutils/date.c. Simpler: always
-// UTC, and another time than now only as seconds: -d @1700000000.
+// The `date` command and its format specifiers.
+// Upstream: busybox, coreutils/date.c. Simpler: it always uses UTC, and -d
+// accepts only Unix timestamps, such as -d @1700000000.
 
 import {
   dateOf, formatTime, parseTime,

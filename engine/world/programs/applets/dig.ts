@@ -1,6 +1,6 @@
-// dig: asks one question and prints the whole reply. It tries no search list
-// unless it is told to.
-// Upstream: BIND's dig. Simpler: no lines about EDNS, ids and sizes.
+// The `dig` command, which sends one DNS query and prints the full reply. It
+// uses the search list only with +search or +showsearch.
+// Upstream: BIND's dig. Simpler: omits the lines about EDNS, IDs and sizes.
 
 import type { Process } from '../../../kernel/process.ts';
 import { DNS_PORT, reverseName, withoutDot }
@@ -73,7 +73,7 @@ export function* dig(
   return 0;
 }
 
-/** Gives the parts that flags such as `+noall +answer` leave switched on. */
+/** Returns the output sections enabled by flags such as `+noall +answer`. */
 function shownBy(flags: readonly string[]): ReadonlySet<string> {
   const shown = new Set(flags.includes('+short') ? [] : PARTS);
   for (const flag of flags) {

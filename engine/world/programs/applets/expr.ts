@@ -1,5 +1,6 @@
-// expr: one value from words. Upstream: busybox, coreutils/expr.c. Simpler:
-// no `&` and `|`, and texts only as a pair.
+// The `expr` command, which evaluates its arguments as an expression.
+// Upstream: busybox, coreutils/expr.c. Simpler: no `&` or `|`, and string
+// operators work only on a single pair of operands.
 
 import { arithmetic } from '../shell/arithmetic.ts';
 import type { Command } from '../shell/commands.ts';

@@ -1,5 +1,5 @@
-// Requests of HTTP as curl and wget make them: a URL, a header Host of one's
-// own, addresses that are given for names, and redirects.
+// The HTTP client shared by curl and wget. It handles URLs, a custom Host
+// header, --resolve overrides and redirects.
 // Upstream: curl, and busybox's wget.
 
 import type { Process } from '../../../kernel/process.ts';
@@ -17,22 +17,22 @@ export interface Url {
 
 export interface FetchOptions {
   readonly timeoutMs: Millis;
-  /** Headers as they were typed: 'Host: tickets.example'. */
+  /** Raw request headers, such as 'Host: tickets.example'. */
   readonly headers: readonly string[];
-  /** Entries of curl's --resolve: 'tickets.example:80:10.96.0.5'. */
+  /** The values of curl's --resolve, such as 'tickets.example:80:10.96.0.5'. */
   readonly resolve?: readonly string[];
-  /** True if any certificate will do. */
+  /** True to skip TLS certificate verification. */
   readonly isInsecure: boolean;
   readonly followsRedirects: boolean;
 }
 
 export interface Fetched extends Reached {
-  /** URL that was asked last. */
+  /** The final URL, after any redirect. */
   readonly url: Url;
 }
 
-/** Asks for a URL. The cluster's only redirects lead from HTTP to HTTPS, so one
- *  is followed at most. */
+/** Fetches a URL. It follows at most one redirect, because the only redirects
+ *  in the cluster go from HTTP to HTTPS. */
 export function* fetchUrl(
   container: Container,
   text: string,

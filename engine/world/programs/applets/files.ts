@@ -1,6 +1,6 @@
-// Commands that look at files, make them and move them.
-// Upstream: busybox, coreutils/ and findutils/find.c. Simpler: nobody owns
-// anything but root.
+// Shell commands that inspect, create and move files, such as ls, find and cp.
+// Upstream: busybox, coreutils/ and findutils/find.c. Simpler: root owns every
+// file.
 
 import type { Process } from '../../../kernel/process.ts';
 import { humanBytes } from './amounts.ts';
@@ -14,7 +14,8 @@ import type { Shell } from '../shell/shell.ts';
 import { longLine, rights } from './listing.ts';
 import { optionsOf, valueOf } from './options.ts';
 
-/** Runs `act` for each path; what fails is told in busybox's words. */
+/** Runs `act` for each path, and reports file errors through `complain`.
+ *  Returns 1 if any path failed. */
 function eachPath(
   shell: Shell,
   paths: readonly string[],
@@ -142,7 +143,8 @@ const chmod: Command = (shell, args, streams) => {
     (path) => files.setMode(path, changedMode(files.status(path).mode, mode)));
 };
 
-/** '644', 'u+x', 'a+r,go-w'. */
+/** Applies a chmod mode, such as '644', 'u+x' or 'a+r,go-w', to existing
+ *  permission bits. */
 function changedMode(mode: number, text: string): number {
   if (/^[0-7]+$/.test(text)) return parseInt(text, 8);
   let result = mode;
@@ -329,7 +331,8 @@ const mktemp: Command = (shell, args, streams) => {
   return 0;
 };
 
-/** Copies text in blocks. From /dev/zero it writes `count` blocks of zeros. */
+/** The `dd` command, which copies data in blocks. With if=/dev/zero, it writes
+ *  `count` blocks of zeros. */
 function* dd(
   shell: Shell,
   args: readonly string[],
@@ -367,7 +370,8 @@ function* dd(
   }
 }
 
-/** More would only fill the memory of whoever simulates it. */
+/** Caps the output from /dev/zero, so that the simulator does not run out of
+ *  memory. */
 const DD_BYTES_MAX = 16_777_216;
 
 const parts = (pick: (path: string) => string): Command =>
@@ -379,7 +383,8 @@ const parts = (pick: (path: string) => string): Command =>
     return 0;
   };
 
-/** Commands that shorten a path, and open no file. */
+/** Commands that only manipulate a path string and never touch the file
+ *  system. */
 export const PATHS: Readonly<Record<string, Command>> = {
   basename: parts(nameOf),
   dirname: parts((path) => (path.includes('/') ? parentOf(path) : '.')),

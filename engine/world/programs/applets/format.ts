@@ -1,4 +1,4 @@
-// printf's formats, for the command and for awk.
+// Implements printf format strings, for the `printf` command and for awk.
 // Upstream: busybox, coreutils/printf.c.
 
 const PART = /%([-+ 0]*)(\*|\d+)?(?:\.(\d+))?([sdiufgxXoceb%])/g;
@@ -12,7 +12,8 @@ export function unescaped(text: string): string {
       ? parseInt(c.slice(1), 16) : parseInt(c, 8)));
 }
 
-/** The format is used again until all values are. */
+/** Formats the values, reusing the format string until all of them are
+ *  consumed. */
 export function formatted(format: string, values: readonly string[]): string {
   const left = [...values];
   let text = '';

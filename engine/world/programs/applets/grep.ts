@@ -1,5 +1,6 @@
-// grep: lines that match, and on demand those around them.
-// Upstream: busybox, findutils/grep.c. Simpler: the options that scripts use.
+// The `grep` command, which prints matching lines and optional context lines.
+// Upstream: busybox, findutils/grep.c. Simpler: supports only the options that
+// scripts commonly use.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Streams } from '../program.ts';
@@ -66,15 +67,16 @@ function patternOf(name: string, { letters, words }: Options): RegExp {
   return new RegExp(bound, letters.has('i') ? 'gi' : 'g');
 }
 
-/** Prints matches with the lines before and after them that -A, -B and -C ask
- *  for, and `--` where others are left out. */
+/** Prints matches with the context lines requested by -A, -B and -C, and `--`
+ *  between groups that are not adjacent. */
 class Surroundings {
   readonly #streams: Streams;
   readonly #before: number;
   readonly #after: number;
-  /** Holds the last lines, in case that a match follows. */
+  /** The most recent lines, buffered as leading context in case a match
+   *  follows. */
   #held: string[] = [];
-  /** Counts the lines that still belong to the last match. */
+  /** How many lines of trailing context remain to be printed. */
   #left = 0;
   #hasShown = false;
   #isApart = false;
@@ -88,19 +90,19 @@ class Surroundings {
     this.#streams = streams;
   }
 
-  /** Tells whether lines may follow that belong to a match. */
+  /** Whether trailing context is still pending for the last match. */
   get isOpen(): boolean {
     return this.#left > 0;
   }
 
-  /** Another file begins. */
+  /** Resets the state at the start of a new file. */
   begin(): void {
     this.#held = [];
     this.#left = 0;
     this.#isApart = this.#hasShown;
   }
 
-  /** Takes a line that does not match. */
+  /** Handles a line that does not match. */
   pass(line: string): void {
     if (this.#left > 0) {
       this.#left -= 1;

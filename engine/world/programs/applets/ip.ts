@@ -1,6 +1,6 @@
-// Command ip: shows a container's interfaces and routes.
-// Upstream: busybox, networking/libiproute. Simpler: it changes nothing, shows
-// nothing else, and knows IPv4 alone.
+// The `ip` command, which shows a container's interfaces and routes.
+// Upstream: busybox, networking/libiproute. Simpler: it is read-only, and
+// supports only `address`, `route` and IPv4.
 
 import { addressAt, addressRange, isInRange }
   from '../../../machinery/packets/address-range.ts';
@@ -29,7 +29,8 @@ export const ip: Command = ({ container: { spec } }, args, streams) => {
   return 0;
 };
 
-/** Machines route by /24, but for the runtime's default bridge. */
+/** Returns the prefix length of a Pod's subnet: 24, or 16 on the container
+ *  runtime's default bridge. */
 function bitsOf(address: string): number {
   return isInRange(BRIDGE_CIDR, address) ? 16 : 24;
 }

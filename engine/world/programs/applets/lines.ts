@@ -1,5 +1,4 @@
-// Text that a command reads, line by line: of files, or of what it is fed,
-// as it comes.
+// Reads a command's input line by line, from files or streaming from stdin.
 
 import type { Process } from '../../../kernel/process.ts';
 import { FileProblem } from '../files.ts';
@@ -14,8 +13,9 @@ export type LineReader = (
   file: string,
 ) => boolean | void;
 
-/** Reads files, or stdin without any. The result is 1 if one could not be
- *  read, which is told in busybox's words. */
+/** Calls `read` for each line of the files, or of stdin if there are none.
+ *  Returns 1, after printing busybox's error message, if a file cannot be
+ *  read. */
 export function* eachLine(
   shell: Shell,
   streams: Streams,
@@ -52,8 +52,8 @@ function readAll(text: string, path: string, read: LineReader): boolean {
   return last === '' || read(last, '', path) !== false;
 }
 
-/** A file's text. Prints an error and returns undefined if it cannot be
- *  read. */
+/** Returns a file's contents. Prints an error and returns undefined if it
+ *  cannot be read. */
 export function textOf(
   shell: Shell,
   streams: Streams,
@@ -73,7 +73,7 @@ export function textOf(
   }
 }
 
-/** All text that a command reads, joined. */
+/** Reads all of a command's input into one string. */
 export function* wholeText(
   shell: Shell,
   streams: Streams,

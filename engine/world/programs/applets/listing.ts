@@ -1,4 +1,4 @@
-// A line of `ls -l`. Upstream: busybox, coreutils/ls.c.
+// Formats a line of `ls -l` output. Upstream: busybox, coreutils/ls.c.
 
 import type { FileTree } from '../files.ts';
 import type { FileStatus } from '../disk/disk.ts';
@@ -26,7 +26,7 @@ export function longLine(
     at.slice(11, 16)} ${name}${end}\n`;
 }
 
-/** 'drwxr-xr-x' */
+/** Formats a file's type and permissions, such as 'drwxr-xr-x'. */
 export function rights(kind: FileStatus['kind'], mode: number): string {
   const first = { file: '-', directory: 'd', link: 'l' }[kind];
   return first + [6, 3, 0].map((shift) => {

@@ -1,6 +1,6 @@
-// Commands that look names up: nslookup, host and getent.
-// Upstream: busybox, BIND's tools and glibc. Different: see `nslookup`; and all
-// of them wait and try again as resolv.conf says.
+// The DNS lookup commands nslookup, host and getent.
+// Upstream: busybox, BIND's tools and glibc. Different: all of them take their
+// timeouts and retries from resolv.conf. See also `nslookup` below.
 
 import type { Process } from '../../../kernel/process.ts';
 import { addressesIn, DNS_PORT, RECORD_TYPES, reverseName, withoutDot }
@@ -19,7 +19,8 @@ export const UNREACHED =
 const BOTH: readonly RecordType[] = ['A', 'AAAA'];
 const TRIES_MAX = 10;
 
-/** Words between a record's name and its value, in nslookup and in host. */
+/** The words printed between a record's name and value, by nslookup and by
+ *  host. */
 const WORDS: Readonly<Record<RecordType, readonly [string, string]>> = {
   A: ['', 'has address'],
   AAAA: ['', 'has IPv6 address'],
@@ -36,13 +37,13 @@ export function typeNamed(word: string): RecordType | undefined {
   return RECORD_TYPES.find((type) => type === word.toUpperCase());
 }
 
-/** Reads the value of an option such as `-timeout=2`. */
+/** Parses the positive integer value of an option such as `-timeout=2`. */
 export function countOf(word: string | undefined): number | undefined {
   return Number(word) >= 1 ? Math.floor(Number(word)) : undefined;
 }
 
-/** Asks as `inquiry` says, whose server may be a name itself. Gives undefined
- *  if that name stands for nothing. */
+/** Performs a DNS lookup. If the server is given by name, that name is resolved
+ *  first. Returns undefined if it does not resolve. */
 export function* inquire(
   { container }: Shell,
   inquiry: Inquiry,
@@ -58,8 +59,9 @@ export function* inquire(
   return yield* host.lookUp(container, { ...inquiry, server, attempts });
 }
 
-/** Asks as BIND's tools do: the search list is tried with the first type alone,
- *  and the others are asked of the name that is found. */
+/** Performs a lookup as BIND's tools do: tries the search list with only the
+ *  first record type, then queries the other types for the name that was
+ *  found. */
 function* inquireInTurn(
   shell: Shell,
   inquiry: Inquiry,
@@ -77,7 +79,7 @@ function* inquireInTurn(
   return [{ ...found, replies: [...found.replies, ...others] }];
 }
 
-/** Turns an address into the question for its name. */
+/** Builds the query for a name, or a reverse (PTR) query for an IP address. */
 function inquiryFor(
   name: string,
   type: RecordType | undefined,
@@ -87,9 +89,10 @@ function inquiryFor(
     : { name, types: type === undefined ? usual : [type] };
 }
 
-/** Makes nslookup. BIND's prints the end of its search. The other asks what
- *  glibc asks for any program, and prints each reply as busybox does since
- *  1.29, which itself tries no search list for a name with a dot. */
+/** Creates an nslookup command. BIND's version prints only the final result of
+ *  its search. The other version sends the same queries as glibc and prints
+ *  every reply in the format of busybox 1.29 and later, although the real
+ *  busybox skips the search list for a name with a dot. */
 function nslookup(isBind: boolean): Command {
   return function* (shell, args, { out, error }) {
     const option = (pattern: RegExp): string | undefined =>
@@ -133,13 +136,15 @@ function repliesText(exchange: Exchange, isBind: boolean): string {
     return `${first.isAuthoritative ? '' : 'Non-authoritative answer:\n'}${
       lines.join('')}\n`;
   }
-  // Built-in names are one question, whatever the types are.
+  // Without DNS Pods, a lookup counts as one query regardless of the record
+  // types.
   return (hops.length > 0 ? replies : [first]).map(({ code }) =>
     (code === 'NOERROR' ? `*** Can't find ${name}: No answer\n\n`
       : `** server can't find ${name}: ${code}\n\n`)).join('');
 }
 
-/** Gives the answers of all replies, and an alias once. */
+/** Returns the answers from all replies, taking CNAME records only from the
+ *  first. */
 function answersIn({ replies }: Exchange): readonly DnsRecord[] {
   return replies.flatMap(({ answers }, i) =>
     answers.filter(({ type }) => i === 0 || type !== 'CNAME'));
@@ -177,7 +182,7 @@ function* host(
   return code === 'NOERROR' ? 0 : 1;
 }
 
-/** Knows the database hosts alone, and of that the IPv4 addresses. */
+/** The `getent` command. It supports only the `hosts` database and IPv4. */
 function* getent(
   shell: Shell,
   [, database, ...keys]: readonly string[],
@@ -217,7 +222,7 @@ export const LOOKUP: Readonly<Record<string, Command>> = {
   getent, host, nslookup: nslookup(false),
 };
 
-/** Commands of images that bring BIND's tools. */
+/** Command overrides for images that ship BIND's tools. */
 export const BIND: Readonly<Record<string, Command>> = {
   nslookup: nslookup(true),
 };

@@ -1,6 +1,6 @@
-// Commands that reach others, and a small web server.
-// Upstream: busybox, networking/, and curl. Simpler: whole answers, and
-// nothing outside of the cluster.
+// Network commands: the clients curl, wget and nc, and the web server httpd.
+// Upstream: busybox, networking/, and curl. Simpler: responses are not
+// streamed, and only the simulated network is reachable.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
@@ -16,10 +16,11 @@ import type { Fetched } from './fetch.ts';
 import { optionsOf, valueOf } from './options.ts';
 import type { Options } from './options.ts';
 
-/** Time from a program's start until its port is open. */
+/** How long a server takes to open its port after it starts, in
+ *  milliseconds. */
 const OPEN_MS_MIN = 4;
 const OPEN_MS_MAX = 26;
-/** Linux' own time-out for a connection attempt. */
+/** Linux's default timeout for a TCP connection attempt. */
 const CONNECT_MS: Millis = 127_000;
 const IN_USE = 'bind: Address already in use\n';
 
@@ -43,7 +44,7 @@ function* httpd(
     for (;;) yield by.pause();
   };
   if (options.letters.has('f')) return yield* serve(task);
-  // Like a daemon it continues in the background.
+  // Without -f, httpd daemonizes and keeps running in the background.
   const daemon = container.fork();
   daemon.title = args.join(' ');
   daemon.run(serve(daemon));
@@ -70,7 +71,7 @@ function* wget(
     streams.error(`wget: ${why}\n`);
     return 1;
   };
-  // Busybox checks no certificate.
+  // Busybox wget does not verify certificates.
   const reached = yield* fetchUrl(shell.container, text, {
     timeoutMs, isInsecure: true, followsRedirects: true,
     headers: [...letters.get('H') ?? [], ...letters.get('header') ?? []],
@@ -128,7 +129,7 @@ function wordsOf(status: number): string {
   return STATUS_WORDS[status] ?? '';
 }
 
-/** Letter that stands for --resolve, which has none of its own in curl. */
+/** An internal short option for --resolve, which has no short form in curl. */
 const RESOLVE = '@';
 
 function* curl(

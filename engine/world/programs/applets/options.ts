@@ -1,13 +1,14 @@
-// A command's letters and what follows them. Upstream: getopt of the C
-// library. Different: letters that a command does not know are passed over.
+// Parses a command's options and positional arguments.
+// Upstream: getopt of the C library. Different: unknown options are ignored.
 
 export interface Options {
   readonly letters: ReadonlyMap<string, readonly string[]>;
-  /** Arguments without the command's name. */
+  /** The positional arguments, excluding the command name. */
   readonly words: readonly string[];
 }
 
-/** `withValue` are the letters that take what follows them: 'nc'. */
+/** Parses a command line. `withValue` lists the short options that take a
+ *  value, such as 'nc' for -n and -c. */
 export function optionsOf(
   args: readonly string[],
   withValue = '',
@@ -46,7 +47,7 @@ export function optionsOf(
   return { letters, words };
 }
 
-/** The last value of a letter. */
+/** Returns the last value given for an option. */
 export function valueOf({ letters }: Options, letter: string) {
   return letters.get(letter)?.at(-1);
 }

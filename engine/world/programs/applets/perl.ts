@@ -1,16 +1,15 @@
-// perl, as far as Kubernetes' tutorial of Jobs needs it: lines that print, with
-// the digits of pi among what they can.
-// Upstream: perl, and Math::BigFloat for bpi. Simpler: no variables, no files;
-// what it does not know ends it with a sentence.
+// A minimal perl that can run the Kubernetes Job tutorial: it prints strings
+// and digits of pi.
+// Upstream: perl, and Math::BigFloat for bpi. Simpler: no variables or files.
+// Unsupported code exits with an explanation.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Command } from '../shell/commands.ts';
 
-/** Exit status of a program that died, as perl has it. */
+/** Perl's exit status for a program that dies. */
 const DIED = 255;
 const DIGITS_MAX = 10_000;
-/** Two thousand digits take ten seconds, and twice as many four times as
- *  long. */
+/** Computing n digits takes n² / 400 ms, so 2,000 digits take ten seconds. */
 const SQUARE_PER_MS = 400;
 
 class Death extends Error {}
@@ -51,11 +50,11 @@ function checkDigits(digits: number, modules: readonly string[]): void {
 }
 
 interface Given {
-  /** What -e says; '' if there is none. */
+  /** The program passed with -e, or '' if there is none. */
   readonly program: string;
-  /** What -l puts behind each print. */
+  /** The line ending that -l appends to each print, or ''. */
   readonly end: string;
-  /** 'bignum=bpi' */
+  /** The modules loaded with -M, such as 'bignum=bpi'. */
   readonly modules: readonly string[];
 }
 
@@ -75,12 +74,13 @@ function given(args: readonly string[]): Given {
 }
 
 interface Statement {
-  /** '' for an empty statement. */
+  /** 'print', 'sleep' or 'exit', or '' for an empty statement. */
   readonly verb: string;
   readonly values: readonly (string | { readonly digits: number })[];
 }
 
-/** A verb with texts, numbers and bpi(DIGITS) between commas or dots. */
+/** Parses a statement: a verb followed by strings, numbers and bpi(DIGITS)
+ *  calls, separated by commas or dots. */
 function statementIn(text: string): Statement {
   const [, verb = ''] = /^\s*(print|sleep|exit|)/.exec(text)!;
   const rest = text.trim().slice(verb.length);
@@ -100,11 +100,11 @@ function statementIn(text: string): Statement {
   return { verb, values };
 }
 
-/** So many more digits are computed, because each step drops a fraction. */
+/** Extra digits of precision, to absorb the truncation error of each step. */
 const GUARD = 10;
 
-/** The first digits of pi, the last of them rounded: 3.14159 has six.
- *  John Machin's formula, in whole numbers. */
+/** Returns pi rounded to `digits` significant digits (3.14159 has six), using
+ *  Machin's formula with integer arithmetic. */
 export function pi(digits: number): string {
   const unit = BigInt(`1${'0'.repeat(digits + GUARD)}`);
   const times = 16n * arctan(5n, unit) - 4n * arctan(239n, unit);
@@ -113,7 +113,7 @@ export function pi(digits: number): string {
   return digits > 1 ? `${text[0]}.${text.slice(1)}` : text;
 }
 
-/** arctan(1 / x), as a share of `unit`. */
+/** Computes arctan(1 / x) in fixed point, scaled by `unit`. */
 function arctan(x: bigint, unit: bigint): bigint {
   let power = unit / x;
   let sum = power;

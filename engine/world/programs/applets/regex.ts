@@ -1,11 +1,11 @@
-// POSIX's regular expressions as JavaScript has them: basic ones, in which
-// \( \) \{ \} \+ \? \| are special, and extended ones.
-// Upstream: regcomp of the C library. Simpler: the leftmost match, which need
-// not be the longest.
+// Translates POSIX regular expressions to JavaScript. It supports extended ones
+// and basic ones, in which \( \) \{ \} \+ \? \| are the operators.
+// Upstream: regcomp of the C library. Simpler: it finds the leftmost match,
+// which is not necessarily the longest.
 
 import { CLASSES } from '../shell/pattern.ts';
 
-/** An expression that does not parse. */
+/** Thrown for a regular expression that does not parse. */
 export class PatternProblem extends Error {}
 
 export function regexOf(
@@ -34,7 +34,7 @@ export function regexOf(
     } else text += c;
   }
   try {
-    // "\<" and "\>" are the edges of a word.
+    // "\<" and "\>" match word boundaries.
     return new RegExp(text.replace(/\\[<>]/g, '\\b'), flags);
   } catch {
     throw new PatternProblem(`bad regex '${source}'`);

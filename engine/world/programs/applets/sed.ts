@@ -1,6 +1,6 @@
-// sed: s, y, p, d, q, a, i, c and =, for lines by number, by pattern and in
-// ranges. Upstream: busybox, editors/sed.c. Simpler: no jumps and no hold
-// space.
+// The `sed` command. It supports s, y, p, d, q, a, i, c and =, addressed by
+// line number, pattern or range.
+// Upstream: busybox, editors/sed.c. Simpler: no branches and no hold space.
 
 import type { Process } from '../../../kernel/process.ts';
 import { FileProblem } from '../files.ts';
@@ -19,9 +19,9 @@ interface Edit {
   readonly command: string;
   readonly regex?: RegExp;
   readonly text: string;
-  /** Behind s///: 'g', 'p', a number. */
+  /** The flags after s///, such as 'g', 'p' or a number. */
   readonly flags: string;
-  /** Whether the last line that it saw was within its range. */
+  /** Whether the previous line was inside this command's address range. */
   isWithin: boolean;
 }
 
@@ -102,7 +102,8 @@ class Reader {
     return found;
   }
 
-  /** Commands in braces share their address. */
+  /** Parses one command, or a group in braces whose commands share its
+   *  address. */
   #edit(outer: Pick<Edit, 'from' | 'to'>): Edit[] {
     const from = this.#address() ?? outer.from;
     const to = this.#match(/\s*,\s*/y) === '' ? outer.to : this.#address();
@@ -177,7 +178,8 @@ class Editor {
   readonly #isQuiet: boolean;
   readonly #out: (text: string) => void;
   #number = 0;
-  /** A line is edited once it is known whether it is the last. */
+  /** A buffered line. The `$` address needs one line of lookahead to detect the
+   *  last. */
   #held: { readonly line: string; readonly end: string } | undefined;
   #isOver = false;
 
@@ -191,7 +193,7 @@ class Editor {
     this.#out = out;
   }
 
-  /** False once nothing more is wanted. */
+  /** Processes one input line. Returns false once the script has quit. */
   take(line: string, end: string): boolean {
     const needsLast = this.#edits.some(({ from, to }) =>
       from === '$' || to === '$');
@@ -260,7 +262,7 @@ class Editor {
   }
 }
 
-/** The line after s///; undefined if nothing matched. */
+/** Applies an s/// command to a line. Returns undefined if nothing matched. */
 function substituted(
   line: string,
   { regex, text, flags }: Edit,

@@ -1,6 +1,7 @@
-// Commands about processes, time, and what a container is.
-// Upstream: busybox, procps/, coreutils/ and findutils/xargs.c. Simpler: the
-// options that scripts use.
+// Shell commands for processes, time and the container's environment, such as
+// ps, sleep and env.
+// Upstream: busybox, procps/, coreutils/ and findutils/xargs.c. Simpler:
+// supports only the options that scripts commonly use.
 
 import type { Process } from '../../../kernel/process.ts';
 import { fromBase64, toBase64 } from '../../../machinery/api/base64.ts';
@@ -19,13 +20,15 @@ import { formatted, unescaped } from './format.ts';
 import { wholeText } from './lines.ts';
 import { optionsOf, valueOf } from './options.ts';
 
-/** Shorter sleeps are steps of a script, longer ones are its idleness. */
+/** A sleep longer than this marks the script as idle. A shorter one counts as
+ *  work in progress. */
 const IDLE_SLEEP_MS: Millis = 30_000;
 const UNITS: Readonly<Record<string, number>> = {
   s: 1, m: 60, h: 3_600, d: 86_400,
 };
 
-/** '5m'; NaN if it is no such text. */
+/** Parses a duration such as '5m' into seconds. Returns NaN if it is
+ *  invalid. */
 const secondsOf = remembering(256, (text) => {
   if (text === 'infinity' || text === 'inf') return Infinity;
   const found = /^(\d*\.?\d+)([smhd]?)$/.exec(text);
@@ -95,7 +98,7 @@ const seq: Command = (_shell, args, streams) => {
 
 const SEQ_MAX = 100_000;
 
-/** Lines that `yes` writes at once, and the pause behind them. */
+/** How many lines `yes` writes per batch, and the pause between batches. */
 const YES_LINES = 100;
 const YES_MS: Millis = 100;
 
@@ -183,8 +186,8 @@ const ps: Command = ({ container }, _args, streams) => {
   return 0;
 };
 
-/** Processes whose program has this name or, with `isPattern`, whose command
- *  line matches. */
+/** Finds the processes with this program name or, if `isPattern` is set, those
+ *  whose command line matches the pattern. */
 function named(shell: Shell, name: string, isPattern: boolean): Task[] {
   return [...shell.container.tasks].filter((task) => task !== shell.task
     && (isPattern ? compiled(name).test(task.title)
@@ -234,7 +237,7 @@ const pkill: Command = (shell, args) => {
   return tasks.length > 0 ? 0 : 1;
 };
 
-/** A command that is run as it is. */
+/** Builds a command node from literal arguments, with no shell expansion. */
 function plain(args: readonly string[]): Node {
   const words = args.map((text) =>
     [{ kind: 'text', text, quoted: true }] as const);
@@ -288,7 +291,7 @@ function* xargs(
   return status;
 }
 
-/** Says what was set. Nothing here depends on it. */
+/** The `sysctl` command. It only echoes the settings, which have no effect. */
 const sysctl: Command = (_shell, args, streams) => {
   const { letters, words } = optionsOf(args);
   for (const word of words) {

@@ -1,6 +1,6 @@
-// Commands that read text and print some of it.
-// Upstream: busybox, coreutils/. Simpler: the options
-// that scripts use.
+// Text processing commands, such as cat, head, sort and cut.
+// Upstream: busybox, coreutils/. Simpler: supports only the options that
+// scripts commonly use.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
@@ -18,7 +18,7 @@ type Run = (
   streams: Streams,
 ) => Process<number>;
 
-/** `head -5` is `head -n 5`. */
+/** Expands the shorthand `head -5` to `head -n 5`. */
 function withCount(args: readonly string[]): string[] {
   return args.flatMap((arg) =>
     (/^-\d+$/.test(arg) ? ['-n', arg.slice(1)] : [arg]));
@@ -53,9 +53,9 @@ const head: Run = function* (shell, args, streams) {
     });
 };
 
-/** How often `tail -f` looks at its file. */
+/** How often `tail -f` polls its files. */
 const FOLLOW_MS: Millis = 1_000;
-/** How fast `tail /dev/zero` fills its memory. */
+/** How long `tail /dev/zero` takes to exhaust the container's memory limit. */
 const FILL_MS: Millis = 150;
 
 const tail: Run = function* (shell, args, streams) {
@@ -106,8 +106,7 @@ function* follow(
     for (const [path, length] of seen) {
       const text = read(path);
       if (text.length === length) continue;
-      // A file that is shorter than before was rewritten, and is printed from
-      // its beginning.
+      // A file that shrank was rewritten, so print it from the beginning.
       streams.out(text.length > length ? text.slice(length) : text);
       seen.set(path, text.length);
     }
@@ -241,7 +240,8 @@ const tr: Run = function* (shell, args, streams) {
   }
 };
 
-/** 'a-c' is 'abc', and '[:upper:]' all capitals. */
+/** Expands a `tr` character set, so 'a-c' becomes 'abc' and '[:upper:]' becomes
+ *  all capital letters. */
 function lettersOf(text: string): string {
   return text
     .replace(/\\([ntr\\])/g, (_all, c: string) =>
@@ -265,7 +265,7 @@ const tee: Run = function* (shell, args, streams) {
   for (;;) {
     const text = yield* streams.stdin.some(shell.task);
     for (const path of words) {
-      // Without any input it makes an empty file.
+      // Create the file even if the input is empty.
       if (text === undefined && written.has(path)) continue;
       const isAppended = letters.has('a') || written.has(path);
       written.add(path);

@@ -1,7 +1,8 @@
-// A machine's disk: one tree for what images bring, containers write, volumes
-// hold and logs keep, with upstream's paths. Upstream: the file systems below
-// /var/lib/kubelet, /var/lib/containerd and /var/log. Different: all text;
-// times, owners and modes are ours, because those of memfs are the host's.
+// A node's disk: one file tree for images, container files, volumes and logs,
+// using the same paths as a real node.
+// Upstream: the file systems below /var/lib/kubelet, /var/lib/containerd and
+// /var/log. Different: all files are text. Times, owners and modes are tracked
+// here, because memfs would take them from the real computer.
 
 import type { Clock } from '../../../machinery/contract/component.ts';
 import { wholeValue } from '../../../machinery/api/quantity.ts';
@@ -13,7 +14,7 @@ import { newMemory } from './memory.ts';
 import type { Entry, Memory } from './memory.ts';
 import { normal, parentOf } from './paths.ts';
 
-/** A path that could not be used, in libc's words. */
+/** A file system error, with the same message as libc's. */
 export class FileProblem extends Error {
   override readonly name = 'FileProblem';
 }
@@ -27,15 +28,14 @@ const WORDS: Readonly<Record<string, string>> = {
 export interface FileStatus {
   readonly kind: 'file' | 'directory' | 'link';
   readonly bytes: number;
-  /** Permissions: 0o644. */
+  /** The permission bits, such as 0o644. */
   readonly mode: number;
-  /** Time of the last write, by the machine's clock. */
+  /** The time of the last write, on the node's clock. */
   readonly at: string;
   readonly inode: number;
 }
 
-/** Bytes that the machine's system takes at most. Of a small disk it takes a
- *  twelfth. */
+/** The operating system uses a twelfth of the disk, up to this many bytes. */
 const SYSTEM_BYTES_MAX = 8_589_934_592;
 const SYSTEM_SHARE = 1 / 12;
 
@@ -43,7 +43,8 @@ type Kept = Pick<FileStatus, 'mode' | 'at'>;
 
 export class MachineDisk {
   readonly bytes: number;
-  /** Whether a link was ever made: until then no path has to be followed. */
+  /** Whether a symlink was ever created. Until then, paths need no
+   *  resolving. */
   hasLinks = false;
   readonly #memory: Memory = newMemory();
   readonly #clock: Pick<Clock, 'date'>;
@@ -53,8 +54,8 @@ export class MachineDisk {
   #written: number;
   #isFull = false;
 
-  /** With `records`, the disk starts with the files that outlived the last
-   *  crash. `size` is as a Node gives it: '20Gi'. */
+  /** If `records` is given, the disk starts with the files that survived the
+   *  last crash. `size` is a resource quantity, such as '20Gi'. */
   constructor(
     clock: Pick<Clock, 'date'>,
     records?: Disk,
@@ -75,12 +76,14 @@ export class MachineDisk {
     return this.#isFull ? this.bytes : this.#written;
   }
 
-  /** Makes every later write fail for lack of space, or ends that. */
+  /** Marks the disk as full, so that writes fail for lack of space, or clears
+   *  that. */
   fill(isFull: boolean): void {
     this.#isFull = isFull;
   }
 
-  /** The text of a file. It throws a FileProblem, as do all methods below. */
+  /** Returns a file's contents. Like all methods below, it throws FileProblem
+   *  on failure. */
   read(path: string): string {
     return this.#ask(() => this.#memory.readFileSync(path, 'utf8') as string);
   }
@@ -93,7 +96,8 @@ export class MachineDisk {
     this.#note(path, { write: path, text, isAppended, at: this.#clock.date() });
   }
 
-  /** Writes a file that exists from the start. It works on a full disk, too. */
+  /** Writes a preinstalled file. Unlike write(), this succeeds on a full
+   *  disk. */
   place(
     path: string,
     text: string,
@@ -110,9 +114,9 @@ export class MachineDisk {
     this.#keep(path, before?.mode ?? 0o644, at);
   }
 
-  /** Puts a tree where nothing was. It is as old as the disk, so that no time
-   *  has to be kept for what hardly anybody looks at. Parents come before what
-   *  is in them. */
+  /** Creates a new tree at `root`. Its entries default to the disk's creation
+   *  time, which avoids storing timestamps that are rarely read. `directories`
+   *  must list parents before children. */
   unpack(
     root: string,
     directories: readonly string[],
@@ -144,7 +148,7 @@ export class MachineDisk {
       throw new FileProblem(WORDS['ENOTEMPTY']!);
     }
     this.#forget(path);
-    // Removing a link leaves the file to which it leads.
+    // Removing a symlink must not remove its target.
     this.#ask(() => (found.kind === 'link' ? this.#memory.unlinkSync(path)
       : this.#memory.rmSync(path, { recursive: true })));
     this.#note(path, { removed: path });
@@ -170,7 +174,7 @@ export class MachineDisk {
     return this.#ask(() => this.#memory.readlinkSync(path) as string);
   }
 
-  /** The names in a directory, in order. */
+  /** Returns the sorted names of a directory's entries. */
   list(path: string): readonly string[] {
     return this.#ask(() =>
       [...this.#memory.readdirSync(path) as string[]].sort());
@@ -209,8 +213,8 @@ export class MachineDisk {
     this.#kept.set(inode, { mode, at });
   }
 
-  /** Forgets the times and modes below a path, because memfs gives inode
-   *  numbers to new files again. */
+  /** Drops the stored times and modes under a path, because memfs reuses inode
+   *  numbers. */
   #forget(path: string): void {
     const { kind, bytes, inode } = this.status(path);
     this.#kept.delete(inode);
@@ -250,8 +254,8 @@ export class MachineDisk {
       this.makeDirectory(parentOf(change.link));
       return this.link(change.target, change.link, true);
     }
-    // Volumes alone are recorded, so a path outside of them may be missing
-    // here.
+    // Only volumes are persisted, so a path outside them may not exist during
+    // replay.
     const path = 'removed' in change ? change.removed : change.renamed;
     if (this.find(path) === undefined) return;
     if ('removed' in change) this.remove(path, true);
@@ -270,12 +274,12 @@ export class MachineDisk {
   }
 }
 
-/** Length of a text in UTF-8. */
+/** Returns the length of a string in UTF-8 bytes. */
 function bytesOf(text: string): number {
   let bytes = text.length;
   for (let i = 0; i < text.length; i += 1) {
     const code = text.charCodeAt(i);
-    // Half of a pair counts two of the four.
+    // Each half of a surrogate pair accounts for two of its four bytes.
     const isHalf = (code & 0xf800) === 0xd800;
     if (code > 0x7f) bytes += code > 0x7ff && !isHalf ? 2 : 1;
   }

@@ -1,7 +1,8 @@
-// What outlives the machine's end: its changes, written back a little later.
-// Upstream: the kernel's page cache and ext4's journal. Different: what
-// containers have outside of their volumes is left out, because no container
-// lives as long; so are logs.
+// Persists file changes with a write-back delay, so that they survive a node
+// crash.
+// Upstream: the kernel's page cache and ext4's journal. Different: container
+// files outside volumes are not persisted, because no container survives a
+// crash. Logs are not persisted either.
 
 import type { Disk } from '../../../machinery/contract/disk.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
@@ -20,10 +21,10 @@ export type Change =
   | { readonly link: string; readonly target: string };
 
 const FILE = 'files';
-/** The kernel writes changes to the disk after so long. */
+/** The delay before a change is flushed to disk. */
 const WRITE_BACK_MS: Millis = 5_000;
-/** More changes than this, and than four times what they come to, are written
- *  anew as what they come to. */
+/** The change log is compacted when it exceeds both this many entries and four
+ *  times the size of its last snapshot. */
 const CHANGES_MAX = 500;
 const PASSING = ['/run', '/var/log/containers', '/var/log/pods'];
 
@@ -45,7 +46,8 @@ export class Durable {
     return this.#disk.read(FILE) as readonly Change[];
   }
 
-  /** `whole` gives what all changes have come to. */
+  /** Appends a change to the log. `whole` returns a snapshot of all files, for
+   *  compaction. */
   note(path: string, change: Change, whole: () => readonly Change[]): void {
     if (isPassing(path)) return;
     this.#disk.append(FILE, change, WRITE_BACK_MS);

@@ -1,11 +1,10 @@
-// The file system in memory that machines' disks are made of: memfs. The page
-// has site/memory/later.ts in the place of this file, which loads it when a
-// file is first looked at.
+// The in-memory file system (memfs) behind each node's disk. The website
+// replaces this file with site/memory/later.ts, which loads memfs on first use.
 
 import { Volume } from 'memfs';
 import type { Step } from '../../../kernel/sequence.ts';
 
-/** The calls of Node's fs that a disk uses. */
+/** The subset of the Node.js fs API that a disk uses. */
 export interface Memory {
   readFileSync(path: string, encoding: 'utf8'): unknown;
   writeFileSync(path: string, text: string): void;
@@ -29,7 +28,8 @@ export interface Entry {
   isSymbolicLink(): boolean;
 }
 
-/** The wait for it, if there is one. */
+/** Returns the step that waits for memfs to load. Here it is imported
+ *  statically, so there is nothing to wait for. */
 export function memoryArrives(): Step {}
 
 export function newMemory(): Memory {

@@ -1,6 +1,6 @@
-// Paths as text.
+// Functions for manipulating path strings.
 
-/** Absolute, without '.', '..' and doubled slashes. */
+/** Normalizes a path to be absolute, with no '.', '..' or repeated slashes. */
 export function normal(path: string): string {
   const parts: string[] = [];
   for (const part of path.split('/')) {
@@ -15,7 +15,7 @@ export function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/')) || '/';
 }
 
-/** The last part: 'conf' of '/etc/nginx/conf'. */
+/** Returns the last path segment, such as 'conf' for '/etc/nginx/conf'. */
 export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }

@@ -1,7 +1,8 @@
-// CoreDNS as a container's program: the node's component `dns` does its work.
-// A learner's file may stand there, so the machine takes nothing from it but
-// well-formed replies, and makes the hops and the log's lines itself.
-// Upstream: CoreDNS and its plugin log. Simpler: a line has no sizes and times.
+// The program in a CoreDNS container, which delegates to the node's `dns`
+// component. That component may be learner code, so only well-formed replies
+// are accepted from it, and the trace hops and log lines are generated here.
+// Upstream: CoreDNS and its plugin log. Simpler: log lines omit sizes and
+// durations.
 
 import { RECORD_TYPES, REPLY_CODES, SERVFAIL }
   from '../../../machinery/dns/message.ts';
@@ -14,11 +15,13 @@ import type { Container } from '../container.ts';
 type Fields = Readonly<Record<string, unknown>>;
 
 const RECORDS_MAX = 5_000;
-/** Text of a name or a value, which has no line breaks and no escapes. */
+/** A valid record name or value: printable ASCII, with no line breaks or
+ *  terminal escapes. */
 const TEXT = /^[ -~]{0,300}$/;
 const SETTLES_MS_MAX = 2_000;
 
-/** Makes the response to a packet out of what the component has said. */
+/** Validates the `dns` component's output and builds the response to a query
+ *  packet. */
 export function responseFrom(
   said: unknown,
   { data, source }: Packet,

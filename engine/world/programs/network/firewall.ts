@@ -1,7 +1,7 @@
-// Firewall of a machine's kernel: it holds each new connection of its Pods
-// against their filters. Rules of Services have been applied before, so it sees
-// the Pod that a connection really goes to.
-// Upstream: the filter table, as a network plugin fills it.
+// A node's firewall, which checks each new connection of its Pods against their
+// NetworkPolicy filters. It runs after the Service rules, so it sees the real
+// destination Pod.
+// Upstream: the filter table, as a network plugin programs it.
 
 import { defined } from '../../../machinery/api/defined.ts';
 import { isInBlock } from '../../../machinery/packets/address-range.ts';
@@ -15,7 +15,7 @@ export class Firewall {
   readonly #node: string;
   readonly #nodeIP: string;
   readonly #sockets: Sockets;
-  /** Filters by the Pod's uid; undefined as long as no agent has written. */
+  /** Filters by Pod UID. Undefined until the policy agent first writes them. */
   #filters: ReadonlyMap<string, PodFilter> | undefined;
 
   constructor(node: string, nodeIP: string, sockets: Sockets) {
@@ -24,18 +24,19 @@ export class Firewall {
     this.#sockets = sockets;
   }
 
-  /** Serves the agent's `replace`. */
+  /** Handles the NetworkPolicy agent's `replace` call. */
   replace(filters: readonly PodFilter[]): null {
     this.#filters = new Map(filters.map((filter) => [filter.uid, filter]));
     return null;
   }
 
-  /** Gives a hop for each isolated Pod of this machine that the packet leaves
-   *  or comes to. It may pass unless the last one has no `allowedBy`. */
+  /** Checks a packet against the policies of its source and destination Pods on
+   *  this node, and returns a trace hop for each isolated one. The packet is
+   *  dropped if the last hop has no `allowedBy`. */
   judge(packet: Packet): readonly PolicyHop[] {
     const { source, ip, standing } = packet;
     if (this.#filters === undefined || standing !== undefined) return [];
-    // Policies keep no Pod from itself, nor from its own node.
+    // Policies never block traffic between a Pod and itself or its own node.
     if (source === ip || [source, ip].includes(this.#nodeIP)) return [];
     const out = this.#hopOf(packet, 'egress');
     if (out !== undefined && out.allowedBy === undefined) return [out];

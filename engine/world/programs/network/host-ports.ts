@@ -1,13 +1,14 @@
-// Host ports: ports of a machine that lead to one of its Pods.
+// Implements hostPort, which forwards a port on the node to one of its Pods.
 // Upstream: containernetworking/plugins, plugins/meta/portmap. Different: a
-// mapping counts while a container of its Pod runs, and not as long as the
-// sandbox stands; in between the machine refuses, as the Pod would.
+// mapping is active while one of the Pod's containers runs, not for the
+// sandbox's lifetime. In between, the node refuses connections, as the Pod
+// would.
 
 import type { Packet } from '../../../machinery/packets/packet.ts';
 import type { Container } from '../container.ts';
 
-/** Aims a packet for the machine's own address at the Pod that has its port;
- *  undefined if none has. */
+/** Redirects a packet for the node's IP to the Pod with the matching hostPort.
+ *  Returns undefined if there is none. */
 export function toHostPort(
   containers: Iterable<Container>,
   packet: Packet,

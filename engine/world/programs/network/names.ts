@@ -1,6 +1,7 @@
-// Names of a cluster without DNS Pods, as a machine asks for them: the
-// interface, which whoever knows the cluster's Services fits.
-// Upstream: questions to CoreDNS. Different: one message is a whole search.
+// The messages that a node uses to resolve names in a cluster without DNS Pods.
+// A component that watches the cluster's Services answers them.
+// Upstream: DNS queries to CoreDNS. Different: one message covers the whole
+// search list.
 
 import type { RecordType, Response } from '../../../machinery/dns/message.ts';
 
@@ -8,12 +9,12 @@ import type { RecordType, Response } from '../../../machinery/dns/message.ts';
 export const NAMES = 'traffic';
 
 export interface LookUpRequest {
-  /** Complete names, in the order in which they are tried. */
+  /** The fully qualified names to try, in order. */
   readonly lookUp: readonly string[];
   readonly types: readonly RecordType[];
 }
 
 export interface LookUpResult extends Response {
-  /** First name that has an answer, or the last one. */
+  /** The first name that resolved, or the last one tried. */
   readonly name: string;
 }

@@ -1,8 +1,8 @@
-// Netfilter of a machine's kernel: it keeps the rules that kube-proxy writes,
-// and chooses a target for each new connection that meets one.
-// Upstream: Linux (the matches statistic and recent, nftables' numgen, IPVS
-// with the scheduler rr). Different: it forgets a client's affinity when the
-// target leaves the rules, in every mode.
+// A node's netfilter, which stores kube-proxy's rules and selects an endpoint
+// for each new connection that matches one.
+// Upstream: Linux (the statistic and recent matches, nftables' numgen, IPVS
+// with the rr scheduler). Different: in every mode, a client's session affinity
+// is dropped when its endpoint is removed from the rules.
 
 import { ApiError } from '../../../machinery/api/errors.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
@@ -17,12 +17,12 @@ import { isRuleChange } from './rule-change.ts';
 
 type Choice = Pick<RuleHop, 'chosen' | 'by'>;
 
-/** Memory of the kernel about the rules of one name. */
+/** The load balancing state for one Service port's rules. */
 interface Kept {
   since: Millis;
-  /** Number of connections that have had their turn, for IPVS. */
+  /** The round-robin connection counter, for IPVS. */
   turns: number;
-  /** Target of each client's last connection, by the client's address. */
+  /** The endpoint of each client's last connection, by client IP. */
   readonly clients: Map<string, { readonly to: string; readonly at: Millis }>;
 }
 
@@ -32,7 +32,7 @@ export class Netfilter {
   readonly #nodeIP: string;
   readonly #table = new RuleTable();
   readonly #kept = new Map<string, Kept>();
-  /** True from a full change until the table is flushed. */
+  /** True from a full update until the table is flushed. */
   #hasTable = false;
 
   constructor(
@@ -45,8 +45,8 @@ export class Netfilter {
     this.#nodeIP = nodeIP;
   }
 
-  /** Serves kube-proxy's `commit`. A learner's file may stand behind `by`, so
-   *  the change is checked first. */
+  /** Handles kube-proxy's `commit` call. The sender `by` may be learner code,
+   *  so the change is validated first. */
   commit(change: unknown, by: string): boolean {
     if (!isRuleChange(change)) {
       throw new ApiError('BadRequest', 'the kernel cannot read these rules');
@@ -64,7 +64,8 @@ export class Netfilter {
     return true;
   }
 
-  /** Takes all rules away, as `iptables --flush` with `--delete-chain` does. */
+  /** Removes all rules, like `iptables --flush` followed by
+   *  `--delete-chain`. */
   flush(): null {
     const { mode } = this.#table;
     this.commit({ mode, isFull: true, put: [], remove: [] }, 'world');
@@ -72,7 +73,8 @@ export class Netfilter {
     return null;
   }
 
-  /** Applies the rules to a new connection; undefined if it meets none. */
+  /** Applies the rules to a new connection. Returns undefined if none
+   *  matches. */
   decide(packet: Packet): RuleHop | undefined {
     const match = this.#table.match(packet, this.#nodeIP);
     if (match === undefined) return undefined;

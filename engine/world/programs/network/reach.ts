@@ -1,5 +1,5 @@
-// Connections of a container's programs: a name becomes an address, and the
-// machine's network stack takes the packet.
+// Opens outgoing connections for a container's programs: resolves the host
+// name, then passes the packet to the node's network stack.
 // Upstream: the C library's resolver and the kernel's TCP.
 
 import type { Process } from '../../../kernel/process.ts';
@@ -17,20 +17,21 @@ import type { Exchange, Machine } from './resolver.ts';
 
 export interface Reached extends Omit<Delivery, 'outcome'> {
   readonly outcome: Delivery['outcome'] | 'unknown';
-  /** Address that the name stands for. */
+  /** The IP address that the host name resolved to. */
   readonly address: string;
 }
 
 export interface ReachRequest
   extends Omit<Packet, 'source' | 'ip' | 'luck'> {
-  /** Name or address. */
+  /** A host name or IP address. */
   readonly host: string;
-  /** Drawn by the container if absent. */
+  /** The random number for endpoint selection. If omitted, the container draws
+   *  one. */
   readonly luck?: number;
 }
 
-/** Message that lets a Pod of a machine send a request. The machine answers
- *  with what was reached, or with null if nothing of the Pod runs there. */
+/** A message that asks a node to send a request from one of its Pods. The node
+ *  replies with the result, or with null if the Pod is not running there. */
 export interface PodRequest {
   readonly fromPod: Key;
   readonly request: ReachRequest;
@@ -38,11 +39,12 @@ export interface PodRequest {
 
 const TYPES = ['A', 'AAAA'] as const;
 
-/** Matches the names and addresses by which a machine means itself. */
+/** Matches the host names and addresses that refer to the local host. */
 export const LOOPBACK = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|::1)$/;
 
-/** Ends no sooner than the request's time-out if nothing comes back. With
- *  `isPatient` the name is answered only once rules can know of it. */
+/** Sends a request from a container. If there is no response, it waits out the
+ *  full timeout. With `isPatient`, name resolution waits until kube-proxy has
+ *  had time to install the Service's rules. */
 export function* reach(
   machine: Machine,
   container: Container,
@@ -65,14 +67,15 @@ export function* reach(
     if (addresses.length === 0) {
       return { outcome: 'unknown', address: '', hops };
     }
-    // Name servers shuffle their answers, and clients take the first.
+    // Pick at random, because DNS servers shuffle their answers and clients use
+    // the first.
     ip = addresses[random.integer(0, addresses.length - 1)]!;
   }
   const { port, timeoutMs, luck = random.next() } = request;
   const packet: Packet = defined({ ...request, source: podIP, ip, luck });
   const end = clock.now() + timeoutMs;
   hops.push({ hop: 'sends', node, pod, ip, port });
-  // Containers of one Pod share their loopback, which no rule is about.
+  // A Pod's containers share one loopback interface, which bypasses all rules.
   const delivery = yield* isOwn
     ? stack.sockets.accept(stack.sockets.at(podIP), packet)
     : stack.receive(packet);
@@ -82,10 +85,10 @@ export function* reach(
   return { ...after(hops, delivery), address: ip };
 }
 
-/** Asks for both kinds of address, as getaddrinfo does, and takes IPv4's. Time
- *  stands still between a scenario's commands, where a person would need a
- *  second to type the next one; so a patient program waits until kube-proxy has
- *  had its time for the Service's last change. */
+/** Queries both A and AAAA, as getaddrinfo does, and uses the IPv4 addresses.
+ *  No simulated time passes between a scenario's commands, whereas a person
+ *  needs a second to type the next one. With `isPatient`, it therefore waits
+ *  until kube-proxy has had time to apply the Service's last change. */
 function* resolve(
   machine: Machine,
   container: Container,

@@ -1,8 +1,8 @@
-// Finds addresses by their names for a container's programs: in its /etc/hosts,
-// and then at the name servers that its /etc/resolv.conf names.
-// Upstream: glibc, resolv/res_query.c and res_send.c. Different: what a program
-// writes into these files changes nothing, and each server gets the whole
-// time-out.
+// Resolves host names for a container's programs, using first its /etc/hosts
+// and then the DNS servers in its /etc/resolv.conf.
+// Upstream: glibc, resolv/res_query.c and res_send.c. Different: a program's
+// own edits to these files have no effect, and each server gets the full
+// timeout.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isApiError } from '../../../machinery/api/errors.ts';
@@ -25,28 +25,28 @@ import type { NetworkStack } from './stack.ts';
 export interface Machine {
   readonly network: Network;
   readonly stack: NetworkStack;
-  /** True if questions travel as packets to the cluster's DNS Pods. */
+  /** True if DNS queries are sent as packets to the cluster's DNS Pods. */
   readonly hasDnsPods: boolean;
 }
 
-/** Wish of a program; resolv.conf gives what it leaves out. */
+/** A program's DNS lookup request. Omitted options come from resolv.conf. */
 export interface Inquiry {
   readonly name: string;
-  /** Types that are asked for at once. */
+  /** The record types to query together. */
   readonly types: readonly RecordType[];
   readonly server?: string | undefined;
   readonly timeoutMs?: Millis | undefined;
   readonly attempts?: number | undefined;
 }
 
-/** Packet to a name server, and what came of it. */
+/** One query sent to a DNS server, and its outcome. */
 export interface Exchange extends Response {
-  /** Complete name that was asked for. */
+  /** The fully qualified name that was queried. */
   readonly name: string;
   readonly server: string;
-  /** Replies come with 'ok' alone. */
+  /** There are replies only if this is 'ok'. */
   readonly outcome: 'ok' | 'refused' | 'timeout';
-  /** Way of the packet; none if the cluster has no DNS Pods. */
+  /** The packet's network path. Empty if the cluster has no DNS Pods. */
   readonly hops: readonly NetworkHop[];
 }
 
@@ -59,14 +59,14 @@ const OPTIONS = {
 
 const NOTHING: Response = { replies: [], settlesInMs: 0 };
 
-/** Gives the lines of the container's /etc/hosts that the kubelet has written:
- *  an address and its names each. */
+/** Parses the /etc/hosts that the kubelet wrote for the container. Each entry
+ *  is an address followed by its names. */
 export function hostsOf(spec: TaskSpec): readonly (readonly string[])[] {
   return (textOf(spec, '/etc/hosts')?.split('\n') ?? [])
     .filter((line) => /^\d/.test(line)).map((line) => line.split(/\s+/));
 }
 
-/** Finds the address that the container's own /etc/hosts has for a name. */
+/** Looks up a host name in the container's /etc/hosts. */
 export function addressInHosts(
   spec: TaskSpec,
   host: string,
@@ -74,7 +74,8 @@ export function addressInHosts(
   return hostsOf(spec).find((line) => line.includes(host, 1))?.[0];
 }
 
-/** Gives each exchange in order; only the last can have an answer. */
+/** Resolves a name, and returns every query made, in order. Only the last one
+ *  can have an answer. */
 export function* lookUp(
   machine: Machine,
   container: Container,
@@ -105,8 +106,8 @@ export function* lookUp(
     }
     exchanges.push(...own);
     if (own.some(hasAnswer) || own.every(isRefused)) break;
-    // Silence ends the search list, but the name as it was given is still
-    // tried. So a dead server costs a program twice the time-outs.
+    // If no server responds, skip the rest of the search list but still try the
+    // name as given. A dead server therefore costs twice the timeouts.
     if (!isAsGiven && own.every(({ outcome }) => outcome !== 'ok')) {
       isSearching = false;
     }
@@ -115,8 +116,8 @@ export function* lookUp(
 }
 
 // #region search
-/** Gives the complete names that a name may stand for, in the order in which
- *  they are asked for. */
+/** Expands a name with the search list into the fully qualified names to query,
+ *  in order. */
 function namesToTry(name: string, conf: ResolvConf): readonly string[] {
   if (name.endsWith('.')) return [withoutDot(name)];
   const searched = conf.searches.map((domain) => `${name}.${domain}`);
@@ -158,7 +159,7 @@ function* send(
   if (delivery.outcome === 'refused') {
     return { ...sent, ...NOTHING, outcome: 'refused' };
   }
-  // Programs that are no name servers take the packet and say nothing.
+  // A program that is not a DNS server accepts the packet but never replies.
   if (delivery.data !== undefined && clock.now() <= end) {
     return { ...sent, ...delivery.data as Response, outcome: 'ok' };
   }
@@ -166,8 +167,8 @@ function* send(
   return { ...sent, ...NOTHING, outcome: 'timeout' };
 }
 
-/** Asks for all names in one message. No other server than the cluster's own
- *  answers where there are no DNS Pods. */
+/** Resolves names in a cluster without DNS Pods, sending all candidates in one
+ *  message. Only the cluster DNS address answers in this mode. */
 function* askBuiltIn(
   { network }: Machine,
   servers: readonly string[],
@@ -203,8 +204,8 @@ function optionOf({ options }: ResolvConf, name: keyof typeof OPTIONS): number {
   return Math.min(Math.max(value, min), max);
 }
 
-/** Gives a file that the kubelet has written for this container; undefined if
- *  it has the one that most containers have. */
+/** Returns the contents of a file that the kubelet wrote for this container, or
+ *  undefined if the container uses the default. */
 function textOf({ mounts }: TaskSpec, path: string): string | undefined {
   return mounts.find(({ containerPath }) => containerPath === path)
     ?.files?.[''];

@@ -1,5 +1,5 @@
-// Checks a change of rules before the kernel takes it, because a learner's
-// realm can send anything.
+// Validates a kube-proxy rule update before netfilter applies it, because
+// learner code can send anything.
 // Upstream: the parsers of iptables-restore and nft.
 
 import { PROXY_MODES } from '../../../machinery/packets/rules.ts';
@@ -8,13 +8,14 @@ import type { RuleChange, ServiceRules, Target }
 
 type Check = (value: unknown) => boolean;
 
-/** Length of a namespace, a slash and a Pod's name, the longest text here. */
+/** The longest valid string: a namespace, a slash and a Pod name. */
 const TEXT_MAX = 317;
 const PORT_MAX = 65_535;
-/** Longest affinity that the API server takes: a day. */
+/** The longest session affinity that the API server accepts, one day. */
 const AFFINITY_SECONDS_MAX = 86_400;
 
-/** Takes printable ASCII alone, so that no text of rules gets a forged line. */
+/** Accepts only printable ASCII, so that a value cannot inject lines into the
+ *  printed rules. */
 const text: Check = (value) => typeof value === 'string'
   && value.length <= TEXT_MAX && !/[^ -~]/.test(value);
 const upTo = (most: number): Check => (value) => typeof value === 'number'
@@ -24,11 +25,13 @@ const oneOf = (...values: readonly unknown[]): Check => (value) =>
   values.includes(value);
 const optional = (check: Check): Check => (value) =>
   value === undefined || check(value);
-/** Looks at the holes of a list too, which `every` would skip. */
+/** Uses findIndex to also check the holes of a sparse array, which `every`
+ *  skips. */
 const listOf = (check: Check): Check => (value) =>
   Array.isArray(value) && value.findIndex((each) => !check(each)) < 0;
 
-/** Refuses fields that are not listed, too: the journal keeps what passes. */
+/** Checks an object's fields. Unknown fields are rejected, because accepted
+ *  values are stored in the run's journal. */
 function record<T>(fields: Readonly<Record<keyof T, Check>>): Check {
   const checks = Object.entries<Check>(fields);
   return (value) => typeof value === 'object' && value !== null

@@ -1,5 +1,6 @@
-// Sockets of a machine: which container answers at a Pod's address and port.
-// Upstream: the kernel's sockets. Different: a probe's port need not be
+// A node's listening sockets, which determine the container that answers at a
+// Pod's IP and port.
+// Upstream: the kernel's sockets. Different: a probe's port does not have to be
 // declared.
 
 import type { Process } from '../../../kernel/process.ts';
@@ -17,7 +18,8 @@ import type { Container } from '../container.ts';
 
 export interface SocketHost {
   containers(): Iterable<Container>;
-  /** Tells whether a scenario lets the container fail a probe of this kind. */
+  /** Returns whether the scenario makes the container fail probes of this
+   *  kind. */
   fails(container: Container, probe: string | undefined): boolean;
 }
 
@@ -34,7 +36,7 @@ export class Sockets {
     this.#host = host;
   }
 
-  /** Gives the containers that share an address, also those that have ended. */
+  /** Returns the containers that share an IP address, including exited ones. */
   at(ip: string): readonly Container[] {
     const found: Container[] = [];
     for (const container of this.#host.containers()) {
@@ -43,12 +45,13 @@ export class Sockets {
     return found;
   }
 
-  /** Answers the node's own kubelet, which meets no rule on its way. */
+  /** Handles a connection from the node's own kubelet, which bypasses all
+   *  rules. */
   connect(request: ConnectRequest): ConnectResult | Process<ConnectResult> {
     const sharing = this.at(request.ip);
     const found = listenerAmong(sharing, request);
-    // Sandboxes without a program refuse; an address that nobody has any more
-    // does not answer at all.
+    // A sandbox with no listener refuses the connection. An unassigned address
+    // times out.
     if (found === undefined) {
       return { outcome: sharing.length > 0 ? 'refused' : 'timeout' };
     }
@@ -56,7 +59,8 @@ export class Sockets {
       ? this.#answerFromFiles(found, request) : this.#answer(found, request);
   }
 
-  /** Hands a packet to whoever listens on its port among `sharing`. */
+  /** Delivers a packet to the container in `sharing` that listens on its
+   *  port. */
   *accept(sharing: readonly Container[], packet: Packet): Process<Delivery> {
     const { ip, port, standing } = packet;
     const found = listenerAmong(sharing, packet);
@@ -80,7 +84,7 @@ export class Sockets {
     const answered = found.servedBy?.ports.includes(port)
       ? yield* this.#served(found, packet) : yield* this.#work(found, packet);
     const { outcome, status, hops } = answered;
-    // Programs that send the request on have hops of their own for its end.
+    // A program that proxies the request reports the outcome in its own hops.
     const end = hops.length > 0 || outcome === 'timeout' ? {}
       : defined({ outcome, status });
     return after([arrives({ pod, container, ...end })], {
@@ -99,7 +103,8 @@ export class Sockets {
     return isWhole ? { ...answer, hops: [] } : { outcome: 'reset', hops: [] };
   }
 
-  /** Asks the component on this machine that does the program's work. */
+  /** Delegates the request to the component on this node that implements the
+   *  container's program. */
   *#served(container: Container, served: Packet): Process<Answered> {
     const { network, clock } = this.#ctx;
     const message: ServedMessage = { served, pod: container.spec.pod };
@@ -140,7 +145,8 @@ export class Sockets {
   }
 }
 
-/** Prefers a container that has this very port to one that takes any. */
+/** Finds the container that listens on a port, preferring an exact match to one
+ *  that accepts any port. */
 function listenerAmong(
   sharing: readonly Container[],
   { port, probe }: Pick<ConnectRequest, 'port' | 'probe'>,

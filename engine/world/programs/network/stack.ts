@@ -1,8 +1,8 @@
-// Network stack of a machine: it applies the rules of Services to a packet, and
-// then hands it to a Pod of its own or to the machine that has the address.
+// A node's network stack. It applies the Service rules to a packet, then
+// delivers it to a local Pod or forwards it to the node that owns the address.
 // Upstream: Linux, with the routes and the bridge of a network plugin such as
-// flannel's host-gw. Different: answers come back the way that the packet went,
-// whatever the routes say.
+// flannel's host-gw. Different: replies retrace the request's path, regardless
+// of the routes.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isApiError } from '../../../machinery/api/errors.ts';
@@ -24,13 +24,13 @@ import { Sockets } from './sockets.ts';
 import type { SocketHost } from './sockets.ts';
 
 export type StackContext = ServerContext & Recording & {
-  /** Number of this machine, from 1. */
+  /** This node's number, starting at 1. */
   readonly nodeIndex?: number;
 };
 
 export class NetworkStack {
   readonly node: string;
-  /** Address of the machine itself. */
+  /** The node's own IP address. */
   readonly ip: string;
   readonly netfilter: Netfilter;
   readonly sockets: Sockets;
@@ -55,14 +55,14 @@ export class NetworkStack {
       atOnce(this.#firewall.replace(filters as readonly PodFilter[])));
   }
 
-  /** Lets other machines reach a Pod of this one. They have no route to an
-   *  address outside of the cluster's range, which a plugin may give. */
+  /** Makes a local Pod reachable from other nodes. They get no route if the
+   *  network plugin assigned an IP outside the cluster's Pod range. */
   attach(podIP: string): void {
     if (isPodAddress(podIP)) this.#receiveAt(routeTo(podIP));
   }
 
   // #region receive
-  /** Takes a packet from a Pod of this machine, or from the network. */
+  /** Handles a packet from a local Pod or from the network. */
   *receive(packet: Packet): Process<Delivery> {
     const mapped = packet.ip === this.ip && packet.standing === undefined
       ? toHostPort(this.#host.containers(), packet) : undefined;
@@ -80,7 +80,8 @@ export class NetworkStack {
   }
   // #endregion receive
 
-  /** Connects from within a Pod, or the machine for '': no rule is asked. */
+  /** Connects from inside a Pod, or to the node itself if `packet.ip` is ''. No
+   *  rules are applied. */
   dial(packet: Packet): Process<Delivery> {
     const ip = packet.ip || this.ip;
     return this.sockets.accept(this.sockets.at(ip), { ...packet, ip });
@@ -91,14 +92,16 @@ export class NetworkStack {
     this.#routes.add(route);
     this.#ctx.network.listen(route, (message) => {
       const { packet } = message as PacketMessage;
-      // Addresses that a rule has put in are not looked up again.
+      // Packets already translated to a Pod IP do not go through the rules
+      // again.
       return packet.ip === this.ip && packet.standing === undefined
         ? this.receive(packet) : this.#route(packet, false);
     });
   }
 
-  /** Routes a packet that no rule has changed. One of a standing connection
-   *  goes where the connection's first one was sent. */
+  /** Routes a packet that no rule has translated. A packet on an established
+   *  connection goes to the same destination as the connection's first
+   *  packet. */
   *#pass(packet: Packet): Process<Delivery> {
     const { standing } = packet;
     if (standing === undefined) return yield* this.#route(packet, false);
@@ -123,7 +126,8 @@ export class NetworkStack {
       return yield* this.sockets.accept(sharing, packet);
     }
     if (this.#routes.has(routeTo(ip))) {
-      // Containers close their connections when they end, and clients hear it.
+      // An exiting container closes its connections, so existing clients see a
+      // close rather than a timeout.
       return packet.standing === undefined ? this.#lost([], packet, 'no pod')
         : yield* this.sockets.accept([], packet);
     }

@@ -1,5 +1,6 @@
-// Arrays of bash. Each item is a variable of its own, 'a[0]', and the first one
-// is also 'a'. Upstream: bash, array.c. Simpler: no keys but numbers.
+// Bash arrays. Each element is stored as a separate variable, such as 'a[0]',
+// and the first is also stored as 'a'.
+// Upstream: bash, array.c. Simpler: no associative arrays.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Streams } from '../program.ts';
@@ -9,7 +10,7 @@ import { SyntaxProblem } from './expansion.ts';
 import type { Shell } from './shell.ts';
 import type { Assignment } from './tree.ts';
 
-/** Items by their number. */
+/** Returns an array's elements as [index, value] pairs. */
 function numbered(shell: Shell, name: string): readonly [number, string][] {
   return [...shell.variables].flatMap(([key, value]) => {
     const isItem = key.startsWith(`${name}[`);
@@ -23,7 +24,7 @@ function subscripted(name: string): readonly [string, string] | undefined {
   return at < 0 ? undefined : [name.slice(0, at), name.slice(at + 1, -1)];
 }
 
-/** Lists what '@' and 'a[@]' stand for; undefined for a single value. */
+/** Expands '@' or 'a[@]' to a list. Returns undefined for a scalar. */
 export function itemsOf(
   shell: Shell,
   name: string,
@@ -37,7 +38,8 @@ export function itemsOf(
   return items.length === 0 && only !== undefined ? [only] : items;
 }
 
-/** Finds the variable's own name: 'a[2]' for 'a[i+1]'. */
+/** Evaluates a subscript to get the stored variable's name, such as 'a[2]' for
+ *  'a[i+1]'. */
 export function ownName(shell: Shell, name: string): string {
   const [array, subscript = ''] = subscripted(name) ?? [];
   if (array === undefined) return name;
@@ -48,7 +50,7 @@ export function ownName(shell: Shell, name: string): string {
   return index === 0 && length === 0 ? array : `${array}[${index}]`;
 }
 
-/** Option of a shell that understands what bash has and busybox has not. */
+/** The shell option that enables bash features that busybox lacks. */
 export const BASH = 'bash';
 
 /** Expands an assignment to the variables that it sets. */

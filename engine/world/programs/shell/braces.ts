@@ -1,13 +1,15 @@
-// Brace expansion of bash: n{1..3} and {a,b}.txt become several words.
-// Upstream: bash, braces.c. Simpler: braces stand in one piece of text.
+// Bash brace expansion, which turns n{1..3} or {a,b}.txt into several words.
+// Upstream: bash, braces.c. Simpler: both braces must be in the same unquoted
+// literal.
 
 import type { Word } from './tree.ts';
 
 const RANGE = /^(-?\d+|[a-zA-Z])\.\.(-?\d+|[a-zA-Z])(?:\.\.(-?\d+))?$/;
-/** Limits a range; a longer one is left as it is. */
+/** The largest range to expand. A longer one is left as is. */
 const WORDS_MAX = 100_000;
 
-/** Makes a word for each text in its first braces, and so on. */
+/** Expands the first brace expression in a word, then recurses on each
+ *  result. */
 export function withoutBraces(word: Word): readonly Word[] {
   for (const [at, part] of word.entries()) {
     if (part.kind !== 'text' || part.quoted) continue;
@@ -43,7 +45,8 @@ function firstBraces(
   return undefined;
 }
 
-/** Lists 1..3, 01..10 or a..e; undefined for anything else. */
+/** Expands a range such as 1..3, 01..10 or a..e. Returns undefined for anything
+ *  else. */
 function range(text: string): readonly string[] | undefined {
   const [, from = '', to = '', by = '1'] = RANGE.exec(text) ?? [];
   const isLetters = /^[a-zA-Z]$/.test(from);

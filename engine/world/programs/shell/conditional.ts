@@ -1,4 +1,5 @@
-// [[ … ]] of bash: words are not split, and what stands behind == is a pattern.
+// Bash's [[ … ]] conditional, in which words are not split and the right side
+// of == is a pattern.
 // Upstream: bash, execute_cmd.c (execute_cond_node). Simpler: no parentheses.
 
 import type { Process } from '../../../kernel/process.ts';

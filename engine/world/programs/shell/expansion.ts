@@ -1,4 +1,5 @@
-// What begins with a dollar or a backquote: $x, ${x:-y}, $(…), $((…)).
+// Parses shell expansions that start with a dollar sign or backquote: $x,
+// ${x:-y}, $(…) and $((…)).
 // Upstream: busybox, shell/ash.c (parsesub, parsebackq).
 
 import { wordParts } from './lexer.ts';
@@ -11,7 +12,7 @@ export class SyntaxProblem extends Error {
 const NAME = /^[A-Za-z_][A-Za-z0-9_]*/;
 const SPECIAL = /^[?$!#@*0-9-]/;
 const OPERATOR = /^(:[-+=?]|[-+=?]|##?|%%?|\/\/?|:|\^\^?|,,?)/;
-/** Matches the number behind an array's name: ${a[1]}, ${a[@]}. */
+/** Matches the subscript after an array name, as in ${a[1]} or ${a[@]}. */
 const SUBSCRIPT = /^\[[^\]]+\]/;
 
 interface Found {
@@ -34,7 +35,7 @@ export function expansionAt(
   if (text.startsWith('((', at + 1)) {
     const { inside, end } = enclosed(text, at + 3, ')');
     const word = wordParts(inside, 0, '').parts;
-    // The second closing parenthesis.
+    // Skip the second closing parenthesis.
     return { part: { kind: 'arithmetic', word }, end: end + 1 };
   }
   if (text[at + 1] === '(') {
@@ -54,7 +55,7 @@ export function expansionAt(
   return { part: { kind: 'variable', name, quoted }, end };
 }
 
-/** The text up to the bracket that closes the one before `from`. */
+/** Returns the text from `from` up to the matching closing bracket. */
 function enclosed(
   text: string,
   from: number,

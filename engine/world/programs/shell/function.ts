@@ -1,4 +1,4 @@
-// Calls a function of a script. Upstream: busybox, shell/ash.c (evalfun).
+// Calls a shell function. Upstream: busybox, shell/ash.c (evalfun).
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Streams } from '../program.ts';
@@ -7,12 +7,13 @@ import { ReturnRequest } from './jumps.ts';
 import type { Shell } from './shell.ts';
 import type { Node } from './tree.ts';
 
-/** Deeper recursion ends the shell, as a full stack ends a real one. */
+/** The maximum call depth. Beyond it, the shell crashes, like a real one on
+ *  stack overflow. */
 const CALLS_MAX = 200;
 const CRASHED = 139;
 
-/** Runs a function with its own arguments; variables that it declares `local`
- *  end with it. */
+/** Runs a function with its own positional arguments, and restores any `local`
+ *  variables afterward. */
 export function* callFunction(
   shell: Shell,
   body: Node,

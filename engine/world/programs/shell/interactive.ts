@@ -1,6 +1,7 @@
-// Shell that runs each command as soon as somebody has typed all of it.
-// Upstream: busybox, shell/ash.c (cmdloop). Simpler: no history, no job
-// control, and a trap lasts for its own line.
+// An interactive shell, which runs each command as soon as the user has entered
+// all of it.
+// Upstream: busybox, shell/ash.c (cmdloop). Simpler: no history or job control,
+// and a trap lasts only for the line that sets it.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Container } from '../container.ts';
@@ -18,22 +19,25 @@ import type { Node } from './tree.ts';
 const MISUSED = 2;
 const INTERRUPTED = 130;
 
-/** Number of commands that were typed into each container. A command's tasks
- *  carry its number, as a process group's do, so that Ctrl-C finds them. */
+/** The number of commands entered in each container. A command's tasks are
+ *  tagged with its number, like a process group ID, so that Ctrl-C can find
+ *  them. */
 const linesTyped = new WeakMap<Container, number>();
 
 export class InteractiveShell {
   readonly #task: Task;
   readonly #streams: Streams;
   readonly #hasTerminal: boolean;
-  /** Shell of the last command, whose variables and folder the next gets. */
+  /** The shell that ran the last command. The next inherits its variables and
+   *  working directory. */
   #shell: Shell;
   /** Lines of a command that is not complete yet. */
   #typed = '';
   #foreground: Task | undefined;
   #isOver = false;
 
-  /** `name` is what the shell was called by: 'sh', '/bin/bash'. */
+  /** `name` is the name that the shell was invoked as, such as 'sh' or
+   *  '/bin/bash'. */
   constructor(
     { task, container, variables, directory }: Place,
     name: string,
@@ -64,8 +68,8 @@ export class InteractiveShell {
     return status;
   }
 
-  /** Ends the command that runs with all its children, as Ctrl-C does, or
-   *  forgets the lines of one that is not complete. */
+  /** Handles Ctrl-C: kills the foreground command and its children, or discards
+   *  an incomplete command. */
   interrupt(): void {
     const foreground = this.#foreground;
     if (foreground === undefined) {
@@ -74,7 +78,7 @@ export class InteractiveShell {
     }
     const group = [...this.#shell.container.tasks]
       .filter(({ askedBy }) => askedBy === foreground.askedBy);
-    // Parents end first, so that none starts its next command.
+    // Kill parents first, so that none of them starts its next command.
     for (const task of group) task.end(INTERRUPTED);
   }
 
@@ -87,8 +91,8 @@ export class InteractiveShell {
     this.#streams.error(this.#typed === '' ? first : '> ');
   }
 
-  /** Takes the command that has been typed; undefined while more has to come,
-   *  and after a syntax error. */
+  /** Parses the input so far. Returns undefined if the command is incomplete or
+   *  has a syntax error. */
   #parsed(isLast: boolean): Node | undefined {
     const text = this.#typed;
     if (!isLast && awaitsLines(text)) return undefined;
@@ -136,7 +140,7 @@ export class InteractiveShell {
     }
   }
 
-  /** Makes a shell for that task which goes on where the last one ended. */
+  /** Creates a shell for `task` that inherits the previous shell's state. */
   #next(task: Task): Shell {
     const last = this.#shell;
     const { container, variables, directory, positional } = last;
@@ -147,7 +151,8 @@ export class InteractiveShell {
   }
 }
 
-/** Tells whether a text ends in a backslash, or within a here-document. */
+/** Returns whether the input is incomplete, because it ends in a backslash or
+ *  inside a here-document. */
 function awaitsLines(text: string): boolean {
   const lines = text.split('\n').map((line) => line.replace(/^\t+/, ''));
   const documents = text.matchAll(/(?<!<)<<-?\s*['"\\]?([A-Za-z_]\w*)/g);

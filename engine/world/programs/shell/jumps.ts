@@ -1,7 +1,7 @@
-// What leaves several nodes of a script at once.
+// The exceptions that implement `break`, `continue` and `return` in the shell.
 // Upstream: busybox, shell/ash.c (evalskip).
 
-/** `break` and `continue` on their way to their loop. */
+/** Thrown by `break` and `continue`, and caught by the enclosing loop. */
 export class LoopJump {
   readonly isBreak: boolean;
 
@@ -10,7 +10,7 @@ export class LoopJump {
   }
 }
 
-/** `return` on its way to the end of its function. */
+/** Thrown by `return`, and caught by the enclosing function call. */
 export class ReturnRequest {
   readonly status: number;
 

@@ -1,24 +1,25 @@
-// Gives time to the rounds of a loop whose commands take none: a container that
-// spins must not stop the world's clock.
-// Upstream: nothing; there each command takes a little time.
+// Charges simulated time for each iteration of a shell loop whose commands take
+// none, so that a busy loop cannot freeze the simulation's clock.
+// Upstream: no equivalent, because real commands always take some time.
 
 import type { Millis } from '../../../machinery/api/meta.ts';
 import type { Streams } from '../program.ts';
 import type { Shell } from './shell.ts';
 
 const ROUND_MS: Millis = 1;
-/** Length of each round of a loop that has done nothing for long, so that the
- *  world has few of them to play. */
+/** The duration of each iteration once a loop has had no effect for a long
+ *  time, which leaves fewer iterations to simulate. */
 const IDLE_ROUND_MS: Millis = 1_000;
-/** Number of rounds without effect that are quick in any case. */
+/** How many iterations with no output or file changes always run at full
+ *  speed. */
 const IDLE_ROUNDS_MAX = 1_000;
-/** Number of rounds without effect that are quick if they reckon, as in many
- *  loops that come to an end. */
+/** How many such iterations run at full speed if they keep changing variables,
+ *  as many finite loops do. */
 const SILENT_ROUNDS_MAX = 100_000;
 
 export class LoopPace {
   readonly #shell: Shell;
-  /** Streams for the loop's commands. What is written to them is noticed. */
+  /** The streams for the loop's commands, wrapped to detect output. */
   readonly streams: Streams;
   #hasWritten = false;
   #changes = 0;
@@ -40,7 +41,8 @@ export class LoopPace {
     };
   }
 
-  /** Gives the length of the round that has just ended. */
+  /** Returns how much simulated time to charge for the iteration that just
+   *  finished. */
   afterRound(): Millis {
     const { fileChanges } = this.#shell.container;
     const isSilent = !this.#hasWritten && fileChanges === this.#changes;
@@ -54,7 +56,7 @@ export class LoopPace {
     return isReckoning ? ROUND_MS : IDLE_ROUND_MS;
   }
 
-  /** Tells whether a variable has changed since this was last asked. */
+  /** Returns whether any variable has changed since the last call. */
   #hasReckoned(): boolean {
     const before = this.#variables;
     this.#variables = [...this.#shell.variables.values()].join('\n');

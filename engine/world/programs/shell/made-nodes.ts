@@ -1,16 +1,17 @@
-// Nodes that the shell's parser makes of more than one word, or of less.
-// Upstream: bash, make_cmd.c. Different: what only bash has becomes commands
-// and loops of a smaller shell.
+// Constructors for syntax tree nodes that the shell parser synthesizes, such as
+// assignments and declarations.
+// Upstream: bash, make_cmd.c. Different: bash-only syntax is desugared into the
+// commands and loops of a simpler shell.
 
 import type { Assignment, Node, Simple, Word } from './tree.ts';
 
 const ASSIGNMENT = /^([A-Za-z_]\w*(?:\[[^\]=]*\])?)(\+?)=/;
-/** "$@" */
+/** The parsed form of "$@". */
 export const ALL_ARGUMENTS: Word = [
   { kind: 'variable', name: '@', quoted: true },
 ];
 
-/** Commands of bash that make variables. */
+/** The bash builtins that declare variables. */
 export const DECLARE = ['declare', 'typeset'];
 
 export function plain(text: string): Word {
@@ -23,12 +24,14 @@ function simple(...words: readonly string[]): Simple {
   };
 }
 
-/** Makes a command of an expression, which succeeds if it is not 0. */
+/** Builds the command for `(( text ))`, which succeeds if the result is not
+ *  0. */
 export function calculation(text: string): Node {
   return simple('((', text);
 }
 
-/** Assigns once the names are declared. Its status is not that of `$(…)`. */
+/** Builds a node that declares variables and then assigns them. A failing
+ *  `$(…)` in an assignment does not affect its exit status. */
 export function declaration(
   declare: Simple,
   assignments: readonly Assignment[],

@@ -1,5 +1,5 @@
-// Runs what is neither a function nor a command of the shell: a script by its
-// path, or a program that only the image knows.
+// Runs a command that is neither a shell function nor a builtin: a script given
+// by path, or a program specific to the image.
 // Upstream: busybox, shell/ash.c (shellexec).
 
 import type { Process } from '../../../kernel/process.ts';

@@ -1,4 +1,5 @@
-// The shell's patterns: *, ? and [a-z], in file names, `case` and ${x%…}.
+// Shell glob patterns (*, ? and [a-z]), as used in file names, `case` and
+// ${x%…}.
 // Upstream: fnmatch and glob of the C library.
 
 import { normal } from '../files.ts';
@@ -6,7 +7,7 @@ import type { FileTree } from '../files.ts';
 
 const PLAIN = /[.+^${}()|\\/]/;
 
-/** Text that stands for itself in a pattern. */
+/** Escapes a string so that it matches literally in a pattern. */
 export function literal(text: string): string {
   return text.replace(/[*?[\]\\]/g, '\\$&');
 }
@@ -15,7 +16,8 @@ export function isPattern(text: string): boolean {
   return /(^|[^\\])([*?]|\[.*\])/.test(text);
 }
 
-/** The source of a regular expression that matches the same. */
+/** Translates a glob pattern into the source of an equivalent regular
+ *  expression. */
 export function patternSource(pattern: string, any = '[^]'): string {
   let source = '';
   for (let i = 0; i < pattern.length; i += 1) {
@@ -38,7 +40,7 @@ export function patternSource(pattern: string, any = '[^]'): string {
   return source;
 }
 
-/** Character classes of POSIX: [[:digit:]]. */
+/** The POSIX character classes, such as [[:digit:]]. */
 export const CLASSES: Readonly<Record<string, string>> = {
   alnum: 'a-zA-Z0-9', alpha: 'a-zA-Z', blank: ' \\t', digit: '0-9',
   lower: 'a-z', punct: '!-\\/:-@\\[-`{-~', space: ' \\t\\n\\r\\f\\v',
@@ -49,7 +51,8 @@ export function matchesPattern(text: string, pattern: string): boolean {
   return compiled(`^${patternSource(pattern)}$`).test(text);
 }
 
-/** A pattern that cannot be meant, as [z-a], matches nothing. */
+/** Compiles a regular expression. An invalid one, such as [z-a], matches
+ *  nothing. */
 export function compiled(source: string, flags = ''): RegExp {
   try {
     return new RegExp(source, flags);
@@ -58,7 +61,8 @@ export function compiled(source: string, flags = ''): RegExp {
   }
 }
 
-/** The paths that match, in order; none if no file does. */
+/** Expands a glob to the matching paths, in sorted order. The list may be
+ *  empty. */
 export function filesMatching(
   files: FileTree,
   directory: string,

@@ -1,4 +1,4 @@
-// Where a command reads from and writes to. Upstream: busybox, shell/ash.c
+// Shell input and output redirection. Upstream: busybox, shell/ash.c
 // (openredirect).
 
 import type { Process } from '../../../kernel/process.ts';
@@ -9,8 +9,8 @@ import { Pipe } from '../pipe.ts';
 import type { Shell } from './shell.ts';
 import type { Redirect } from './tree.ts';
 
-/** Streams after a command's redirections. Prints an error and returns
- *  undefined if a file cannot be opened. */
+/** Applies a command's redirections and returns the resulting streams. Prints
+ *  an error and returns undefined if a file cannot be opened. */
 export function* redirected(
   shell: Shell,
   redirects: readonly Redirect[],
@@ -52,8 +52,8 @@ export function* redirected(
   return result;
 }
 
-/** A text that `exec` or a hook writes to /proc/1/fd/1 goes to the container's
- *  log. */
+/** Returns a writer for the container's log, which is where output that `exec`
+ *  or a hook sends to /proc/1/fd/1 goes. */
 function toContainer(
   { container }: Shell,
   target: string,
@@ -93,7 +93,7 @@ function fromFile(
     try {
       files.write(path, text, true);
     } catch (error) {
-      // A full disk is found when something is written.
+      // A full disk is detected on write, not when the file is opened.
       if (!(error instanceof FileProblem)) throw error;
       streams.error(`sh: write error: ${error.message}\n`);
       shell.couldNotWrite = true;
