@@ -1,5 +1,5 @@
-// Engines beside the runner's own, a process each, so that a verdict takes
-// all cores of the machine.
+// A pool of worker processes, each with its own simulation engine, so that
+// grading uses all CPU cores.
 
 import { fork } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
@@ -17,13 +17,14 @@ export class Engines {
   readonly #processes: readonly ChildProcess[];
   readonly #engines: readonly RemoteEngine[];
 
-  /** `count` with the runner's own; by default one a core. */
+  /** `count` includes the main process, and defaults to one per core. */
   constructor(count = availableParallelism()) {
     this.#processes = Array.from({ length: count - 1 }, startedProcess);
     this.#engines = this.#processes.map(engineIn);
   }
 
-  /** Who else plays a program of this exercise; for JudgeOptions. */
+  /** Returns a function, for JudgeOptions, that gives the workers that can run
+   *  a program's trials for this exercise. */
   for(exercise: string): (program: Program) => readonly TrialHost[] {
     return (program) => this.#engines
       .map((engine) => engine.open({ exercise, program }));
@@ -42,7 +43,7 @@ function startedProcess(): ChildProcess {
   });
 }
 
-/** Where Node keeps what it has stripped and compiled once. */
+/** Returns the environment that shares Node's compile cache with a child. */
 export function compileCache(): NodeJS.ProcessEnv {
   const folder = module.getCompileCacheDir?.();
   return folder === undefined ? {} : { NODE_COMPILE_CACHE: folder };

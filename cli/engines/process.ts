@@ -1,5 +1,5 @@
-// What runs in an engine process of the runner: it plays trials that the
-// runner gives it, each learner's component in a child of its own.
+// The entry point of a worker process. It runs the trials that the CLI sends
+// it, with each learner component in its own child process.
 
 import type { Exercise } from '../../grader/exercise/exercise.ts';
 import { LocalTrialHost } from '../../grader/judge/trial-host.ts';
@@ -12,11 +12,11 @@ import { topOf } from '../course/own-exercises.ts';
 import { ChildSandboxes } from '../sandbox/child-sandbox.ts';
 
 const sandboxes = new ChildSandboxes();
-/** Exercises that were read, by the whole text of their files. */
+/** Loaded exercises, keyed by the full contents of their files. */
 const known = new Map<string, Exercise>();
 
-/** Reads an exercise. It is the same object as before unless somebody has
- *  changed the files, because the runs of our solution are kept by it. */
+/** Loads an exercise. Returns the same object while its files are unchanged,
+ *  because that object is the cache key for the reference solution's runs. */
 async function exerciseIn(top: string, folder: string): Promise<Exercise> {
   const read = await readExercise(top, folder);
   const text = JSON.stringify([read.spec, [...read.files]]);
@@ -38,5 +38,5 @@ serveTrials({
     { sandboxes, hop });
 });
 
-// The runner is gone, and with this process go its children.
+// Exit when the CLI is gone. This also ends this process's children.
 process.on('disconnect', () => process.exit());

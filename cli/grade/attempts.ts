@@ -1,6 +1,6 @@
-// Brightspace packs a folder for each attempt, and somebody who has tried twice
-// has two:  123-456 - Ada Lovelace - Mar 1, 2026 1020 AM/keep-one.ts
-// They are one learner's, as several files of one name are.
+// Merges a learner's multiple attempts. A Brightspace download has one folder
+// per attempt, such as:
+//   123-456 - Ada Lovelace - Mar 1, 2026 1020 AM/keep-one.ts
 
 import type { Folder } from './folder.ts';
 import type { Found, Look } from './found.ts';
@@ -11,13 +11,14 @@ import { timeIn } from './sent-files.ts';
 
 export interface Attempt {
   readonly folder: Folder;
-  /** Time as the system writes it; undefined for any other folder. */
+  /** The timestamp in the folder's name, or undefined if it is not an
+   *  attempt. */
   readonly when?: string;
 }
 
 const ATTEMPT = /^(?<learner>\d+-\d+ - .+?) - (?<when>[^-]*\d{4}[^-]*)$/;
 
-/** Groups folders by the learner whose they are. */
+/** Groups attempt folders by learner. */
 export function attemptsIn(
   folders: Iterable<readonly [string, Folder]>,
 ): ReadonlyMap<string, readonly Attempt[]> {
@@ -30,8 +31,8 @@ export function attemptsIn(
   return all;
 }
 
-/** Joins all attempts of a learner. Of two answers to one exercise the later
- *  counts, and an attempt without any takes nothing away. */
+/** Merges a learner's attempts. The latest answer to each exercise is used, and
+ *  an attempt that lacks an exercise does not remove an earlier answer. */
 export function inAttempts(
   attempts: readonly Attempt[], look: Look,
 ): HandedIn {

@@ -1,35 +1,36 @@
-// Decides which of several answers to one exercise counts, and explains that.
+// Chooses among a learner's answers to one exercise, and explains the choice.
 
 export interface Choosable {
   readonly savedAt?: number;
-  /** True for a starter that nobody has changed. */
+  /** Whether the file is the unchanged starter code. */
   readonly isStarter?: boolean;
 }
 
 export interface Named extends Choosable {
   readonly name: string;
-  /** Function that an answer has to export, and that this one lacks. */
+  /** The name of the required export, if this answer lacks it. */
   readonly lacks?: string | undefined;
 }
 
-/** Clones and course systems write all files of somebody within a moment, and
- *  then the times say nothing. */
+/** Files saved within this interval count as equally new, because a git clone
+ *  or an LMS writes all of a learner's files at about the same time. */
 const MOMENT_MS = 60_000;
 
-/** Tells whether `one` was saved later, and not just in the same moment. */
+/** Whether `one` was saved at least a minute later than `other`. */
 export function isNewer(one: Choosable, other: Choosable): boolean {
   return (one.savedAt ?? 0) - (other.savedAt ?? 0) >= MOMENT_MS;
 }
 
-/** Sorts the answer that counts to the front: all others before an unchanged
- *  starter, and of these the newer one. */
+/** Sorts the best answer first: edited files before unchanged starters, then
+ *  newer before older. */
 export function byWorth(a: Choosable, b: Choosable): number {
   return Number(a.isStarter === true) - Number(b.isStarter === true)
     || Number(isNewer(b, a)) - Number(isNewer(a, b));
 }
 
-/** 'b.ts counts as the newest, not a.ts'. `wanted` is the name that the first
- *  should have; `otherwise` says what decides where the times do not. */
+/** Explains a choice, such as 'b.ts counts as the newest, not a.ts'. `wanted`
+ *  is the file name that `first` should have had, and `otherwise` is the reason
+ *  to give when the timestamps did not decide. */
 export function choiceNote(
   first: Named, others: readonly Named[],
   { wanted, otherwise = '' }: { wanted?: string; otherwise?: string } = {},

@@ -1,5 +1,5 @@
-// Which file of a folder is the one that an exercise asks for, whatever became
-// of its name. Of several one counts, and a note says so.
+// Finds the file in a folder that answers an exercise, even if it was renamed.
+// If there are several, one is chosen and a note explains why.
 
 import type { Place } from '../course/course.ts';
 import { choiceNote, isNewer } from './choice.ts';
@@ -14,7 +14,7 @@ import type { Found, Look } from './found.ts';
 import { isAnswerTo, isStarter } from './own-words.ts';
 import { programIn, TEXTS } from './written.ts';
 
-/** How many folders may be in the exercise's own. */
+/** How many levels of subfolders to search in an exercise's folder. */
 const DEPTH_MAX = 2;
 
 export function codeIn(
@@ -33,12 +33,13 @@ export function codeIn(
 }
 
 interface Candidate extends Claimant, Choosable {
-  /** Way in which its name was made from the exercise's, if it was. */
+  /** How the file's name derives from the expected name, if it does. */
   readonly copy: CopyName | undefined;
   readonly lacks: string | undefined;
 }
 
-/** Tells whether a folder has a program with the name that is asked for. */
+/** Whether a folder has a source file named `wanted`, or a copy of that
+ *  name. */
 export function hasNamed(
   { files }: Folder, wanted: string, look: Look,
 ): boolean {
@@ -46,7 +47,7 @@ export function hasNamed(
     copyOf(name, wanted, look)?.isProgram === true);
 }
 
-/** Chooses the file that counts of those that are for an exercise. */
+/** Chooses the file to grade among the candidates for an exercise. */
 export function chosen(
   claimants: readonly Claimant[], place: Place, look: Look,
 ): Found {
@@ -62,7 +63,8 @@ export function chosen(
         ? undefined : spec.entry,
     };
   });
-  // Notes are called keep-one.txt, too; and a download can break off.
+  // Prefer source files to notes such as keep-one.txt, and nonempty files to
+  // interrupted downloads.
   const programs = preferred(all, ({ name, copy }) =>
     copy?.isProgram ?? isProgram(name));
   const [first, ...others] = inOrder(preferred(programs,
@@ -89,7 +91,7 @@ function preferred<T>(
   return some.length > 0 ? some : all;
 }
 
-/** Sorts the file that counts to the front. */
+/** Sorts the candidates so that the file to grade comes first. */
 function inOrder(
   all: readonly Candidate[], wanted: string,
 ): readonly Candidate[] {
@@ -108,8 +110,8 @@ function inOrder(
   });
 }
 
-/** Where it is known which exercise a folder is for, its only program is the
- *  one, whatever it is called. */
+/** In a folder known to be for this exercise, returns its only source file,
+ *  whatever its name. */
 export function onlyProgram(
   { files }: Folder, { spec: { file: wanted } }: Place, look: Look,
 ): Found | undefined {
@@ -125,8 +127,8 @@ export function onlyProgram(
     : { ...found, note: `${name} counts as ${wanted}` };
 }
 
-/** The only text with a program in it. What a repository says of itself may
- *  quote one. */
+/** Returns the code from the only text file that contains a program. READMEs
+ *  are skipped, because they may quote one. */
 function onlyWritten(
   files: ReadonlyMap<string, SavedFile>, wanted: string,
 ): Found | undefined {

@@ -1,5 +1,5 @@
-// Joins protobuf, OpenAPI and streams to the server. What needs a library is
-// loaded by the first request for it, and so does not delay the server's start.
+// Adds protobuf, OpenAPI and streaming to the server. Code that needs a library
+// is loaded on first use, so that it does not slow down startup.
 
 import type { IncomingMessage } from 'node:http';
 import { parseUrl, requestInfo } from '../../../engine/entry/client.ts';
@@ -9,9 +9,9 @@ import { followLog } from './streams/log.ts';
 import { proxyRoute } from './streams/proxy.ts';
 
 const PROTOBUF = 'application/vnd.kubernetes.protobuf';
-/** Media ranges that JSON satisfies. */
+/** Matches an Accept header that allows JSON. */
 const TAKES_JSON = /(^|,)\s*(application\/(json|\*)|\*\/\*)/;
-/** Paths of OpenAPI's documents. The engine lists them at /openapi/v3. */
+/** Matches the OpenAPI document paths. The engine serves their index. */
 const OPEN_API = /^\/openapi\/(v2$|v3\/apis?\/)/;
 
 const protobuf = () => import('./protobuf/media.ts');
@@ -20,7 +20,7 @@ export const decode: Required<Plugs>['decode'] = ({ headers }, bytes) => (
   headers['content-type']?.startsWith(PROTOBUF) === true
     ? protobuf().then(({ decodeBody }) => decodeBody(bytes)) : undefined);
 
-/** Clients that take JSON get it, whatever they prefer: it is at hand. */
+/** Uses protobuf only if the client does not accept JSON, which is cheaper. */
 export const encoder: Required<Plugs>['encoder'] = (request) => {
   const { accept = '' } = request.headers;
   if (!accept.includes(PROTOBUF) || TAKES_JSON.test(accept)) return undefined;

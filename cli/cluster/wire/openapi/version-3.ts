@@ -1,5 +1,5 @@
-// Makes the document of a group's version. kubectl reads from its operations
-// whether the server checks fields, and which kinds of patch it takes.
+// Builds the OpenAPI v3 document for one group version. kubectl reads its
+// operations to detect server-side field validation and supported patch types.
 // Upstream: apiserver/pkg/endpoints/installer.go and kube-openapi's builder3.
 
 import { kindName } from '../protobuf/messages.ts';
@@ -10,9 +10,9 @@ import type {
   Content, Document, Operation, Parameter, Schema,
 } from './schema.ts';
 
-/** Row of discovery's APIResourceList. */
+/** One resource in discovery's APIResourceList. */
 interface Row extends Partial<KindName> {
-  /** Plural, with the subresource: 'pods/status'. */
+  /** The plural name with any subresource, such as 'pods/status'. */
   readonly name: string;
   readonly namespaced: boolean;
   readonly kind: string;
@@ -29,7 +29,7 @@ const CHOOSING = 'continue fieldSelector labelSelector limit resourceVersion '
   + 'resourceVersionMatch timeoutSeconds';
 const DELETING = 'dryRun gracePeriodSeconds orphanDependents propagationPolicy';
 
-/** Method, the word in the operation's id, and the query of each verb. */
+/** For each verb: its HTTP method, operationId prefix and query parameters. */
 const VERBS: Readonly<Record<string, readonly [string, string, string]>> = {
   create: ['post', 'create', WRITING],
   delete: ['delete', 'delete', DELETING],
@@ -47,7 +47,8 @@ const NUMBER = /^limit|Seconds$/;
 /** Subresources that are streams or text, and so have no schema. */
 const STREAMS = /^pods\/(attach|exec|log|portforward)$/;
 
-/** Completes the engine's document, which has what `explain` needs alone. */
+/** Expands the engine's minimal document, which only serves `kubectl
+ *  explain`. */
 export function version3(given: Document, list: ResourceList): Document {
   const { groupVersion, resources } = list;
   const components = new Components(given.components.schemas);

@@ -1,5 +1,5 @@
-// Kubernetes' protobuf encoding: four magic bytes, then an envelope that names
-// the kind and holds its message. A watch sends events with their length first.
+// Kubernetes' protobuf encoding: four magic bytes, then an envelope with the
+// kind and its message. Each watch event is prefixed with its length.
 // Upstream: apimachinery/pkg/runtime/serializer/protobuf.
 
 import assert from 'node:assert/strict';
@@ -12,7 +12,7 @@ import type { Message } from './messages.ts';
 
 const MAGIC = Buffer.from('k8s\0');
 
-/** Kinds of meta/v1 that every group has as its own. */
+/** The meta/v1 kinds that are registered in every API group. */
 const SHARED = new Set([
   'APIGroup', 'APIGroupList', 'APIResourceList', 'APIVersions',
   'DeleteOptions', 'Status',
@@ -42,7 +42,7 @@ interface Envelope {
   readonly raw: Uint8Array;
 }
 
-/** Reads an object. Throws an Error that says what is wrong with the bytes. */
+/** Decodes an object. Throws a descriptive Error if the bytes are invalid. */
 export function decodeObject(bytes: Buffer): object {
   if (!bytes.subarray(0, MAGIC.length).equals(MAGIC)) {
     throw new Error('provided data does not appear to be a protobuf message, '
@@ -62,8 +62,8 @@ export function decodeObject(bytes: Buffer): object {
   return { kind, apiVersion, ...toJson(message, struct, decoded) as object };
 }
 
-/** Writes an object or a list; undefined for a kind that has no message, such
- *  as a custom resource or a Table. */
+/** Encodes an object or a list. Returns undefined if its kind has no protobuf
+ *  message, as with a custom resource or a Table. */
 export function encodeObject(object: object): Buffer | undefined {
   const { apiVersion = 'v1', kind = '', items } = object as {
     readonly apiVersion?: string;
@@ -83,7 +83,7 @@ export function encodeObject(object: object): Buffer | undefined {
     .encode({ typeMeta: { apiVersion, kind }, raw }).finish()]);
 }
 
-/** Writes one event of a watch. Its object has to have a message. */
+/** Encodes one watch event. The object's kind must have a protobuf message. */
 export function encodeEvent(
   { type, object }: { readonly type: string; readonly object: object },
 ): Buffer {

@@ -1,4 +1,5 @@
-// Turns a decoded message into the JSON that Go would write for it, and back.
+// Converts between a decoded protobuf message and the JSON that Go writes for
+// it.
 
 import type { Struct } from '../../../../engine/entry/wire.ts';
 import { FORMS } from './forms.ts';
@@ -35,7 +36,8 @@ function valueOf({ field, message, struct }: Slot, one: unknown): unknown {
   return field.long ? Number(one) : one;
 }
 
-/** Makes what the message's `encode` takes, which reads bytes from Base64. */
+/** Converts JSON to the input of protobufjs's `encode`, which accepts bytes as
+ *  base64. */
 export function fromJson(
   message: Message,
   struct: Struct | undefined,
@@ -55,7 +57,7 @@ export function fromJson(
   return fields;
 }
 
-/** Changes a field's one value, or each in its list or map. */
+/** Maps over a field's single value, or over each value in its list or map. */
 function eachOf(
   { field }: Slot,
   value: unknown,

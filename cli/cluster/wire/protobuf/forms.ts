@@ -1,12 +1,13 @@
-// Messages that JSON writes otherwise than field by field, such as a Time as a
-// text. Upstream: the MarshalJSON and UnmarshalJSON of these types.
+// Protobuf messages with a special JSON form, such as a Time, which is a
+// string.
+// Upstream: the MarshalJSON and UnmarshalJSON of these types.
 
 import { formatDuration, parseDuration } from '../../../../engine/index.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** Turns a message's fields, each in its JSON form already, into the value that
- *  stands for them, and back. */
+/** Converts between a message's fields, each already in JSON form, and the
+ *  single JSON value that represents the message. */
 export interface Form {
   toValue(fields: Fields): unknown;
   toFields(value: unknown): Fields;
@@ -14,7 +15,8 @@ export interface Form {
 
 const NANOS_PER_MS = 1_000_000;
 
-/** Go's zero time is an empty message, and absent in JSON. */
+/** Returns the form of a timestamp with this many fractional digits. Go's zero
+ *  time is an empty message, and is omitted from JSON. */
 function time(digits: 0 | 6): Form {
   return {
     toValue({ seconds, nanos = 0 }) {
@@ -33,7 +35,7 @@ function time(digits: 0 | 6): Form {
   };
 }
 
-/** Makes the form of a message whose one field holds JSON text as bytes. */
+/** Returns the form of a message whose only field holds JSON text as bytes. */
 function embedded(name: string): Form {
   return {
     toValue(fields) {
@@ -50,7 +52,8 @@ const LIST: Form = {
   toFields: (items) => ({ items }),
 };
 
-/** One schema, or a list in the field `many`. */
+/** Returns the form of a message with one schema, or a list of them in
+ *  `many`. */
 function schemaOr(many: string): Form {
   return {
     toValue: (fields) => fields[many] ?? fields['schema'],
@@ -58,7 +61,7 @@ function schemaOr(many: string): Form {
   };
 }
 
-/** Forms by the name of their message. */
+/** The special JSON forms, by message name. */
 export const FORMS: ReadonlyMap<string, Form> = new Map<string, Form>([
   ['Time', time(0)],
   ['MicroTime', time(6)],

@@ -1,6 +1,6 @@
-// Says how a message's fields stand in JSON. A .proto file has their numbers
-// and types. What Go's struct tags say besides comes from the engine's structs:
-// a field's name in JSON, whether its zero is written, and what is inlined.
+// Maps a protobuf message's fields to JSON. The .proto file gives their numbers
+// and types. The engine's structs supply what Go's struct tags would: the JSON
+// name, whether a zero value is written, and which fields are inlined.
 
 import type protobuf from 'protobufjs';
 import { structOf } from '../../../../engine/entry/wire.ts';
@@ -10,15 +10,15 @@ import type { Message } from './messages.ts';
 
 export interface Slot {
   readonly field: protobuf.Field;
-  /** Name in JSON; undefined if the message's own fields stand in its place. */
+  /** The JSON name, or undefined if the field is inlined into its parent. */
   readonly name: string | undefined;
-  /** Go writes every field that is no pointer, but JSON leaves most zeros
-   *  out. */
+  /** Whether a zero value appears in JSON. Go's protobuf encoding includes
+   *  every non-pointer field, but its JSON omits most zeros. */
   readonly keepsZero: boolean;
   readonly message: Message | undefined;
-  /** Field of the engine's struct, if that has it. */
+  /** The matching field of the engine's struct, if there is one. */
   readonly own?: Field | undefined;
-  /** Struct of the field's values, if the engine has one. */
+  /** The engine's struct for the field's values, if there is one. */
   readonly struct: Struct | undefined;
 }
 
@@ -36,8 +36,8 @@ export function layoutOf(
   return layout;
 }
 
-/** Names in JSON of fields that no struct of the engine has, where they are not
- *  those in the message. */
+/** JSON names that differ from the protobuf name, for fields that are in none
+ *  of the engine's structs. */
 const RENAMED = new Map([['uID', 'uid']]);
 
 function isInlined({ fieldsArray }: Message, { fields }: Struct): boolean {
@@ -58,7 +58,8 @@ function slotOf(field: protobuf.Field, outer: Struct | undefined): Slot {
   };
 }
 
-/** Finds `x-kubernetes-list-type` by `xKubernetesListType`, too. */
+/** Finds a struct field, ignoring case and punctuation, so that
+ *  `xKubernetesListType` matches `x-kubernetes-list-type`. */
 function fieldLike({ fields, list }: Struct, name: string): Field | undefined {
   const letters = (text: string): string =>
     text.replace(/\W/g, '').toLowerCase();

@@ -1,4 +1,4 @@
-// Protobuf as the body of a request or of an answer.
+// Content negotiation for protobuf request and response bodies.
 // Upstream: apiserver/pkg/endpoints/handlers/negotiation.
 
 import type { ApiRequest } from '../../../../engine/entry/client.ts';
@@ -18,8 +18,9 @@ export function decodeBody(bytes: Buffer): Decoded {
   }
 }
 
-/** Gives no encoder for what has no message, so that the engine refuses the
- *  request: Tables, and custom resources but for their metadata. */
+/** Returns a protobuf encoder for the Accept header. Returns undefined for
+ *  Tables and for custom resources (except metadata-only requests), which have
+ *  no protobuf form, so that the engine rejects the request. */
 export function encoderFor(
   accept: string,
   about: ApiRequest | undefined,

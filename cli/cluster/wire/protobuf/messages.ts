@@ -1,5 +1,5 @@
-// Messages of the .proto files in ../proto/. Each file is parsed when the
-// first of its messages is needed.
+// Loads protobuf message types from the files in ../proto/. Each file is parsed
+// when one of its messages is first needed.
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,14 +12,14 @@ const FOLDER = join(ROOT, 'cli', 'cluster', 'wire', 'proto');
 export const META = 'k8s.io.apimachinery.pkg.apis.meta.v1';
 export const RUNTIME = 'k8s.io.apimachinery.pkg.runtime';
 
-/** Packages that do not lie in k8s.io/api, by their group. */
+/** The packages outside k8s.io/api, by API group. */
 const ELSEWHERE = new Map([
   ['meta.k8s.io', 'k8s.io.apimachinery.pkg.apis.meta'],
   ['metrics.k8s.io', 'k8s.io.metrics.pkg.apis.metrics'],
   ['apiextensions.k8s.io',
     'k8s.io.apiextensions-apiserver.pkg.apis.apiextensions'],
 ]);
-/** Groups of k8s.io/api whose name is more than their folder's. */
+/** The k8s.io/api directory of each group whose name differs from it. */
 const LONG_NAMES = new Map([
   ['', 'core'], ['rbac.authorization.k8s.io', 'rbac'],
   ...['authentication', 'authorization', 'coordination', 'discovery', 'events',
@@ -29,7 +29,7 @@ const LONG_NAMES = new Map([
 
 const files = new Set(readdirSync(FOLDER));
 const root = new protobuf.Root();
-/** Packages by the name of the file that was parsed for them. */
+/** The package name of each file that has been parsed. */
 const packages = new Map<string, string>();
 
 function load(file: string): string {
@@ -46,7 +46,7 @@ function load(file: string): string {
   return parsed.package!;
 }
 
-/** Finds a message by its file, without the ending, and its name. */
+/** Finds a message by name in a file, given without its .proto extension. */
 export function messageIn(file: string, name: string): Message | undefined {
   if (!files.has(`${file}.proto`)) return undefined;
   const { nested = {} } = root.lookup(`.${load(file)}`) as protobuf.Namespace;
@@ -65,12 +65,12 @@ export function kindName(apiVersion: string, kind: string): KindName {
   return { group, version, kind };
 }
 
-/** Finds the message of a kind; undefined for a custom resource. */
+/** Returns a kind's protobuf message, or undefined for a custom resource. */
 export function messageOf(name: KindName): Message | undefined {
   return messageIn(fileOf(name), name.kind);
 }
 
-/** Tells whether the kinds of a group's version have messages. */
+/** Whether there are protobuf messages for this group version. */
 export function hasMessages(name: Omit<KindName, 'kind'>): boolean {
   return files.has(`${fileOf(name)}.proto`);
 }
@@ -81,7 +81,7 @@ function fileOf({ group, version }: Omit<KindName, 'kind'>): string {
   return `${folder}.${version}`;
 }
 
-/** Gives the message of a field's values; undefined for a scalar. */
+/** Returns the message type of a field, or undefined for a scalar. */
 export function messageAt(field: protobuf.Field): Message | undefined {
   return (field.resolve().resolvedType ?? undefined) as Message | undefined;
 }

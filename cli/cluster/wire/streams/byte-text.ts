@@ -1,6 +1,6 @@
-// Bytes as the text that pipes and files of containers hold, and back without
-// loss. UTF-8 is read as what it says. Any other byte becomes one of 128
-// characters for private use, and so do the bytes of these characters.
+// Converts losslessly between bytes and the strings that simulated pipes and
+// files hold. Valid UTF-8 is decoded normally. Any other byte is escaped as one
+// of 128 private-use characters, as are the bytes of those characters.
 
 import { isUtf8 } from 'node:buffer';
 
@@ -33,18 +33,18 @@ export function bytesOf(text: string): Buffer {
   const bytes = Buffer.alloc(Buffer.byteLength(text));
   let end = 0;
   text.split(ESCAPES).forEach((part, index) => {
-    // Latin-1 keeps the low byte of each character, which is the escaped one.
+    // Latin-1 writes each character's low byte, which is the escaped byte.
     end += bytes.write(part, end, index % 2 === 0 ? 'utf8' : 'latin1');
   });
   return bytes.subarray(0, end);
 }
 
-/** Counts the bytes of the character that begins with this one. */
+/** Returns the length of the UTF-8 sequence that starts with this byte. */
 function lengthOf(first: number): number {
   return first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : first >= 0xc0 ? 2 : 1;
 }
 
-/** Reads a stream whose pieces may end within a character. */
+/** Decodes a stream whose chunks may end in the middle of a character. */
 export class TextReader {
   #rest: Buffer = Buffer.alloc(0);
 

@@ -1,6 +1,6 @@
-// Streams of exec and attach over the two protocols that carry them. In a
-// WebSocket each message begins with the number of its channel. In SPDY the
-// client opens a stream for each, with its name in a header.
+// Carries the exec and attach streams over WebSocket or SPDY. Each WebSocket
+// message starts with its channel number. With SPDY, the client opens one
+// stream per channel and names it in a header.
 // Upstream: k8s.io/streaming/pkg/httpstream.
 
 import { PassThrough } from 'node:stream';
@@ -10,12 +10,12 @@ import type { Channels, CommandOptions } from './remote-command.ts';
 import { SpdyConnection } from './spdy.ts';
 
 const NUMBERS = { stdin: 0, stdout: 1, stderr: 2, error: 3 } as const;
-/** Channel of version 5 on which a client names one that it has closed. */
+/** The channel on which a v5 client reports that it closed another channel. */
 const CLOSE = 255;
-/** Output that may wait for a client. Programs in containers cannot be held
- *  back, so a client that takes none of it loses its connection. */
+/** The most output to buffer for a client. Simulated programs have no
+ *  backpressure, so a client that falls this far behind is disconnected. */
 const WAITING_BYTES_MAX = 256 * 1024 * 1024;
-/** Time for a client to open its streams, and to leave after the Status. */
+/** How long a client has to open its streams, and to disconnect at the end. */
 const PATIENCE_MS = 30_000;
 
 export function webSocketChannels(
@@ -32,7 +32,7 @@ export function webSocketChannels(
     if (message[0] === NUMBERS.stdin) stdin.write(message.subarray(1));
     if (message[0] === CLOSE && message[1] === NUMBERS.stdin) stdin.end();
   });
-  // Clients learn from an empty message that the channels are ready.
+  // An empty message tells the client that the channels are ready.
   send(NUMBERS[stdout ? 'stdout' : stderr ? 'stderr' : 'error'], Buffer.of());
   return {
     stdin,
@@ -45,8 +45,8 @@ export function webSocketChannels(
   };
 }
 
-/** Resolves once the client has opened all streams that it asked for; with
- *  undefined if it leaves before. */
+/** Resolves once the client has opened all the streams it requested, or with
+ *  undefined if it disconnects first. */
 export async function spdyChannels(
   socket: Duplex,
   options: CommandOptions,

@@ -1,13 +1,13 @@
-// Standard input that a client sends. It outlasts each program that reads it,
-// so that a shell gets its next line after a pipeline. At a terminal, Ctrl-D
-// ends it for the program that reads at that moment, and the next reads on.
+// The stdin that a client sends. It outlives each program that reads it, so
+// that a shell gets its next line after a pipeline. On a terminal, Ctrl-D is
+// end-of-file for the current reader only, and the next one keeps reading.
 
 import { Pipe } from '../../../../engine/entry/wire.ts';
 import type { Process, Task } from '../../../../engine/entry/wire.ts';
 
 export class ClientInput extends Pipe {
-  /** Pipes for what was typed between two Ctrl-D, oldest first. Only the last
-   *  is open. */
+  /** One pipe per stretch of input between Ctrl-Ds, oldest first. Only the last
+   *  one is open. */
   readonly #pipes = [new Pipe()];
   readonly #isTerminal: boolean;
 

@@ -1,10 +1,11 @@
-// Treats keys as a terminal's driver does: it echoes them, lets a line be
-// edited, and hands it on at Enter. Upstream: Linux's n_tty in canonical mode.
-// Different: keys that send escape sequences, such as arrows, are dropped.
+// A terminal line discipline: echoes keys, supports line editing, and delivers
+// the line on Enter.
+// Upstream: Linux's n_tty in canonical mode. Different: keys that send escape
+// sequences, such as arrows, are dropped.
 
 import type { Input } from './session.ts';
 
-/** One key: an escape sequence, Enter in any spelling, or a character. */
+/** Matches one key: an escape sequence, CRLF, or a single character. */
 // eslint-disable-next-line no-control-regex
 const KEY = /\x1b(?:\[[\d;]*|O)?[^]|\r\n|[^]/gu;
 

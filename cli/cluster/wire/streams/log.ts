@@ -1,6 +1,6 @@
-// `kubectl logs -f`: asks the engine for a container's next lines again and
-// again, and hands them on as they come. The engine's own HTTP door would
-// answer once the container has ended.
+// Serves `kubectl logs -f` by long-polling the engine for a container's next
+// lines and streaming them. The engine's own HTTP endpoint would respond only
+// after the container exits.
 // Upstream: pkg/registry/core/pod/rest/log.go.
 
 import type { ServerResponse } from 'node:http';
@@ -15,8 +15,8 @@ import { bytesOf } from './byte-text.ts';
 import { messageOf, podAsker } from './pod.ts';
 import type { AskPod } from './pod.ts';
 
-/** Time for which one request waits for new lines. It is shorter than the
- *  minute after which the server gives a request up. */
+/** How long one poll waits for new lines. It must be below the server's
+ *  one-minute request timeout. */
 const WAIT_MS = 30_000;
 
 export async function followLog(
@@ -38,8 +38,8 @@ export async function followLog(
   await pipeline(linesFrom(ask, options, first), response);
 }
 
-/** Yields the text of `first` and all that follows it, until the container has
- *  ended. Pieces may be empty, so that a reader who has left can end it. */
+/** Yields the log from `first` on, until the container exits. It also yields
+ *  empty chunks, so that the loop can stop when the client has disconnected. */
 export async function* linesFrom(
   ask: AskPod,
   options: LogOptions,
@@ -53,7 +53,7 @@ export async function* linesFrom(
     if (part.isOver || left <= 0) return;
     const next = await ask<LogOutcome>('log',
       { ...options, from: part.next, waitMs: WAIT_MS }).catch(() => undefined);
-    // Logs end with their Pod or their node, as upstream's streams do.
+    // As upstream, the log stream just ends when its Pod or node is gone.
     if (next === undefined) return;
     part = next;
   }

@@ -1,15 +1,15 @@
-// Requests to the subresources of one Pod.
+// Sends requests to the exec, log and portforward subresources of one Pod.
 
 import type { ApiRequest, Millis } from '../../../../engine/entry/client.ts';
 import { MASTERS } from '../../access/secrets.ts';
 import type { Sender } from '../../access/sender.ts';
 
-/** Identity with which the server goes on once a client's roles have let it in.
- *  So attach needs no right to exec, and a stream outlasts its token. */
+/** The identity that the server uses after it has authorized the client. This
+ *  way attach needs no exec permission, and a stream outlives its token. */
 export const SERVER = { user: 'system:apiserver', groups: [MASTERS] };
 
-/** Sends a body to a subresource. Rejects with the engine's refusal, of which
- *  `responseTo` makes an answer. `timeoutMs` counts in the cluster's time. */
+/** Sends a body to a Pod subresource. Rejects with the engine's error, which
+ *  `responseTo` can turn into a response. `timeoutMs` is in cluster time. */
 export type AskPod = <T>(
   subresource: 'exec' | 'log' | 'portforward',
   body: object,
@@ -31,7 +31,7 @@ export function podAsker(
   };
 }
 
-/** Gives the sentence of a refusal. */
+/** Returns an error's message. */
 export function messageOf(error: unknown): string {
   return String((error as { readonly message?: unknown }).message);
 }

@@ -1,5 +1,6 @@
-// pods/portforward: the two protocols in which clients bring connections to
-// ports inside a Pod. Upstream: the kubelet's streaming/portforward.
+// The two protocols of pods/portforward, which connect clients to a Pod's
+// ports.
+// Upstream: the kubelet's streaming/portforward.
 
 import { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
@@ -8,12 +9,12 @@ import { SpdyConnection } from './spdy.ts';
 import { checkedPort } from './tunnel.ts';
 import type { Tunnel } from './tunnel.ts';
 
-/** One byte numbers the channels, and each port has two. */
+/** A channel number is one byte, and each port uses two channels. */
 const PORTS_MAX = 127;
 const WAITING_BYTES_MAX = 1 << 20;
 
-/** Serves kubectl's protocol: two streams for each connection, with the same
- *  `requestid`, of which the one for errors comes first. */
+/** Serves kubectl's protocol. Each connection has an error stream and then a
+ *  data stream, with the same `requestid`. */
 export function forwardBySpdy(tunnel: Tunnel, socket: Duplex): Promise<void> {
   const errors = new Map<string, Duplex>();
   return new SpdyConnection(socket, (stream, headers) => {
@@ -27,8 +28,8 @@ export function forwardBySpdy(tunnel: Tunnel, socket: Duplex): Promise<void> {
   }).serve();
 }
 
-/** Serves the protocol of client libraries: one connection to each port, with a
- *  channel for data and one for errors, both of which begin with the port. */
+/** Serves the protocol that client libraries use: one connection per port, with
+ *  a data and an error channel that both start with the port number. */
 export async function forwardByChannels(
   tunnel: Tunnel,
   socket: WebSocket,
@@ -56,7 +57,7 @@ export async function forwardByChannels(
   socket.close(1_000);
 }
 
-/** Reads the ports that a request of a client library names. */
+/** Parses the `ports` query parameter that client libraries send. */
 export function portsOf(
   query: ReadonlyMap<string, readonly string[]>,
 ): readonly number[] {

@@ -1,8 +1,8 @@
-// pods/proxy and services/proxy: one request to a Pod by way of the API server,
-// which `kubectl proxy` and `kubectl get --raw` lead to.
+// pods/proxy and services/proxy, which forward one request to a Pod through the
+// API server, as used by `kubectl proxy` and `kubectl get --raw`.
 // Upstream: ResourceLocation of pkg/registry/core/{pod,service}. Different: the
-// request reaches the Pod as those of port-forward do, and links in an answer
-// are not rewritten.
+// request reaches the Pod through port-forward, and links in the response are
+// not rewritten.
 
 import type { IncomingMessage } from 'node:http';
 import type { HttpRequest } from '../../../../engine/entry/client.ts';
@@ -23,7 +23,7 @@ interface Target {
   readonly port: number;
 }
 
-/** Reads an object as the server itself; rejects with the engine's Status. */
+/** Gets an object with the server's identity. Rejects with the error Status. */
 type Get = <T>(path: string) => Promise<T>;
 
 export function proxyRoute(request: IncomingMessage): Route | undefined {
@@ -32,7 +32,7 @@ export function proxyRoute(request: IncomingMessage): Route | undefined {
   if (root === undefined) return undefined;
   return async (response, sender) => {
     const method = request.resume().method!.replace('HEAD', 'GET');
-    // Roles come first in the engine, so its 404 means that they allow it.
+    // The engine authorizes first, so a 404 means that RBAC allows the request.
     const answer = await sender.http(
       { method: method as HttpRequest['method'], path: root });
     if (answer.code !== 404) return writeAnswer(response, answer);

@@ -1,6 +1,6 @@
-// pods/exec and pods/attach, whatever protocol carries their streams.
-// Upstream: the kubelet's streaming/remotecommand. Different: attach can type
-// into a shell alone; of other programs it shows what they print.
+// Implements pods/exec and pods/attach, independent of the stream protocol.
+// Upstream: the kubelet's streaming/remotecommand. Different: attach sends
+// input only to a shell; for other programs it just shows their output.
 
 import type { Readable } from 'node:stream';
 import { ENDLESS_MS } from '../../../../engine/entry/wire.ts';
@@ -15,7 +15,7 @@ import { Session } from './session.ts';
 import type { Input, Step } from './session.ts';
 
 export interface CommandOptions {
-  /** Program and arguments; undefined for attach. */
+  /** The program and its arguments, or undefined for attach. */
   readonly command: readonly string[] | undefined;
   readonly container: string;
   readonly stdin: boolean;
@@ -24,18 +24,18 @@ export interface CommandOptions {
   readonly tty: boolean;
 }
 
-/** Streams of one client. */
+/** The stdin, stdout, stderr and status streams of one client. */
 export interface Channels {
   readonly stdin: Readable;
   write(stream: 'stdout' | 'stderr', bytes: Buffer): void;
-  /** Sends the Status that says how the command ended, and closes all. */
+  /** Sends the Status with the command's result, and closes all streams. */
   end(status: object): void;
   /** Resolves when the connection is closed, by either end. */
   readonly closed: Promise<unknown>;
 }
 
-/** Input of one command. Pipes and disks of containers lie in this process's
- *  memory. */
+/** The input limit for one command, because containers' pipes and disks are
+ *  stored in this process's memory. */
 const INPUT_BYTES_MAX = 64 * 1024 * 1024;
 
 export function commandOptionsOf(
@@ -63,7 +63,7 @@ export class RemoteCommand {
   readonly #options: CommandOptions;
   readonly #session: Session;
   #channels: Channels | undefined;
-  /** False if there is only output to be followed. */
+  /** False if there is nothing to run, and the client only follows the log. */
   #isRun = true;
   #isFeeding = false;
   #isOver = false;
@@ -79,7 +79,7 @@ export class RemoteCommand {
     });
   }
 
-  /** Rejects with the engine's refusal unless the container runs. */
+  /** Rejects with the engine's error unless the container is running. */
   async prepare(): Promise<void> {
     const { exitCode } = await this.#take('look');
     this.#isRun = exitCode === 0
@@ -90,7 +90,7 @@ export class RemoteCommand {
     this.#channels = channels;
     void channels.closed.then(() => {
       this.#hasLeft = true;
-      // Programs without a terminal run on, as they do upstream.
+      // As upstream, a program without a terminal keeps running.
       this.#hand(this.#options.tty ? 'hangUp' : 'end');
     });
     try {
@@ -113,8 +113,8 @@ export class RemoteCommand {
     const { exitCode } = await this.#take('run');
     if (command === undefined) return 0;
     if (!this.#session.isMissing) return exitCode;
-    // Runtimes have their own words for a missing program; a plain exec gets
-    // them, and runs nothing either.
+    // The program is missing. Repeat it as a plain exec, which runs nothing
+    // either, to get the container runtime's own error message.
     const told = await this.#exec(command);
     this.#channels!.write('stderr', bytesOf(told.stderr));
     return told.exitCode;
@@ -158,7 +158,7 @@ export class RemoteCommand {
   #hand(input: Input): void {
     if (!this.#isRun) return;
     this.#session.inputs.push(input);
-    // Failures also end the step that runs the command, which tells them.
+    // Ignore errors here: they also fail the `run` step, which reports them.
     if (!this.#isFeeding) this.#feed().catch(() => {});
   }
 

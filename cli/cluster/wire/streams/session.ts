@@ -1,9 +1,9 @@
-// Runs a command in a container on a client's streams.
+// Runs a command in a container, connected to a client's streams.
 //
-// The engine's exec is one request and one reply. So the request names a
-// session by a token, as a runtime's streaming server does upstream, and the
-// streams go by that session: output at once, and input with further execs,
-// since a program may be woken only within a turn of its machine.
+// The engine's exec is a single request and reply, so the request refers to a
+// session by a token, like a runtime's streaming server upstream. Output goes
+// straight to the session. Input needs further execs, because a program can
+// only be woken during a kernel turn of its own machine.
 
 import { randomUUID } from 'node:crypto';
 import { busybox, execute, InteractiveShell }
@@ -14,20 +14,22 @@ import type {
 import { ClientInput } from './client-input.ts';
 import { tar } from './tar.ts';
 
-/** Text, the end of the input, Ctrl-C, or the client's leaving. */
+/** Client input: text, end-of-file, Ctrl-C, or a disconnect. */
 export type Input = { readonly text: string } | 'end' | 'interrupt' | 'hangUp';
 
-/** Steps of a session, each of which is one exec. `look` ends with 0 if there
- *  is something to run, `run` as that does, and `feed` hands over the input. */
+/** The steps of a session, each a separate exec. `look` exits with 0 if there
+ *  is something to run, `run` runs it and returns its exit code, and `feed`
+ *  delivers pending input. */
 export type Step = 'look' | 'run' | 'feed';
 
 export interface SessionOptions extends Pick<Streams, 'out' | 'error'> {
-  /** Program and arguments; undefined to attach to the container's own. */
+  /** The program and its arguments, or undefined to attach to the main
+   *  process. */
   readonly command: readonly string[] | undefined;
   readonly hasTerminal: boolean;
 }
 
-/** Name of the program that takes steps. No file can have it. */
+/** The name of the internal program that runs steps. No file can have it. */
 const STEPPER = '\0session';
 const SHELL = /^(\/(usr\/)?bin\/)?(a|ba)?sh( -[il]+| --login)*$/;
 const NOT_FOUND = 127;
@@ -35,7 +37,7 @@ const NOT_FOUND = 127;
 const sessions = new Map<string, Session>();
 
 export class Session {
-  /** Input that waits for the next step. */
+  /** Input waiting for the next `feed` step. */
   readonly inputs: Input[] = [];
   /** True if the image has no such program, so that nothing has run. */
   isMissing = false;
@@ -51,7 +53,7 @@ export class Session {
     sessions.set(this.#token, this);
   }
 
-  /** Gives the command with which an exec takes that step. */
+  /** Returns the exec command line that performs this step. */
   commandFor(step: Step): readonly string[] {
     return [STEPPER, step, this.#token];
   }
@@ -63,7 +65,7 @@ export class Session {
   take(step: string, place: Place): number | Process<number> {
     if (step === 'run') return this.#run(place);
     if (step === 'look') return this.#look(place);
-    // Ending first keeps this step out of what a `ps` in the input prints.
+    // Exit first, so that a `ps` in the input does not list this step.
     place.task.end(0);
     if (place.container === this.#place?.container) this.#feed();
     return 0;
@@ -80,7 +82,7 @@ export class Session {
     const { container, task } = place;
     const { command, hasTerminal, out, error } = this.#options;
     const line = command ?? [container.first.title];
-    // Output of the container's own shell belongs into its log, too.
+    // The output of the container's main shell also goes to its log.
     const isLogged = command === undefined;
     const streams: Streams = {
       stdin: this.#stdin,
@@ -129,13 +131,14 @@ function added(name: string): Command | undefined {
   return /^((\/usr)?\/bin\/)?tar$/.test(name) ? tar : undefined;
 }
 
-/** Commands of the images in a served cluster: busybox's, tar, and the one that
- *  takes a session's steps. */
+/** The commands available in a served cluster's containers: busybox, tar, and
+ *  the internal program that runs session steps. */
 export const COMMANDS: Commands = (name, own) => {
   const command = name === STEPPER ? takeStep
     : added(name) ?? busybox(name, own);
   return command && ((place, line, streams) => {
-    // Shells ask their container's host for what is no applet.
+    // Let shells find tar too: they ask the container's host for any command
+    // that is not a busybox applet.
     place.container.host.commandFor ??= added;
     return command(place, line, streams);
   });

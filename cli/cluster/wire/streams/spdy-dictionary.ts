@@ -1,5 +1,4 @@
-// Dictionary with which both ends of a SPDY/3 connection begin to compress
-// their headers: 1,423 bytes that the protocol lays down.
+// The 1,423-byte zlib dictionary that SPDY/3 specifies for header compression.
 
 export const DICTIONARY = Buffer.from(`
 AAAAB29wdGlvbnMAAAAEaGVhZAAAAARwb3N0AAAAA3B1dAAAAAZkZWxldGUAAAAFdHJhY2UAAAAG

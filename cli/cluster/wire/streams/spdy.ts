@@ -1,6 +1,6 @@
-// Server's end of SPDY/3.1, as far as client-go uses it: the client opens
-// streams with headers, and both ends send data on them. kubectl speaks it
-// inside a WebSocket for port-forward, and older clients on the bare socket.
+// The server side of the SPDY/3.1 subset that client-go uses: the client opens
+// streams with headers, and both sides send data on them. kubectl tunnels it
+// through a WebSocket for port-forward, and older clients use it directly.
 // Upstream: moby/spdystream, which has no flow control either.
 
 import { Duplex } from 'node:stream';
@@ -9,18 +9,18 @@ import type { Deflate, Inflate } from 'node:zlib';
 import { DICTIONARY } from './spdy-dictionary.ts';
 
 const HEAD_BYTES = 8;
-/** First two bytes of a control frame: its mark, and version 3. */
+/** The first two bytes of a control frame: the control bit and version 3. */
 const CONTROL = 0x8003;
 const [SYN_STREAM, SYN_REPLY, RST_STREAM, PING, GOAWAY] = [1, 2, 3, 6, 7];
 const FIN = 1;
-/** Bytes of a SYN_STREAM before its headers: two ids and a priority. */
+/** The size of a SYN_STREAM before its headers: two IDs and a priority. */
 const SYN_BYTES = 10;
-/** Limits for what a client may make the server hold. */
+/** Limits on the memory that one client can make the server use. */
 const CONTROL_BYTES_MAX = 4_096;
 const STREAMS_MAX = 2_000;
 const DATA_BYTES_MAX = 1 << 20;
 
-/** Takes a stream of the client's; header names are in lower case. */
+/** Receives each stream that the client opens. Header names are lowercase. */
 export type Accept =
   (stream: Duplex, headers: ReadonlyMap<string, string>) => void;
 
@@ -36,7 +36,7 @@ export class SpdyConnection {
     this.#accept = accept;
   }
 
-  /** Serves until the connection ends. Bytes that are no SPDY end it, too. */
+  /** Serves the connection until it closes or sends invalid SPDY. */
   async serve(): Promise<void> {
     let bytes: Buffer = Buffer.alloc(0);
     try {
@@ -52,7 +52,7 @@ export class SpdyConnection {
         }
       }
     } catch {
-      // Errors cannot be told here: the client has gone, or speaks no SPDY.
+      // There is no way to report this: the client is gone or not using SPDY.
     } finally {
       for (const stream of this.#streams.values()) stream.destroy();
       for (const each of [this.#socket, this.#inflate, this.#deflate]) {
@@ -90,7 +90,7 @@ export class SpdyConnection {
     }
     const headers = headersIn(
       await flushed(this.#inflate, body.subarray(SYN_BYTES)));
-    // Replies have no headers, and say so by a count of 0.
+    // A reply's header block is just a count of 0.
     const none = await flushed(this.#deflate, Buffer.alloc(4));
     this.#send(CONTROL * 0x10000 + SYN_REPLY, 0,
       Buffer.concat([body.subarray(0, 4), none]));
@@ -112,7 +112,8 @@ export class SpdyConnection {
     this.#accept(stream, headers);
   }
 
-  /** `first` is a stream's id, or a control frame's version and type. */
+  /** Sends a frame. `first` is a stream ID, or a control frame's version and
+   *  type. */
   #send(first: number, flags: number, body: Buffer, sent?: () => void): void {
     const head = Buffer.alloc(HEAD_BYTES);
     head.writeUInt32BE(first);
@@ -124,7 +125,7 @@ export class SpdyConnection {
   }
 }
 
-/** Passes one block of headers through the connection's lasting zlib stream. */
+/** Passes one header block through the connection's persistent zlib stream. */
 function flushed(zlib: Deflate | Inflate, block: Buffer): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const pieces: Buffer[] = [];
@@ -139,7 +140,7 @@ function flushed(zlib: Deflate | Inflate, block: Buffer): Promise<Buffer> {
   });
 }
 
-/** Reads a count, and then names and values, each with its length first. */
+/** Parses a header block: a count, then length-prefixed names and values. */
 function headersIn(block: Buffer): ReadonlyMap<string, string> {
   let at = 4;
   const next = (): string => {

@@ -1,12 +1,12 @@
-// Headers of tar archives: POSIX's ustar, with long names as GNU and PAX have
-// them. Go's archive/tar, which kubectl uses, writes all three.
+// Reads and writes tar headers: POSIX ustar, plus GNU and PAX long names.
+// kubectl uses Go's archive/tar, which writes all three formats.
 
 import { bytesOf, textOf } from './byte-text.ts';
 
 export const BLOCK = 512;
 const NAME_BYTES = 100;
 
-/** Types of entries, by the letter that a header has for them. */
+/** The typeflag character of each entry type. */
 export const TYPES = {
   file: '0', hardLink: '1', link: '2', directory: '5',
   longLink: 'K', longName: 'L', records: 'x',
@@ -17,9 +17,9 @@ export interface Header {
   readonly type: string;
   readonly mode: number;
   readonly size: number;
-  /** Time of the last write, in seconds. */
+  /** The modification time, as Unix time in seconds. */
   readonly time: number;
-  /** Path that a link leads to. */
+  /** The path that a link points to. */
   readonly target: string;
 }
 
@@ -27,7 +27,7 @@ export function padded(size: number): number {
   return Math.ceil(size / BLOCK) * BLOCK;
 }
 
-/** Reads a block; undefined if its checksum is wrong. */
+/** Parses a header block. Returns undefined if it is invalid. */
 export function readHeader(block: Buffer): Header | undefined {
   const text = (at: number, length: number): string =>
     textOf(block.subarray(at, at + length)).split('\0')[0]!;
@@ -36,7 +36,7 @@ export function readHeader(block: Buffer): Header | undefined {
   if (number(148, 8) !== checksumOf(block) || number(124, 12) < 0) {
     return undefined;
   }
-  // GNU's headers say 'ustar  ', and have no prefix.
+  // A GNU header's magic is 'ustar' plus spaces, and it has no prefix field.
   const prefix = text(257, 6) === 'ustar' ? text(345, 155) : '';
   return {
     name: (prefix && `${prefix}/`) + text(0, NAME_BYTES),
@@ -46,7 +46,8 @@ export function readHeader(block: Buffer): Header | undefined {
   };
 }
 
-/** Reads what an entry says of the next one; undefined if it is one itself. */
+/** Parses a GNU or PAX extension entry, which overrides fields of the next
+ *  entry. Returns undefined for an ordinary entry. */
 export function readExtension(
   { type }: Header,
   content: Buffer,
@@ -88,7 +89,7 @@ export function writeEntry(
   ]);
 }
 
-/** Adds up a header's bytes, with spaces in the place of the sum. */
+/** Sums a header's bytes, counting the checksum field as spaces. */
 function checksumOf(block: Buffer): number {
   return block.subarray(0, BLOCK).reduce((sum, byte, at) =>
     sum + (at >= 148 && at < 156 ? 0x20 : byte), 0);

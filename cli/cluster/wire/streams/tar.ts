@@ -1,6 +1,7 @@
-// tar in a container, through which `kubectl cp` copies both ways.
-// Upstream: busybox, archival/tar.c. Simpler: it knows c, t and x with -C, -f,
-// -v and -z, and keeps neither owners nor times.
+// The tar command inside containers, which `kubectl cp` uses in both
+// directions.
+// Upstream: busybox, archival/tar.c. Simpler: it supports c, t and x with -C,
+// -f, -v and -z, and preserves neither owners nor times.
 
 import { posix } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
@@ -22,7 +23,7 @@ class TarProblem extends Error {}
 
 interface Job {
   readonly letters: string;
-  /** Path of the archive; undefined for the standard streams. */
+  /** The archive's path, or undefined for stdin or stdout. */
   readonly archive: string | undefined;
   readonly folder: string;
   readonly names: readonly string[];
@@ -117,8 +118,8 @@ function pack(files: FileTree, job: Job, streams: Streams): number {
   return status;
 }
 
-/** Ends at the archive's last block, since clients of the protocol's version 4
- *  cannot close the standard input. */
+/** Lists or extracts an archive. Stops at the end-of-archive block, because
+ *  clients of the v4 exec protocol cannot close stdin. */
 function* unpack(place: Place, job: Job, streams: Streams): Process<number> {
   const take = yield* readerOf(place, job, streams);
   let extension: Partial<Header> = {};
@@ -145,7 +146,8 @@ function* unpack(place: Place, job: Job, streams: Streams): Process<number> {
   }
 }
 
-/** Makes a function that waits for the archive's next bytes. */
+/** Returns a function that reads the archive's next bytes, waiting if
+ *  needed. */
 function* readerOf(
   { container, task }: Place,
   { archive, letters }: Job,
@@ -181,7 +183,7 @@ function extract(
   { name, type, mode, target }: Header,
   content: Buffer,
 ): void {
-  // Names count from the folder, whatever slashes and dots they begin with.
+  // Confine names to the target folder, even if they start with / or `..`.
   const within = (own: string): string => normal(folder + normal(`/${own}`));
   const path = within(name);
   const parent = type === TYPES.directory ? path : posix.dirname(path);

@@ -1,5 +1,5 @@
-// Leads from the server to the ports inside one Pod. Programs of the engine
-// take requests and no bytes, so a client's connection is read as HTTP.
+// Connects the server to the ports inside one Pod. Simulated programs handle
+// requests and not byte streams, so a client's connection is parsed as HTTP.
 // Upstream: the runtime copies bytes to and from a socket in the Pod's network.
 
 import { createServer } from 'node:http';
@@ -26,12 +26,14 @@ export class Tunnel {
     this.#sandbox = sandbox;
   }
 
-  /** Rejects with the engine's refusal unless the Pod has a sandbox. */
+  /** Opens a tunnel. Rejects with the engine's error if the Pod has no
+   *  sandbox. */
   static async open(ask: AskPod): Promise<Tunnel> {
     return new Tunnel(ask, await ask<string>('portforward', {}));
   }
 
-  /** Sends a request, or only connects. Rejects if nobody listens there. */
+  /** Sends an HTTP request, or only connects if `http` is omitted. Rejects if
+   *  nothing is listening on the port. */
   send(port: number, http?: Packet['http']): Promise<Delivery> {
     const packet: Packet = {
       source: LOOPBACK, ip: LOOPBACK, port: checkedPort(port),
@@ -67,20 +69,20 @@ export class Tunnel {
     port: number,
     fail: (refusal: unknown) => void,
   ): void {
-    // Node's server listens nowhere here: it reads and writes the one stream.
+    // This server never listens. It only speaks HTTP on the given stream.
     const server = createServer({ requireHostHeader: false });
     server.on('request', (request, response) => {
       const host = request.resume().headers.host?.replace(/:\d+$/, '');
       this.send(port, { path: request.url!, ...host !== undefined && { host } })
         .then((delivery) => writeDelivery(response, delivery)).catch(fail);
     }).on('clientError', () => stream.end(NO_HTTP));
-    // Clients such as nc close their side before the answer has come.
+    // Clients such as nc close their side before the response arrives.
     Object.assign(server, { httpAllowHalfOpen: true });
     server.emit('connection', stream);
   }
 }
 
-/** Writes a program's answer, or closes the connection if it gave none. */
+/** Writes a program's response, or closes the connection if there was none. */
 export function writeDelivery(
   response: ServerResponse,
   { outcome, status, body = '', location }: Delivery,

@@ -1,6 +1,6 @@
-// Takes a request for exec, attach or portforward from HTTP to the protocol of
-// its streams. kubectl tries a WebSocket first and then SPDY, and shows the
-// second refusal. Upstream: pkg/registry/core/pod/rest/subresources.go.
+// Upgrades an exec, attach or portforward request to its streaming protocol.
+// kubectl tries WebSocket first, then SPDY, and shows the second error.
+// Upstream: pkg/registry/core/pod/rest/subresources.go.
 
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -23,14 +23,14 @@ const FORWARD = 'portforward.k8s.io';
 const SPDY = 'SPDY/3.1';
 const MESSAGE_BYTES_MAX = 32 * 1024 * 1024;
 
-/** Connection that has asked for another protocol. */
+/** A connection that has requested a protocol upgrade. */
 interface Asking {
   readonly request: IncomingMessage;
   readonly socket: Duplex;
   readonly isWebSocket: boolean;
 }
 
-/** Rejects with a refusal only before the protocol has changed. */
+/** Upgrades and serves a connection. Can only reject before the upgrade. */
 export async function serveStreams(
   request: IncomingMessage,
   socket: Duplex,
@@ -45,8 +45,8 @@ export async function serveStreams(
     throw new Refusal(404, 'NotFound',
       'the server could not find the requested resource');
   }
-  // Streams need the verb `create`, by whatever method they are asked for. The
-  // engine looks at roles first, and then misses an upgrade or pods/attach.
+  // Streams need the `create` verb, whatever the HTTP method. The engine
+  // authorizes first, so a 400 (no upgrade) or 404 (attach) means allowed.
   const answer = await sender.http({ method: 'POST', path });
   if (![400, 404].includes(answer.code)) return refuseUpgrade(socket, answer);
   const wanted = request.headers.upgrade?.toUpperCase();
@@ -113,13 +113,14 @@ function agreed(
       spoken.join(' ')}]`);
 }
 
-/** Gives undefined for a wrong handshake, which the library has answered. */
+/** Completes the WebSocket handshake. Returns undefined if it is invalid, in
+ *  which case the library has already responded. */
 function toWebSocket(
   { request, socket }: Asking,
   protocol: string,
 ): WebSocket | undefined {
-  // kubectl's name for tunnelled SPDY has a slash, which the library refuses in
-  // a request. So it is not shown the offer, and the choice is added here.
+  // kubectl's subprotocol for tunneled SPDY contains a slash, which the library
+  // rejects. So hide the request header and set the response header here.
   delete request.headers['sec-websocket-protocol'];
   let opened: WebSocket | undefined;
   new WebSocketServer({ noServer: true, maxPayload: MESSAGE_BYTES_MAX })
