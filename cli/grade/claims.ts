@@ -1,7 +1,7 @@
-// Finds the exercise that each file of a folder is for. What a file exports
-// says so, whatever it is called. Where several exercises ask for a function of
-// one name, or a file exports none, its name does; and then it is for the only
-// one that has no file yet.
+// Matches each file in a submission to an exercise. The file's exports decide,
+// whatever its name. If they match several exercises or none, the name decides.
+// If that is still ambiguous, the file goes to the only candidate without a
+// file.
 
 import type { Place } from '../course/course.ts';
 import { copyName } from './copy-names.ts';
@@ -20,13 +20,14 @@ export interface Claimant {
 
 export interface Claims {
   readonly bySlug: ReadonlyMap<string, readonly Claimant[]>;
-  /** Files that could be for several exercises. */
+  /** Files that match several exercises, with those exercises. */
   readonly unclear: ReadonlyMap<string, readonly Place[]>;
-  /** Programs that are for none. */
+  /** Source files that match no exercise. */
   readonly unused: readonly string[];
 }
 
-/** `taken` are the exercises whose answer lies elsewhere. */
+/** Matches a folder's files to exercises. `taken` holds the exercises that
+ *  already have an answer elsewhere. */
 export function claimsIn(
   { files }: Folder, look: Look, taken: ReadonlySet<string> = new Set(),
 ): Claims {
@@ -53,15 +54,14 @@ export function claimsIn(
     .map(({ claimant }) => claimant.name) };
 }
 
-/** Tells whether a file has the ending of a program that somebody may have
- *  written for an exercise. */
+/** Whether a file name looks like source code written for an exercise. */
 export function isProgram(name: string): boolean {
   return PROGRAMS.test(name)
     && !/\.d\.ts$|^contract\.ts$|\.(config|test|spec)\./i.test(name);
 }
 
-/** Tells whether a program is for no exercise of the course. Those for
- *  exercises that are not graded surprise nobody. */
+/** Whether a file is code that matches no exercise in the course. Answers to
+ *  exercises that are not being graded are expected, and not reported. */
 function isUnused({ name, found }: Claimant, look: Look): boolean {
   if (!('text' in found)) return false;
   return (isProgram(name) || programIn(found.text) !== undefined)
@@ -82,7 +82,8 @@ function claimedBy({ name, found }: Claimant, look: Look): readonly Place[] {
     : isProgram(name) ? namedBehind(name, look) : [];
 }
 
-/** Lists the exercises of this name, else those that ask for such a file. */
+/** Lists the exercises whose slug or number matches a file name, or else those
+ *  whose expected file name does. */
 function namedPlaces(
   name: string, among: readonly Place[], look: Look,
 ): readonly Place[] {
@@ -92,7 +93,8 @@ function namedPlaces(
     copyOf(name, spec.file, look) !== undefined);
 }
 
-/** Undefined if it is the very file that another exercise asks for. */
+/** Like `copyName`, but returns undefined if `name` is exactly the file that
+ *  another exercise expects. */
 export function copyOf(
   name: string, wanted: string, { files }: Pick<Look, 'files'>,
 ): CopyName | undefined {
@@ -101,7 +103,7 @@ export function copyOf(
     ? undefined : copyName(name, wanted);
 }
 
-/** Lab3_keep-one.ts: something else may stand before the name. */
+/** Matches a file name that has a prefix, such as Lab3_keep-one.ts. */
 function namedBehind(name: string, look: Look): readonly Place[] {
   for (const { index, 0: between } of name.matchAll(/ - |[-_ ]/g)) {
     const named = namedPlaces(name.slice(index + between.length), look.places,

@@ -1,6 +1,6 @@
-// Tells whether a folder or a zip is a part of a class: a download from a
-// course system, a group, a folder of saved mails. It is known by what is in
-// it, so that whatever lies beside it changes nobody's row.
+// Detects folders and zips that hold several learners' submissions, such as an
+// LMS download, a lab group or saved emails. Only a folder's own contents
+// decide, so that adding files next to it does not change any result.
 
 import { WORK } from '../progress/learner-folder.ts';
 import type { Folder, SavedFile } from './folder.ts';
@@ -17,7 +17,7 @@ import { zipFolder } from './zip.ts';
 const ZIP_BYTES_MAX = 2_000_000_000;
 const DEPTH_MAX = 2;
 
-/** Finds the folders and zips that are parts of a class, by name. */
+/** Returns the subfolders and zips that hold groups of learners, by name. */
 export function partsIn(
   folder: Folder, look: Look,
 ): ReadonlyMap<string, Folder> {
@@ -25,7 +25,7 @@ export function partsIn(
     .filter(([name, each]) => isPart(name, each, look, 0)));
 }
 
-/** Lists the folders in a folder, and its zips as folders. */
+/** Lists a folder's subfolders, and its zips opened as folders. */
 export function containersIn(
   { folders, files }: Folder,
 ): readonly [string, Folder][] {
@@ -45,7 +45,7 @@ function unzipped(name: string, file: SavedFile): [string, Folder][] {
 function isPart(
   name: string, folder: Folder, look: Look, depth: number,
 ): boolean {
-  // Clones have folders of many kinds, and each is one learner's.
+  // A clone of the course has many subfolders, but belongs to one learner.
   if (folder.folders.has(WORK) || folder.files.has('package.json')) {
     return false;
   }
@@ -55,9 +55,9 @@ function isPart(
       !FOREIGN.includes(each) && isPart(each, inner, look, depth + 1)));
 }
 
-/** Tells whether two people have an answer to the same exercise, or one where
- *  the folder is called as a group is. Mails say whose they are; a folder does
- *  if its name says nothing of the work, and so does a group's file. */
+/** Whether two people in the folder answered the same exercise, or just one if
+ *  the folder is named like a group. A person is an email's sender, a subfolder
+ *  that is not named after the work, or a file in a group's folder. */
 function hasPeople(folder: Folder, look: Look, isGroup: boolean): boolean {
   const senders = new Map<string, HandedIn>();
   const { sent, others } = sentFiles(folder.files, look);
@@ -73,7 +73,7 @@ function hasPeople(folder: Folder, look: Look, isGroup: boolean): boolean {
     const sender = /\.eml$/i.test(name) && answers(own).length > 0
       ? senderOf(file)?.address : undefined;
     if (sender !== undefined) senders.set(sender, own);
-    // One learner may have tried twice, in files of any names.
+    // Outside a group, several files may just be one learner's attempts.
     else if (isGroup) named.push([name.replace(/\.[^.]*$/, ''), own]);
   }
   if (senders.size > 1) return true;

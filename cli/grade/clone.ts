@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { UsageError } from '../terminal/arguments.ts';
 
-/** A server that never answers holds up one learner, not the class. */
+/** Limits one git command, so that a hung server does not stall the class. */
 const TIMEOUT_MS = 600_000;
 const REFS_SHOWN = 10;
 
@@ -15,7 +15,7 @@ export interface Outcome {
   readonly note?: string;
 }
 
-/** May leave a partial clone at `to` if there is a problem. */
+/** Clones the repository to `to`. A failure may leave a partial clone there. */
 export async function clone(address: string, to: string): Promise<Outcome> {
   const { problem } = await shallowClone(address, to);
   if (problem !== undefined) return { problem };
@@ -69,7 +69,7 @@ function shallowClone(
 function git(...args: string[]): Promise<Run> {
   return new Promise((done, fail) => {
     execFile('git', args, {
-      // Nobody is there to type a password.
+      // Fail instead of prompting for a password.
       env: { ...process.env, GIT_TERMINAL_PROMPT: '0', LC_ALL: 'C' },
       timeout: TIMEOUT_MS,
     }, (error, output, stderr) => {
@@ -84,7 +84,7 @@ function git(...args: string[]): Promise<Run> {
   });
 }
 
-/** Git's own reason, without the password that an address may have in it. */
+/** Extracts git's error message, removing any credentials in URLs. */
 function why(stderr: string): string {
   const lines = stderr.split('\n').filter((line) => line.trim() !== '');
   const [, reason] = /^(?:fatal|error): (.*)/m.exec(stderr) ?? [];

@@ -1,8 +1,8 @@
-// Files in which somebody's answer may be, and which nobody can look into here.
+// Recognizes files that may contain an answer but that the grader cannot open.
 
 const DOCUMENT = /\.(?:docx?|odt|rtf|pages)$/i;
 
-/** Advice to a person on how to open each kind of file, by its name. */
+/** Advice to the teacher on each kind of file, by file name pattern. */
 const WAYS: readonly (readonly [RegExp, string])[] = [
   [/\.(?:rar|7z|tar|tgz|gz|xz|bz2)$/i, 'unpack it'],
   [/\.msg$|^winmail\.dat$/i, 'save the mail as .eml'],
@@ -11,7 +11,8 @@ const WAYS: readonly (readonly [RegExp, string])[] = [
     + 'for a file'],
 ];
 
-/** 'lab.rar cannot be opened: unpack it'. Undefined for other files. */
+/** Returns a message such as 'lab.rar cannot be opened: unpack it', or
+ *  undefined if the file is not of an unsupported kind. */
 export function whyClosed(name: string): string | undefined {
   const [, way] = WAYS.find(([form]) => form.test(name)) ?? [];
   return way === undefined ? undefined : `${name} cannot be opened: ${way}`;

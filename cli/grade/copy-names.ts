@@ -1,20 +1,20 @@
-// What becomes of a file's name on its way to a teacher. Browsers number a
-// second download, file managers and course systems a second file, editors and
-// mail programs add an ending:
-//   keep-one (1).ts     keep-one(1).ts     keep-one-2.ts    keep-one 2.ts
-//   keep-one - Copy.ts  keep-one copy 2.ts Copy of keep-one.ts
-//   keep-one.ts.txt     keep-one.ts.1      keep-one.txt     Keep_One.ts
-//   keep-one.ts.bak     keep-one.ts~
+// Recognizes a file name that was altered on its way to the teacher. Browsers,
+// file managers and LMSs number duplicates, and editors and email clients add
+// extensions:
+//   keep-one (1).ts, keep-one(1).ts, keep-one-2.ts, keep-one 2.ts,
+//   keep-one - Copy.ts, keep-one copy 2.ts, Copy of keep-one.ts,
+//   keep-one.ts.txt, keep-one.ts.1, keep-one.txt, Keep_One.ts,
+//   keep-one.ts.bak, keep-one.ts~
 
 export interface CopyName {
-  /** The larger, the later it came: 0 for the name itself, less for a copy made
-   *  by hand, which mostly keeps what the file said before. */
+  /** A higher value means a later version. The original name is 0, and a manual
+   *  copy is negative, because it is usually a backup of older content. */
   readonly order: number;
-  /** Whether it has the ending of a program somewhere. */
+  /** Whether the name contains the .ts extension anywhere. */
   readonly isProgram: boolean;
 }
 
-/** "Copy", as systems in other languages write it. */
+/** The word "copy" as file managers write it in various languages. */
 const COPY = [
   'copy', 'kopie', 'copie', 'copia', 'cópia', 'kopia', 'kopi', 'kopio',
   'kopya', 'másolat', 'αντίγραφο', 'копия', 'копія', '副本', '拷贝', 'のコピー',
@@ -22,18 +22,18 @@ const COPY = [
 ].join('|');
 const COPY_OF = new RegExp('^(copy-of|kopie-von|kopie-van|copie-de|copia-de|'
   + 'copia-di|cópia-de|kopia|kopi-af|kopi-av|копия)-');
-/** What people call a newer one. */
+/** Words that people add to the name of a newer version. */
 const NEWER = 'final|new|neu|fixed|corrected|latest|version|v';
-/** All that may stand before or behind the ending. */
+/** Matches the text that may be added before or after the extension. */
 const ADDED = new RegExp('^(?:[-()\\d]|(?<=\\d)(?:st|nd|rd|th)|another|'
   + `${COPY}|${NEWER})*$`);
-/** Endings of what an editor or a person has put aside. */
+/** Matches the suffixes of backup files. */
 const ASIDE = /\.(?:bak|old|orig)$|~$/;
 const ENDING = /\.(ts|txt|\d+)(?![a-z\d])/g;
 
-/** Undefined if `name` is the name of something else than `wanted`. */
+/** Describes how `name` derives from `wanted`, or undefined if it does not. */
 export function copyName(name: string, wanted: string): CopyName | undefined {
-  // keepOne.ts is meant, too.
+  // Hyphens are optional, so that keepOne.ts matches too.
   const stem = plain(wanted).replace(/\.ts$/, '').replaceAll('-', '-?');
   const whole = plain(name);
   const bare = whole.replace(COPY_OF, '');
@@ -52,7 +52,7 @@ export function copyName(name: string, wanted: string): CopyName | undefined {
   };
 }
 
-/** With one hyphen for all that people and systems put between words. */
+/** Lowercases a name and turns every run of word separators into a hyphen. */
 function plain(name: string): string {
   return name.normalize('NFC').toLowerCase()
     .replace(/(?:[\s_+–—-]|%20)+/g, '-');

@@ -1,6 +1,6 @@
-// What was handed in, as folders and files, on a disk or in a zip. Whoever
-// handed in may have put anything there: links are not followed, and what
-// begins with a dot is not looked at.
+// A read-only view of submitted folders and files, on disk or in a zip.
+// Submissions are untrusted, so symlinks are not followed and dotfiles are
+// ignored.
 
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import type { Dirent } from 'node:fs';
@@ -8,27 +8,28 @@ import { normalize, sep } from 'node:path';
 
 export interface SavedFile {
   readonly bytes: number;
-  /** Milliseconds, by whatever clock wrote them; 0 if nobody did. */
+  /** The modification time in ms by the writer's clock, or 0 if unknown. */
   readonly savedAt: number;
-  /** Where the file lies on the disk. A file in a zip has no such path. */
+  /** The path on disk. A file in a zip has none. */
   readonly path?: string;
-  /** Throws a sentence if it cannot be read. */
+  /** Returns the contents. Throws an error with a readable message on
+   *  failure. */
   read(): Uint8Array;
 }
 
-/** By name, in order. */
+/** A folder's entries, keyed and sorted by name. */
 export interface Folder {
   readonly folders: ReadonlyMap<string, Folder>;
   readonly files: ReadonlyMap<string, SavedFile>;
   readonly links: readonly string[];
 }
 
-/** Is read when somebody asks. One that may not be read is empty. */
+/** A folder on disk, read lazily. An unreadable folder appears empty. */
 export class DiskFolder implements Folder {
   readonly #path: Buffer;
   #entries: readonly Dirent<Buffer>[] | undefined;
 
-  /** As bytes, because a name need not be text in any encoding. */
+  /** The path is kept as bytes, because a file name may not be valid text. */
   constructor(path: Buffer | string) {
     this.#path = typeof path === 'string' ? Buffer.from(path) : path;
   }
@@ -74,8 +75,8 @@ function entriesOf(path: Buffer): readonly Dirent<Buffer>[] {
   }
 }
 
-/** Sorted, without hidden ones. Of two with one name the second is numbered:
- *  one name can be written in two encodings. */
+/** Builds a sorted map without dotfiles. Duplicate names get a number, which is
+ *  needed because two encodings can decode to the same name. */
 export function byName<T>(
   entries: readonly (readonly [string, T])[],
 ): ReadonlyMap<string, T> {
@@ -91,14 +92,14 @@ export function byName<T>(
   return new Map([...named].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** UTF-8, else the code page of western Windows. macOS writes a letter and its
- *  accent apart; here they are one. */
+/** Decodes a file name as UTF-8, or else Windows-1252. Normalizes it to NFC,
+ *  because macOS stores accents as separate characters. */
 function nameOf(bytes: Uint8Array): string {
   return (utf8Of(bytes) ?? new TextDecoder('windows-1252').decode(bytes))
     .normalize('NFC');
 }
 
-/** Undefined if it is something else. */
+/** Decodes UTF-8, or returns undefined if the bytes are not valid UTF-8. */
 export function utf8Of(bytes: Uint8Array): string | undefined {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);

@@ -1,4 +1,4 @@
-// Code of one exercise as a file has it, or the reason why there is none.
+// The result of looking for an exercise's code: its text, or why there is none.
 
 import type { Place } from '../course/course.ts';
 import { NO_TEXT, sourceText } from '../progress/text.ts';
@@ -9,30 +9,30 @@ import { fencedIn, PROGRAMS } from './written.ts';
 export type Found =
   | {
     readonly text: string;
-    /** Name by which people know the file: keep-one.ts, lab.zip. */
+    /** The source file's name for messages, such as keep-one.ts or lab.zip. */
     readonly from: string;
     readonly path?: string;
     readonly savedAt?: number;
-    /** True for the exercise's starter if nobody has changed it. */
+    /** Whether the code is the exercise's unchanged starter. */
     readonly isStarter?: boolean;
-    /** True if several folders have the same, and so perhaps several people. */
+    /** Whether several folders, perhaps of different people, had this code. */
     readonly isShared?: boolean;
-    /** Remark to the teacher on how the code was found. */
+    /** A note for the teacher on how the code was found. */
     readonly note?: string;
   }
   | { readonly problem: string };
 
 export type Code = Extract<Found, { readonly text: string }>;
 
-/** Exercises for which the files of a class are looked through. */
+/** The context for searching submissions: which exercises to look for. */
 export interface Look {
-  /** Exercises of this grading. */
+  /** The exercises being graded. */
   readonly places: readonly Place[];
-  /** Exercises of the whole course, because a file may be for another one. */
+  /** All exercises in the course, since a file may answer an ungraded one. */
   readonly course: readonly Place[];
-  /** Names of the files that exercises ask for. */
+  /** The file names that the exercises expect. */
   readonly files: ReadonlySet<string>;
-  /** True if all files are one learner's. */
+  /** Whether all files are known to belong to one learner. */
   readonly isOne: boolean;
 }
 

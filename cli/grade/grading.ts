@@ -1,5 +1,5 @@
-// One grading under way: which rows are its own, which verdicts it has from
-// before, and what becomes of each that comes.
+// The state of one grading run: its rows (one per learner and exercise), the
+// verdicts reused from earlier runs, and the handling of each new verdict.
 
 import {
   keyId, PUBLIC_KEY, redact, rejected, safeNames, SubmissionError,
@@ -20,7 +20,7 @@ import type { GradeRequest, Shard } from './request.ts';
 import type { Submitted } from './submissions.ts';
 
 interface Row extends Submitted, RowName {
-  /** Of its files among the results. */
+  /** The base name of this row's result files. */
   readonly name: string;
 }
 
@@ -31,8 +31,8 @@ export class Grading {
   readonly #inOrder: InOrder;
   readonly #course: string;
 
-  /** `all` is the whole class, also where this run grades only a shard: so a
-   *  row has the same name in every run. */
+  /** `all` is the whole class even if this run grades only a shard, so that a
+   *  row's files have the same name in every run. */
   constructor(
     all: readonly Submitted[], request: GradeRequest, terminal: Terminal,
   ) {
@@ -41,7 +41,7 @@ export class Grading {
     this.#course = out === undefined ? '' : courseDigest();
     const rows = named(all);
     this.rows = shard === undefined ? rows : shardOf(rows, shard);
-    // Other shards may have their verdicts in the same folder.
+    // Cover all rows, since other shards may write to the same folder.
     const from = new Map(rows.map((row) =>
       [keyOf(row), this.#digestOf(row)]));
     this.#record = out === undefined ? undefined : new GradingRecord(out,
@@ -56,7 +56,7 @@ export class Grading {
       + `before, in ${out}/${RECORD}; --again judges all anew`);
   }
 
-  /** By row; those that have no verdict yet and a text. */
+  /** The rows that have code but no verdict yet, by row index. */
   get due(): ReadonlyMap<number, Row & { readonly text: string }> {
     const open = new Map<number, Row & { readonly text: string }>();
     for (const [i, row] of this.rows.entries()) {
@@ -70,7 +70,7 @@ export class Grading {
     return this.#inOrder.graded;
   }
 
-  /** Verdicts for those who handed in nothing. */
+  /** Records a failing verdict for each row that has no code to grade. */
   async refuse(): Promise<void> {
     for (const [i, row] of this.rows.entries()) {
       if (row.problem === undefined || this.#has(row)) continue;
@@ -130,7 +130,7 @@ export class Grading {
   }
 }
 
-/** With the names of the files, which depend on all of the class. */
+/** Assigns each row a result file name that is unique within the class. */
 function named(all: readonly Submitted[]): Row[] {
   const safe = safeNames();
   return all.map((each) => ({
@@ -139,14 +139,14 @@ function named(all: readonly Submitted[]): Row[] {
   }));
 }
 
-/** A learner's rows stay together. */
+/** Returns one shard's rows. All of a learner's rows are in the same shard. */
 function shardOf(rows: readonly Row[], { index, of }: Shard): Row[] {
   const learners = [...new Set(rows.map(({ submission }) => submission))];
   const own = new Set(learners.filter((_, i) => i % of === index - 1));
   return rows.filter(({ submission }) => own.has(submission));
 }
 
-/** The verdict where the grader has none to give. */
+/** Returns the verdict for a submission that the grader could not grade. */
 export async function notJudged(
   submitted: Pick<Submitted, 'place'>, trouble: string, key?: string,
 ): Promise<Verdict> {
@@ -154,7 +154,7 @@ export async function notJudged(
   return { ...empty, error: { kind: 'grader', message: trouble } };
 }
 
-/** The verdict on what never was a program. */
+/** Returns the verdict for a submission that has no usable code. */
 async function refusal(
   { place }: Pick<Submitted, 'place'>, problem: string, key?: string,
 ): Promise<Verdict> {

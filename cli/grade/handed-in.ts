@@ -1,12 +1,12 @@
-// What one learner handed in, by exercise, wherever in it their files are:
-//   first-loop/keep-one.ts        a folder an exercise
-//   work/first-loop/keep-one.ts   a clone, in which the runner keeps them
-//   exercise.txt, keep-one.ts     one exercise, named there
-//   keep-one.ts                   a file that one exercise alone asks for
-//   keep-one (1).ts               the same, as a browser saves it; and others
-//   clusterwright-progress.json   what the page or the runner exports
-//   anything.zip, a mail.eml      any of these, packed or attached
-// If there is nothing of it, the folders in it are looked through.
+// Finds one learner's code for each exercise, in any of these layouts:
+// - first-loop/keep-one.ts: one folder per exercise
+// - work/first-loop/keep-one.ts: the CLI's work folder in a clone
+// - keep-one.ts next to an exercise.txt that names the exercise
+// - keep-one.ts alone, if only one exercise expects that name
+// - keep-one (1).ts and other renamed copies
+// - clusterwright-progress.json: an export from the site or the CLI
+// - a .zip or .eml file that contains any of these
+// If none of them is present, the subfolders are searched.
 
 import {
   FILE_BYTES_MAX, ProgressError, readProgress,
@@ -32,19 +32,19 @@ import { bytesOf, sentenceOf, Unreadable } from './unreadable.ts';
 import { zipFolder } from './zip.ts';
 
 export interface HandedIn {
-  /** By exercise. */
+  /** The search result for each exercise, by slug. */
   readonly found: ReadonlyMap<string, Found>;
-  /** What could not be read, and why. */
+  /** Messages about files that could not be read or matched. */
   readonly problems: readonly string[];
-  /** Programs of which nobody can say what they are for. */
+  /** Source files that were not used for any exercise. */
   readonly unused?: readonly string[];
 }
 
 const BYTES_MAX = 1_000_000;
 const ZIP_BYTES_MAX = 200_000_000;
-/** How many folders and zips may be around the work. */
+/** How deeply the work may be nested in folders and zips. */
 const DEPTH_MAX = 3;
-/** They hold code, and none of the learner's. */
+/** Folders that contain code, but not the learner's. */
 export const FOREIGN = ['node_modules', 'exercises', 'dist'];
 /** Folders of a clone of the course that hold no learner's code. */
 const COURSE = [
@@ -70,12 +70,12 @@ export function handedIn(
   const isClone = folder.folders.has(WORK) || folder.files.has('package.json');
   if (depth === DEPTH_MAX || (isClone && all.found.size > 0)) return all;
   const inner = inFolders(folder, look, depth, all.found.size === 0);
-  // Clones have many programs that are no answers: nobody is told of them.
+  // A clone has many source files that are not answers, so do not report them.
   return withFolders(all, isClone ? { ...inner, unused: [] } : inner);
 }
 
-/** Joins the answers in folders with those in the files beside them. A file
- *  counts before a folder, unless it is the unchanged starter. */
+/** Merges answers from subfolders with those from top-level files. A top-level
+ *  file wins, unless it is the unchanged starter. */
 function withFolders(all: HandedIn, inner: HandedIn): HandedIn {
   const done = withCode(all);
   const both = joined([all, { ...inner, found: new Map([...inner.found]
@@ -92,13 +92,14 @@ function withFolders(all: HandedIn, inner: HandedIn): HandedIn {
     .filter((name) => !used.has(name)) };
 }
 
-/** Lists the slugs of the exercises that somebody has worked on. */
+/** Returns the slugs of the exercises with code other than the starter. */
 function withCode({ found }: HandedIn): ReadonlySet<string> {
   return new Set([...found].flatMap(([slug, one]) =>
     ('text' in one && one.isStarter !== true ? [slug] : [])));
 }
 
-/** Looks through folders of any name. `isAll`: nothing lies beside them. */
+/** Searches the subfolders that are not named after an exercise. `isAll` means
+ *  that no answer was found outside them. */
 function inFolders(
   folder: Folder, look: Look, depth: number, isAll: boolean,
 ): HandedIn {
@@ -120,14 +121,15 @@ function inFolders(
   }]);
 }
 
-/** Some systems put the time before a name: 20260301102030_keep-one.ts. */
+/** Strips the timestamp that some systems prepend:
+ *  20260301102030_keep-one.ts. */
 function withoutStamps({ files, folders, links }: Folder): Folder {
   const plain = [...files].map(([name, file]) =>
     [name.replace(/^\d{8,}[-_ ]+(?=.)/, ''), file] as const);
   return { files: byName(plain), folders, links };
 }
 
-/** Who grades one exercise alone need not be told which one a file is for. */
+/** If only one exercise is being graded, uses the only source file for it. */
 function byChance(folder: Folder, look: Look): HandedIn {
   const [place, ...others] = look.places;
   const found = place === undefined || others.length > 0
@@ -136,7 +138,7 @@ function byChance(folder: Folder, look: Look): HandedIn {
     : { found: new Map([[place!.slug, found]]), problems: [] };
 }
 
-/** Whatever file holds a learner's work: a progress or a zip. */
+/** Extracts the work from a zip, an email or a progress export. */
 export function packedIn(
   name: string, file: SavedFile, look: Look, depth = 0,
 ): HandedIn {
@@ -146,7 +148,7 @@ export function packedIn(
     if (/\.zip$/i.test(name)) {
       const folder = zipFolder(bytesOf(file, ZIP_BYTES_MAX));
       if (depth === DEPTH_MAX) return NOTHING;
-      // kubelet-start.zip may have no folder of that name in it.
+      // The zip's own name may identify the exercise, as in kubelet-start.zip.
       const named = new Map([[name.replace(/\.zip$/i, ''), folder]]);
       return foundIn(joined([handedIn(folder, look, depth + 1), {
         found: byExercise({ folders: named, files: new Map(), links: [] },
@@ -164,8 +166,8 @@ export function packedIn(
   return NOTHING;
 }
 
-/** Mail programs call what they save by its subject, so the row has to say
- *  whose it is. */
+/** Extracts the work from an email and notes its sender, because email clients
+ *  name a saved message after its subject. */
 function byMail(file: SavedFile, look: Look, depth: number): HandedIn {
   const { folder, sender } = mailIn(bytesOf(file, ZIP_BYTES_MAX));
   if (depth === DEPTH_MAX) return NOTHING;
@@ -182,7 +184,7 @@ function byMail(file: SavedFile, look: Look, depth: number): HandedIn {
 
 const NOTHING: HandedIn = { found: new Map(), problems: [] };
 
-/** What exercise.txt says outranks all else. */
+/** Uses the exercise named in exercise.txt, which overrides all other rules. */
 function byNote(folder: Folder, look: Look): HandedIn | undefined {
   const { places } = look;
   const note = folder.files.get('exercise.txt');
@@ -200,8 +202,8 @@ function byNote(folder: Folder, look: Look): HandedIn | undefined {
   ] };
 }
 
-/** Finds the folders that learners have named after exercises. Packing and
- *  downloading may have changed these names since. */
+/** Finds code in folders named after exercises, allowing for names that were
+ *  altered by zipping or downloading. */
 function byExercise(
   folder: Folder, look: Look,
 ): ReadonlyMap<string, Found> {
@@ -271,7 +273,7 @@ function byProgress(
   return { found: new Map(found), problems };
 }
 
-/** Undefined: a JSON of something else. */
+/** Parses a progress export, or returns undefined for any other JSON file. */
 function progressIn(bytes: Buffer): Progress | undefined {
   const json = unicodeText(bytes) ?? '';
   if (!json.includes('"exercises"')) return undefined;

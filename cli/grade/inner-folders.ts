@@ -1,4 +1,4 @@
-// What a learner handed in lies in folders of their own: week 1, src, v2.
+// Picks a learner's answers out of subfolders such as "week 1", "src" or "v2".
 
 import { byWorth, choiceNote } from './choice.ts';
 import type { Code, Found } from './found.ts';
@@ -6,10 +6,9 @@ import type { HandedIn } from './handed-in.ts';
 
 type InFolder = Code & { readonly name: string };
 
-/** Each exercise from the folder that has it. Where several have one, the
- *  newest counts if all is certainly of `isOne` learner, as Version 1 and
- *  Version 2 are; else they may be people, and nobody's work counts for
- *  another's. */
+/** Takes each exercise's code from the folder that has it. If several differ,
+ *  the newest wins when they are surely one learner's (`isOne`, or names like
+ *  "Version 2"). Otherwise they may be different people's, so none is used. */
 export function fromFolders(
   folders: readonly (readonly [string, HandedIn])[], isOne: boolean,
 ): ReadonlyMap<string, Found> {
@@ -28,7 +27,7 @@ export function fromFolders(
     [slug, oneOf(all, isOne || areVersions(all))] as const)]);
 }
 
-/** Matches what systems and people call the tries of somebody. */
+/** Matches folder names for numbered attempts, such as "Version 2". */
 const VERSION = /^(?:version|attempt|submission|try|v)[-_ ]?\d+$/i;
 
 function areVersions(all: readonly InFolder[]): boolean {

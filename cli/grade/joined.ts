@@ -1,11 +1,11 @@
-// Somebody hands in an export, then a file, then a zip: what was saved last
-// counts, and the row names the others.
+// Merges a learner's several submissions, such as an export, a file and a zip.
+// The most recently saved code is graded, and a note names the rest.
 
 import { byWorth, choiceNote } from './choice.ts';
 import type { Code, Found } from './found.ts';
 import type { HandedIn } from './handed-in.ts';
 
-/** A reason counts only if there is no code. */
+/** Merges submissions. An exercise's problem is kept only if none has code. */
 export function joined(parts: readonly HandedIn[]): HandedIn {
   const slugs = new Set(parts.flatMap(({ found }) => [...found.keys()]));
   return {
@@ -31,13 +31,14 @@ function oneOf(all: readonly Found[]): Found {
   };
 }
 
-/** The same work, as it is called from outside of what holds it. */
+/** Rewrites the file names in a result to be relative to the enclosing folder,
+ *  zip or email. */
 export function foundIn(
   { found, problems, unused = [] }: HandedIn, rename: (from: string) => string,
 ): HandedIn {
   const renamed = [...found].map(([slug, one]): [string, Found] =>
     [slug, 'problem' in one ? one : { ...one, from: rename(one.from) }]);
-  // Files of a zip or a mail share its name, and each unused one needs its own.
+  // A zip's or email's files all get its name, so keep unused ones distinct.
   const left = unused.map((each) => {
     const outside = rename(each);
     return outside.endsWith(each) ? outside : `${outside}/${each}`;

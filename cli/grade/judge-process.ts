@@ -1,5 +1,5 @@
-// A process that judges one submission after the other. What a submission does
-// to it is nobody else's affair: judges.ts starts another.
+// A worker process that grades one submission at a time. If a submission
+// crashes it, the pool starts a replacement and no other is affected.
 
 import { loadExercise } from '../course/exercises.ts';
 import { TextJudge } from '../judging/judging.ts';
@@ -20,5 +20,5 @@ function answer(said: Answer): void {
   process.send!(said);
 }
 
-// The runner is gone, and with this process go its children.
+// Exit when the CLI is gone. This also ends this process's children.
 process.on('disconnect', () => process.exit());

@@ -1,5 +1,5 @@
-// Judges a class on all cores: a process a submission at a time, so that none
-// of them can touch another's verdict, or end the runner.
+// Grades a class on all cores with a pool of worker processes. Each grades one
+// submission at a time, so none can affect another's verdict or crash the CLI.
 
 import { fork } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
@@ -15,18 +15,20 @@ export interface Task {
   readonly key?: string;
 }
 
-/** `trouble` is the grader's own fault. */
+/** A worker's reply: a verdict, or `trouble` if the grader itself failed. */
 export type Answer =
   | { readonly verdict: Verdict }
   | { readonly trouble: string };
 
-/** Where this file is JavaScript, so is that one. */
+/** The worker's entry point, with the same extension as this file (.ts or
+ *  .js). */
 const PROCESS = fileURLToPath(new URL('./judge-process.ts', import.meta.url))
   .replace(/\.ts$/, extname(import.meta.url));
-/** A verdict takes seconds, and on a busy machine a minute or two. */
+/** The time limit per submission. Grading usually takes seconds, or a minute or
+ *  two on a busy machine. */
 const MINUTES_MAX = 10;
 
-/** `hear` is told of each task once, in the order in which they end. */
+/** Grades all tasks, calling `hear` once for each, in order of completion. */
 export async function judgeAll(
   tasks: readonly Task[],
   hear: (index: number, answer: Answer) => void,
@@ -52,13 +54,14 @@ class Judge {
   readonly #engines: number;
   #process: ChildProcess | undefined;
 
-  /** `engines` of each process, its own among them. */
+  /** `engines` is the number of processes per submission, including the
+   *  worker. */
   constructor(engines: number) {
     this.#engines = engines;
   }
 
-  /** What ended its process is tried once more: the system may have ended it
-   *  for want of memory that others used. */
+  /** Grades a task, retrying once if the worker dies. It may have been killed
+   *  because other processes used up the memory. */
   async judge(task: Task): Promise<Answer> {
     return await this.#ask(task) ?? await this.#ask(task)
       ?? { trouble: 'it ended the process that judged it, twice' };
@@ -69,7 +72,8 @@ class Judge {
     this.#process = undefined;
   }
 
-  /** Undefined: the process ended. */
+  /** Sends a task to the worker. Resolves with undefined if the worker
+   *  exits. */
   #ask(task: Task): Promise<Answer | undefined> {
     if (this.#process?.connected !== true) {
       this.#process = startedProcess(this.#engines);
@@ -99,9 +103,9 @@ function startedProcess(engines: number): ChildProcess {
   const started = fork(PROCESS, [String(engines)], {
     serialization: 'advanced', execArgv: [],
     env: { ...process.env, ...compileCache() },
-    // What Node says of a full memory is no verdict.
+    // Keep Node's out-of-memory messages out of the grading output.
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   });
-  // It could not be started or written to: then it ends, too.
+  // Ignore spawn and IPC errors, which are handled as the worker exiting.
   return started.on('error', () => {});
 }

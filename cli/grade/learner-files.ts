@@ -1,5 +1,5 @@
-// Results to hand back: a file a learner, `learners/NAME.txt`, with all of
-// their exercises and nothing that the class's key hides.
+// Writes feedback to hand back: one `learners/NAME.txt` per learner, with all
+// of their exercises, but without the details that the class key hides.
 
 import { createHash } from 'node:crypto';
 import { firstFailed, harmless, redact } from '@clusterwright/grader';
@@ -13,7 +13,8 @@ import { WrittenTexts } from './written-texts.ts';
 
 const PLAIN = { width: 100, ink: (_: unknown, text: string) => text };
 
-/** `isWhole`: these are all learners, so texts of others are out of date. */
+/** Writes the feedback files. `isWhole` means that `all` covers every learner,
+ *  so any other learner's file is obsolete. */
 export function writeLearners(
   out: string, all: readonly Graded[], isWhole: boolean,
 ): void {
@@ -36,7 +37,7 @@ export function writeLearners(
   written.close(isWhole);
 }
 
-/** Explains all other failed checks as the verdict's text does the first. */
+/** Explains the remaining failed checks in the same format as the first. */
 function otherFailures(verdict: Verdict): string {
   const first = firstFailed(verdict);
   const others = verdict.checks.filter((check) =>
@@ -52,7 +53,7 @@ function otherFailures(verdict: Verdict): string {
   }).join('');
 }
 
-/** A verdict to read, with its timeline. */
+/** Formats a verdict as plain text, including its timeline. */
 export function gradedText(
   { verdict, problem, note }: Graded, place: Place,
 ): string {
@@ -66,18 +67,18 @@ export function gradedText(
   return `${[...lines, ...noted].join('\n')}\n`;
 }
 
-/** Matches signs that Windows, macOS or Linux forbids in a file's name. */
+/** Matches characters that Windows, macOS or Linux forbids in a file name. */
 const FORBIDDEN = /[\p{C}<>:"/\\|?*%]|^[. ]|[. ]$/gu;
 const DEVICE = /^(con|prn|aux|nul|com\d|lpt\d)(?=\.|$)/i;
 const LENGTH_MAX = 50;
 
-/** Matches Moodle's name for a learner's folder. Moodle takes a zip of feedback
- *  whose files have this before their own name. */
+/** Matches Moodle's name for a learner's folder. Moodle accepts a zip of
+ *  feedback files whose names start with this prefix. */
 const MOODLE = /^(.*)(_\d+_assignsubmission_[a-z]+)_?$/;
 
-/** Names as people write them, with `%3F` where a system forbids a sign. So no
- *  two are alike; and where only capitals tell them apart, or where one is too
- *  long, it ends in a digest of the whole. */
+/** Returns a function that gives each learner a unique, readable file name.
+ *  Forbidden characters are percent-encoded. A name that is too long, or that
+ *  differs from another only in case, gets a hash suffix. */
 function fileNames(): (learner: string) => string {
   const used = new Set<string>();
   return (learner) => {

@@ -1,12 +1,11 @@
-// Who is in a class, and what each of them handed in.
-//   DIR/ada/…         a folder a learner; handed-in.ts says what may be in it
-//   DIR/ada.zip       or a file
-//   DIR/ada.json      or what the page exports
-//   DIR/ada.eml       or a mail with it, or a text that is a program
-//   DIR/ada_5_6_x.ts  or files as a course system names them: sent-files.ts
-//   DIR/Group A/ada/… or a class in parts, as folders or as zips
-//   DIR/first-loop/…  one learner's own work, or a clone of it
-// DIR may be a zip or a progress file itself.
+// Finds the learners in a class's submissions, and each one's work. DIR may be
+// a zip or a progress file itself, or a folder with any of these:
+// - ada/: one folder per learner
+// - ada.zip, or ada.json as exported by the site
+// - ada.eml, or a text file that contains a program
+// - ada_5_6_x.ts: files as an LMS names them
+// - Group A/ada/: groups of learners, as folders or zips
+// - first-loop/: a single learner's work folder, or a clone
 
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -31,20 +30,20 @@ import { ZipError, zipFolder } from './zip.ts';
 
 export interface Learner extends HandedIn {
   readonly name: string;
-  /** For a reason, where nothing was found. */
+  /** The names of the submitted files, to list if no answer was found. */
   readonly others: readonly string[];
   readonly isLate?: boolean;
   readonly isUnfetched?: boolean;
 }
 
-/** How a class can be looked at. */
+/** The options for searching a whole class's submissions. */
 export interface ClassLook extends Look {
-  /** Whether the teacher has said which exercises they are. */
+  /** Whether the teacher named the exercises to grade. */
   readonly isNamed: boolean;
   readonly skip: (sentence: string) => void;
 }
 
-/** How many folders or zips may be around those of the learners. */
+/** How deeply learners' folders may be nested in group folders or zips. */
 const PARTS_DEPTH_MAX = 2;
 
 export function learnersIn(
@@ -71,8 +70,8 @@ export function learnersIn(
   }
 }
 
-/** A learner's repository or upload may have folders beside the work, which
- *  are no people. */
+/** Lists the learners in the top-level folder. A single learner's repository or
+ *  upload may have extra subfolders, which must not be taken for people. */
 function whoseIs(
   folder: Folder, name: string, look: ClassLook, isClone: boolean,
 ): readonly Learner[] {
@@ -95,14 +94,14 @@ function whoseIs(
   return all;
 }
 
-/** Whether two of them have done the same exercise. */
+/** Whether any two learners have code for the same exercise. */
 function isShared(learners: readonly Learner[]): boolean {
   const done = learners.flatMap(({ found }) => [...found]
     .flatMap(([slug, one]) => ('text' in one ? [slug] : [])));
   return new Set(done).size < done.length;
 }
 
-/** `name` is the folder's. */
+/** Lists the learners in the folder called `name`, descending into groups. */
 function learnersOf(
   folder: Folder, name: string, look: ClassLook, depth: number,
 ): readonly Learner[] {
@@ -127,7 +126,7 @@ function learnersOf(
   ].toSorted((a, b) => (a.name < b.name ? -1 : 1)));
 }
 
-/** Takes each folder and each file for one learner's. */
+/** Treats each subfolder and each file as one learner's submission. */
 function membersOf(
   folder: Folder, name: string, look: ClassLook, depth: number,
 ): readonly Learner[] {
@@ -155,7 +154,7 @@ function membersOf(
     : learnersInParts(containersIn(folder), look, depth);
   if (parts.some((each) => hasCode(each))) return parts;
   said.forEach(look.skip);
-  // Somebody has handed in a PDF: they have a row that says so.
+  // A submission with no code, such as a PDF, still gets a row that says so.
   if (all.length === 0 && others.length > 0 && look.isNamed) {
     return [learnerIn(name, folder, look)];
   }
@@ -172,9 +171,9 @@ function hasCode({ found }: Learner, mayBeShared = true): boolean {
     'text' in one && (mayBeShared || one.isShared !== true));
 }
 
-/** Learners are called after their part, too, where there are several: two may
- *  have an ada. Not so where a course system's names tell them apart, or where
- *  the part is only called 'late'. */
+/** Lists the learners in group folders. With several groups, names get the
+ *  group as a prefix, since two may have an "ada". The prefix is omitted for
+ *  unique LMS names, and for groups with a generic name such as "late". */
 function learnersInParts(
   parts: readonly (readonly [string, Folder])[], look: ClassLook, depth: number,
 ): readonly Learner[] {
@@ -192,7 +191,8 @@ function learnersInParts(
       ? learner : { ...learner, name: `${part} - ${learner.name}` }));
 }
 
-/** Files that have a learner's name. The others are the teacher's. */
+/** Turns each submission file into a learner named after it. Other files are
+ *  assumed to be the teacher's. */
 function loneLearners(
   files: readonly (readonly [string, SavedFile])[],
   folders: ReadonlyMap<string, Folder>,
@@ -212,7 +212,7 @@ function loneLearners(
     if (!folders.has(learner.name)) {
       const sender = /\.eml$/i.test(name) ? senderOf(file) : undefined;
       if (sender === undefined) return [learner];
-      // Mail programs call what they save by its subject.
+      // A saved email may be named after its subject, so use the sender.
       const named = isOfWork(learner.name, look)
         ? { ...learner, name: sender.name } : learner;
       senders.set(named, sender);
@@ -227,7 +227,7 @@ function loneLearners(
   return oneASender(learners, senders);
 }
 
-/** Several mails of one person are one learner's. */
+/** Merges all emails from the same sender into one learner. */
 function oneASender(
   learners: readonly Learner[], senders: ReadonlyMap<Learner, Sender>,
 ): readonly Learner[] {
@@ -239,14 +239,14 @@ function oneASender(
   }));
 }
 
-/** Of ada.zip and ada.json the second is 'ada (2)': a row is known by its
- *  name. */
+/** Makes names unique, as rows are keyed by name. With both ada.zip and
+ *  ada.json, the second becomes 'ada (2)'. */
 function numbered(learners: readonly Learner[]): Learner[] {
   const names = [...byName(learners.map((each) => [each.name, each]))];
   return names.map(([name, learner]) => ({ ...learner, name }));
 }
 
-/** Moodle has a folder more for what somebody typed in beside their files. */
+/** Whether this is Moodle's extra folder for text typed next to an upload. */
 function isBesideFiles(
   name: string, folders: ReadonlyMap<string, Folder>,
 ): boolean {

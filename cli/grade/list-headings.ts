@@ -29,13 +29,13 @@ const COLUMNS: readonly (readonly [Column, RegExp])[] = [
     '(start|completion)?time', 'date', 'status', 'comments?', 'notes?')],
 ];
 
-/** Matches words that mean the learner, and are a name heading if alone. */
+/** Matches words for a learner, which on their own head a name column. */
 const LEARNER = oneOf('students?', 'learners?', 'participants?', 'pupils?',
   'teilnehmer(in)?', 'studierender?', 'etudiante?', 'alumno', 'estudiante');
 const FILLER = oneOf('what', 'is', 'please', 'enter', 'your', 'the', 'of', 's',
   'and', 'und', 'et');
 
-/** Later patterns mark likelier addresses of the repository. */
+/** Words that suggest the repository column, from weaker to stronger hints. */
 const ADDRESS_WORDS = [
   oneOf('git(hub|lab)?', 'url', 'link', 'add?resse?', 'path'),
   oneOf('repo(s|sitory|sitories|sitorio|url)?', 'clone', 'depot'),
@@ -44,7 +44,7 @@ const NOT_THE_WORK = oneOf('profile', 'website', 'homepage', 'linkedin',
   'starter', 'template');
 
 export function columnOf(heading: string): Column | undefined {
-  // A hint in parentheses is no part of the heading: "Name (as on your card)".
+  // Ignore a hint in parentheses, as in "Name (as on your card)".
   const words = wordsOf(heading.replace(/\(.*\)/, ''))
     .filter((word) => !FILLER.test(word));
   const rest = words.filter((word) => !LEARNER.test(word)).join('');
@@ -52,8 +52,8 @@ export function columnOf(heading: string): Column | undefined {
   return COLUMNS.find(([, pattern]) => pattern.test(rest))?.[0];
 }
 
-/** Ranks a heading as that of the repository column: 0 if it says nothing,
- *  higher if it is likely, and -1 for links to something else. */
+/** Scores how likely a heading is to be the repository column: 0 for no hint,
+ *  higher for stronger hints, and -1 for other kinds of links. */
 export function addressRank(heading: string): number {
   const words = wordsOf(heading);
   const has = (pattern: RegExp): boolean =>

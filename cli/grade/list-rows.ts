@@ -26,7 +26,7 @@ const BLANK = /^(?:```\w*)?[\s,;"]*$/;
 const QUOTED = '(?<=(?:^|[\\n,;\\t]) *)"(?:[^"]|"")*"(?=[\\s,;]|$)';
 const ROW = new RegExp(` *#.*|(?:${QUOTED}|[^\\n])+|\\n`, 'g');
 
-/** Leaves out comments and empty rows. */
+/** Splits the list into rows, dropping comments and empty rows. */
 export function rowsOf(list: string): Row[] {
   const rows: Row[] = [];
   let line = 1;
@@ -51,7 +51,7 @@ function withoutComment(raw: string): string {
   return raw;
 }
 
-/** Hides quoted cells, and keeps every other character in its place. */
+/** Blanks out quoted cells, keeping every other character at its index. */
 function masked(text: string): string {
   return text.replace(new RegExp(QUOTED, 'g'),
     (cell) => '"'.repeat(cell.length));
@@ -63,7 +63,7 @@ export function separatorsOf({ text }: Row): string[] {
   return SEPARATORS.filter((each) => outside.includes(each));
 }
 
-/** Includes empty cells, so that each index stays the same column. */
+/** Splits a row into cells, keeping empty ones so that columns line up. */
 export function cellsOf({ text }: Row, separator: string): string[] {
   let start = 0;
   return masked(text).split(separator).map(({ length }) => {

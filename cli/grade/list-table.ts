@@ -55,7 +55,7 @@ export class Table {
     this.#addresses = addressColumns(header.cells, values, this.#names);
   }
 
-  /** Says which columns are used, unless there is nothing to choose from. */
+  /** A message naming the columns used, or undefined if there are only two. */
   get summary(): string | undefined {
     const { cells } = this.#header;
     if (cells.filter((cell) => cell !== '').length <= 2) return undefined;
@@ -110,8 +110,8 @@ export class Table {
   }
 }
 
-/** Chooses the leftmost complete name: a full name, a username, or the parts of
- *  a name. `Name` beside a single part, as in `Name, Surname`, is the other. */
+/** Chooses the leftmost complete name: a full name, a username, or name parts.
+ *  In a header such as `Name, Surname`, `Name` is the missing part. */
 function nameColumns(
   columns: readonly (Column | undefined)[],
   values: readonly (readonly string[])[],

@@ -1,5 +1,5 @@
-// A file with a learner's name, as a teacher saves what came by mail or chat:
-// ada.ts, ada.zip, ada.json, ada.txt, ada.eml.
+// Handles a single file named after a learner, as a teacher might save it from
+// email or chat: ada.ts, ada.zip, ada.json, ada.txt, ada.eml.
 
 import type { Place } from '../course/course.ts';
 import { sourceText } from '../progress/text.ts';
@@ -16,10 +16,9 @@ import { programIn, TEXTS } from './written.ts';
 const PACKED = /\.(json|zip|eml)$/i;
 const BYTES_MAX = 1_000_000;
 
-/** By their names; other files in a class may be the teacher's: a list, a
- *  note. */
+/** Whether a file name looks like a submission, and not the teacher's notes. */
 export function isHandedIn(name: string): boolean {
-  // Documents may be the exercise's own sheet.
+  // Exclude documents, which may be the exercise handout.
   return PACKED.test(name) || /\.[tj]s$/i.test(name)
     || (whyClosed(name) !== undefined && !isDocument(name));
 }
@@ -46,7 +45,8 @@ export function loneFile(name: string, file: SavedFile, look: Look): HandedIn {
       `${name} does not say which exercise it is for: --exercise does`,
     ] };
   }
-  // What has code among other words has to be found by what it is.
+  // Keep the name of a text file that mixes code and prose, so that the code is
+  // extracted from it.
   const text = TEXTS.test(name) ? textIn(file) : '';
   const own = programIn(text) === text || text === '' ? place.spec.file : name;
   return handedIn({
@@ -54,8 +54,8 @@ export function loneFile(name: string, file: SavedFile, look: Look): HandedIn {
   }, { ...look, places: [place] });
 }
 
-/** Finds the exercise that a file is for by what it exports, else by its name,
- *  which may be the exercise's instead of the learner's. */
+/** Finds a file's exercise by its exports, or else by its name, in case it is
+ *  named after the exercise instead of the learner. */
 function askedBy(
   name: string, text: string, { places, files }: Look,
 ): readonly Place[] {
@@ -65,6 +65,6 @@ function askedBy(
     copyName(name, wanted) !== undefined;
   const named = (answered.length > 0 ? answered : places)
     .filter(({ slug, spec }) => [spec.file, `${slug}.ts`].some(isCalled));
-  // A learner's name says nothing, but another exercise's does.
+  // Assume the only exercise being graded, unless the name is another's.
   return places.length === 1 && ![...files].some(isCalled) ? places : named;
 }

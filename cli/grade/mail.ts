@@ -1,17 +1,16 @@
-// A mail as mail programs save it (.eml), as the folder of what came with it:
-// each attached file, and the mail's own text. Mails that were forwarded within
-// it are looked through, too.
+// Parses a saved email (.eml) into a folder with its attachments and its body
+// text. Forwarded messages inside it are included.
 
 import { byName } from './folder.ts';
 import type { Folder, SavedFile } from './folder.ts';
 
 export interface Mail {
   readonly folder: Folder;
-  /** 'Ada Lovelace <ada@example.org>' */
+  /** The From header, such as 'Ada Lovelace <ada@example.org>'. */
   readonly sender: string | undefined;
 }
 
-/** What the mail's own text is called in its folder. */
+/** The file name under which the email's body appears in the folder. */
 const OWN_TEXT = 'text of the mail.txt';
 const DEPTH_MAX = 10;
 
@@ -27,7 +26,7 @@ export function mailIn(bytes: Uint8Array): Mail {
 }
 
 function readMail(bytes: Uint8Array): Part {
-  // One character a byte, until a part says how to read it.
+  // Latin-1 preserves the bytes until each MIME part's charset is known.
   return partOf(Buffer.from(bytes).toString('latin1'));
 }
 
@@ -37,13 +36,13 @@ function senderIn(mail: Part, original: Part): string | undefined {
 }
 
 export interface Sender {
-  /** Tells people apart. */
+  /** The lowercase email address, which identifies the person. */
   readonly address: string;
   readonly name: string;
 }
 
-/** Tells whose mail it is. Undefined if it does not say: somebody may have
- *  forwarded the files of several people. */
+/** Returns an email's sender. Returns undefined if there is none or the subject
+ *  marks a forward, which may hold several people's files. */
 export function senderOf(file: SavedFile): Sender | undefined {
   const mail = readMail(file.read());
   const original = originalOf(mail, 0);
@@ -58,7 +57,8 @@ export function senderOf(file: SavedFile): Sender | undefined {
   };
 }
 
-/** Gives the mail that somebody forwarded as a whole, else the mail itself. */
+/** Returns the single message that this one forwards as an attachment, or else
+ *  the message itself. */
 function originalOf(mail: Part, depth: number): Part {
   const type = mail.fields.get('content-type') ?? '';
   if (depth === DEPTH_MAX || !/^multipart\//i.test(type)) return mail;
@@ -70,7 +70,7 @@ function originalOf(mail: Part, depth: number): Part {
 }
 
 interface Part {
-  /** By lower-case name. */
+  /** The headers, by lowercase name. */
   readonly fields: ReadonlyMap<string, string>;
   readonly body: string;
 }
@@ -104,7 +104,7 @@ function filesIn(part: Part, depth: number): readonly [string, Buffer][] {
     ? [[OWN_TEXT, Buffer.from(textOf(part, type))]] : [];
 }
 
-/** Between lines that begin with two hyphens and the boundary. */
+/** Splits a multipart body at its `--boundary` lines. */
 function innerParts(body: string, boundary: string): readonly string[] {
   const parts = `\n${body}`.split(`\n--${boundary}`);
   return parts.slice(1).filter((each) => !each.startsWith('--'))
@@ -124,8 +124,8 @@ function unquoted(text: string): string {
     String.fromCharCode(parseInt(code, 16)));
 }
 
-/** Some programs wrap what is longer than their window, with a blank at the
- *  line's end. What follows `-- ` is a signature. */
+/** Decodes a text part, dropping the signature after `-- ` and rejoining lines
+ *  that were wrapped with format=flowed. */
 function textOf(part: Part, type: string): string {
   const text = decoded(dataOf(part), parameter(type, 'charset') ?? 'utf-8')
     .replace(/\r\n/g, '\n').replace(/^-- \n[\s\S]*/m, '');
@@ -141,7 +141,8 @@ function decoded(data: Buffer, charset: string): string {
   }
 }
 
-/** `; filename="a.ts"`, and the forms for long names and other letters. */
+/** Reads a header parameter such as `; filename="a.ts"`, including the RFC 2231
+ *  forms for long and non-ASCII values. */
 function parameter(field: string, wanted: string): string | undefined {
   const form = new RegExp(`;\\s*${wanted}(?:\\*(\\d+))?(\\*)?=`
     + '(?:"((?:[^"\\\\]|\\\\.)*)"|([^;\\s]*))', 'gi');
@@ -157,7 +158,7 @@ function parameter(field: string, wanted: string): string | undefined {
     charset || 'utf-8');
 }
 
-/** Other letters than ASCII stand in a head as `=?utf-8?Q?M=C3=BCller?=`. */
+/** Decodes a header's non-ASCII words, such as `=?utf-8?Q?M=C3=BCller?=`. */
 function wordsIn(text: string): string {
   const word = /=\?([^?*]+)[^?]*\?([bq])\?([^?]*)\?=(?:\s+(?==\?))?/gi;
   return decoded(Buffer.from(text, 'latin1'), 'utf-8')

@@ -1,5 +1,5 @@
-// Whether a folder is one learner's work or that of a class. A class may have
-// a stray file or folder of somebody beside those of the learners.
+// Decides whether a folder holds one learner's work or a whole class's. A class
+// folder may also contain a stray answer next to the learners' folders.
 
 import { WORK } from '../progress/learner-folder.ts';
 import { hasNamed } from './chosen-file.ts';
@@ -15,7 +15,7 @@ interface Teller extends Look {
   readonly skip: (sentence: string) => void;
 }
 
-/** `name` is the folder's. */
+/** Whether the folder called `name` holds the work of a single learner. */
 export function isOneLearners(
   folder: Folder, name: string, look: Teller,
 ): boolean {
@@ -30,11 +30,12 @@ export function isOneLearners(
   return true;
 }
 
-/** A work folder, a clone with one in it, or files that were uploaded. */
+/** Whether the folder is itself a submission: a work folder, a clone that
+ *  contains one, or uploaded answer files. */
 function hasOwnWork(folder: Folder, look: Look): boolean {
   const { places } = look;
   const names = [...folder.files.keys()];
-  // Several are of several people, each under the name that a browser gave.
+  // Several exports would be different people's, numbered by the browser.
   if (names.filter((name) => EXPORT.test(name)).length === 1
     || names.includes('exercise.txt')
     || places.some(({ spec }) => hasNamed(folder, spec.file, look))) {
@@ -46,7 +47,8 @@ function hasOwnWork(folder: Folder, look: Look): boolean {
   return holdsExercise(folder) || (work !== undefined && holdsExercise(work));
 }
 
-/** Those in the folder that have done the exercise which most of them have. */
+/** Lists the subfolders and archives that answer the most commonly answered
+ *  exercise, and so might be other learners. */
 function othersWith(folder: Folder, look: Look): readonly string[] {
   const isOwn = (name: string): boolean => name === WORK
     || FOREIGN.includes(name)
