@@ -1,5 +1,5 @@
-// Reads what a file says of itself, whatever it is called: which exercises'
-// functions it exports, and whether it is a starter that nobody has changed.
+// Identifies a submitted file by its contents: which exercises' functions it
+// exports, and whether it is an unchanged starter.
 
 import { join } from 'node:path';
 import type { Place } from '../course/course.ts';
@@ -7,7 +7,7 @@ import { readTextIfThere } from '../course/files.ts';
 import { topOf } from '../course/own-exercises.ts';
 import { withPlainLines } from '../progress/text.ts';
 
-/** Matches declarations by their words, because a text may not compile. */
+/** Matches exported declarations. A regex also works on code with errors. */
 const DECLARED = new RegExp('^[ \\t]*export[ \\t]+(?:declare[ \\t]+)?'
   + '(?:async[ \\t]+)?(?:function|const|let|var|class)\\b[ \\t]*\\*?[ \\t]*'
   + '(\\w+)', 'gm');
@@ -25,8 +25,8 @@ export function isAnswerTo(text: string, { spec }: Place): boolean {
   return exportedIn(text).has(spec.entry);
 }
 
-/** Finds the exercises whose function a program exports. Later stages of a file
- *  contain the earlier ones, so only the last counts. */
+/** Returns the exercises whose required function the code exports. A later
+ *  stage includes the earlier stages' code, so only the last is returned. */
 export function answeredBy(
   text: string, places: readonly Place[],
 ): readonly Place[] {
@@ -46,7 +46,8 @@ export function isStarter(text: string, { folder }: Place): boolean {
   return plain(text) === starters.get(folder);
 }
 
-/** Gives a text without what editors change by themselves. */
+/** Normalizes line endings and trailing whitespace, which editors may
+ *  change. */
 function plain(text: string): string {
   return withPlainLines(text).replace(/[ \t]+$/gm, '').trim();
 }

@@ -1,6 +1,6 @@
-// The record of a grading, `grading.jsonl` beside its results: first all rows
-// that it has to have, then a line for each verdict, written as soon as it is
-// there. A grading that was ended goes on from it, and `merge` joins several.
+// The log of a grading run, `grading.jsonl` in the results folder. The first
+// line lists all expected rows, and each verdict is appended as it arrives. An
+// interrupted run resumes from it, and `merge` combines several.
 
 import { createHash } from 'node:crypto';
 import {
@@ -21,24 +21,24 @@ export interface RowName {
 }
 
 export interface RecordedVerdict extends RowName {
-  /** Why there was nothing to judge. */
+  /** Why there was no code to grade. */
   readonly problem?: string;
   readonly note?: string;
-  /** Digest of all that the verdict came from. */
+  /** A hash of all the inputs that the verdict depends on. */
   readonly from: string;
-  /** As it was shown: without what the class's key hides. */
+  /** The verdict as reported, without the details that the class key hides. */
   readonly verdict: Verdict;
 }
 
 interface Head {
   readonly version: typeof VERSION;
-  /** Of the whole class, whatever shard this is. */
+  /** The rows of the whole class, even if this run is one shard. */
   readonly rows: readonly RowName[];
 }
 
 export interface ReadRecord {
   readonly rows: readonly RowName[];
-  /** By `keyOf`; of two verdicts the later one. */
+  /** The latest verdict for each row, by `keyOf`. */
   readonly verdicts: ReadonlyMap<string, RecordedVerdict>;
 }
 
@@ -46,14 +46,15 @@ export function keyOf({ submission, exercise }: RowName): string {
   return `${exercise} ${submission}`;
 }
 
-/** Undefined if there is none, or one of another version. */
+/** Reads a folder's log. Returns undefined if it is missing or has a different
+ *  format version. */
 export function readRecord(folder: string): ReadRecord | undefined {
   const path = join(folder, RECORD);
   if (!existsSync(path)) return undefined;
   const [head, ...lines] = readFileSync(path, 'utf8').split('\n')
     .map((line) => parsedJson(line)) as [Head | undefined, ...unknown[]];
   if (head?.version !== VERSION) return undefined;
-  // The last line is torn if the runner was killed while it wrote.
+  // Skip a partial last line, left if the CLI was killed while writing.
   const whole = lines.filter((line) => line !== undefined);
   return {
     rows: head.rows,
@@ -62,7 +63,7 @@ export function readRecord(folder: string): ReadRecord | undefined {
   };
 }
 
-/** Keeps of an earlier grading what this one would come to again. */
+/** The open log. It keeps the earlier run's verdicts that are still valid. */
 export class GradingRecord {
   readonly #path: string;
   readonly #kept: ReadonlyMap<string, RecordedVerdict>;
@@ -93,8 +94,8 @@ export class GradingRecord {
 
 const COURSE = ['engine', 'grader', 'exercises', 'recordings/milestones'];
 
-/** Digest of what a verdict depends on beside the submission: an update of the
- *  course makes earlier verdicts worthless. */
+/** Hashes the course's files, so that updating the course invalidates earlier
+ *  verdicts. */
 export function courseDigest(): string {
   const hash = createHash('sha256');
   const add = (top: string, path: string): void => {

@@ -1,5 +1,4 @@
-// The results of earlier gradings may lie in the class's folder, and nobody has
-// handed them in.
+// Keeps the results of earlier grading runs from being taken for submissions.
 
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +6,8 @@ import type { Folder } from './folder.ts';
 import { RECORD } from './record.ts';
 import { LEARNERS } from './written-texts.ts';
 
-/** The class without them. `out` is where this grading's results go. */
+/** Returns the class folder without any results folders, including this run's
+ *  `out`. */
 export function withoutResults(
   folder: Folder, path: string, out: string | undefined,
   skip: (sentence: string) => void,
@@ -24,7 +24,8 @@ export function withoutResults(
   return { folders, files: folder.files, links: folder.links };
 }
 
-/** Learners may have graded themselves, right where their work is. */
+/** Whether a folder holds nothing but results. A learner's own folder may have
+ *  results next to the work, and must be kept. */
 function isOnlyResults({ files, folders }: Folder): boolean {
   return files.has(RECORD)
     && [...folders.keys()].every((name) => name === LEARNERS)

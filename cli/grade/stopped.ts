@@ -1,12 +1,12 @@
-// What a grading says when somebody ends it: by Ctrl-C, or as a system does.
+// Tells the user what was saved when grading is interrupted by a signal.
 
 import type { Terminal } from '../terminal/terminal.ts';
 import { RECORD } from './record.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** Says once what is kept, and ends by the same signal, so that a script knows.
- *  Call what it returns when the grading is over. */
+/** On a signal, prints what was saved and re-raises the signal, so that calling
+ *  scripts see it. Returns a function that removes the handlers. */
 export function tellWhenStopped(
   out: string | undefined, terminal: Terminal,
 ): () => void {

@@ -1,16 +1,16 @@
-// Whose work `collect` could not fetch. A file beside the class says so, and
-// not one in it: learners can write into the folder that a grader is given
-// where it judges one of them alone.
+// Records whose repositories `collect` could not fetch. The file is next to the
+// class folder, not in it, because a learner can write to the folder when their
+// work is graded on its own.
 
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { z } from 'zod';
 import { parsedJson } from '../json.ts';
 
-/** By learner, the reason. */
+/** The reason for each failed fetch, by learner. */
 const schema = z.record(z.string(), z.string());
 
-/** class/ has class.unfetched.json. */
+/** Returns the record's path, such as class.unfetched.json for class/. */
 function noteOf(folder: string): string {
   return `${resolve(folder)}.unfetched.json`;
 }
@@ -23,7 +23,7 @@ export function noteUnfetched(
   else writeFileSync(path, `${JSON.stringify(reasons, null, 2)}\n`);
 }
 
-/** Sentences by learner; none if all were fetched, or nobody was. */
+/** Returns an error message for each learner whose fetch failed, if any. */
 export function unfetchedIn(folder: string): ReadonlyMap<string, string> {
   const path = noteOf(folder);
   if (!existsSync(path)) return new Map();

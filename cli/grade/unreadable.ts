@@ -1,10 +1,10 @@
-// Why a file that was handed in cannot be read, as the rest of a sentence that
-// begins with its name.
+// Error messages for unreadable submissions, worded to follow the file's name.
 
 import type { SavedFile } from './folder.ts';
 import { ZipError } from './zip.ts';
 
-/** Other errors are the system's. */
+/** A problem with a file's contents, as opposed to an operating system
+ *  error. */
 export class Unreadable extends Error {}
 
 export function sentenceOf(error: unknown): string {
@@ -14,7 +14,7 @@ export function sentenceOf(error: unknown): string {
   return `cannot be read: ${(error as NodeJS.ErrnoException).code ?? error}`;
 }
 
-/** Unreadable: it is too large. */
+/** Reads a file. Throws `Unreadable` if it is larger than `bytesMax`. */
 export function bytesOf(file: SavedFile, bytesMax: number): Buffer {
   if (file.bytes > bytesMax) {
     throw new Unreadable(`is larger than ${bytesMax} bytes`);

@@ -1,10 +1,10 @@
-// Tells whether a name says something of the work or of the class, and not
-// whose it is: 'Lab 3 final', 'late'.
+// Recognizes names that describe the work or a group and not a person, such as
+// 'Lab 3 final' or 'late'.
 
 import { copyName } from './copy-names.ts';
 import type { Look } from './found.ts';
 
-/** Words with which people name their folders and files. */
+/** Generic words that learners use in folder and file names. */
 const WORK_WORDS = wordsOf('answer answers archive assignment attempt '
   + 'backup build code copy correct corrected correction current done '
   + 'draft ex exercise exercises final first fixed hand handin homework hw '
@@ -13,7 +13,7 @@ const WORK_WORDS = wordsOf('answer answers archive assignment attempt '
   + 'start starter submission submissions submit task temp test tests '
   + 'third tmp try ts typescript untitled upload v version week work '
   + 'working wrong alt neu aufgabe abgabe lösung übung entwurf kopie woche');
-/** Words with which teachers name a part of their class. */
+/** Words that teachers use to name a group of learners. */
 const GROUPS = wordsOf('by canvas class course download downloads email '
   + 'emails from group groups inbox late mail mails moodle section '
   + 'submissions team teams tutorial gruppe gruppen kurs klasse verspätet '
@@ -23,7 +23,7 @@ function wordsOf(text: string): ReadonlySet<string> {
   return new Set(text.split(' '));
 }
 
-/** 'late', 'Group A' */
+/** Whether a name describes a group, such as 'late' or 'Group A'. */
 export function isOfClass(name: string): boolean {
   return isOf(GROUPS, name);
 }

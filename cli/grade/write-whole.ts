@@ -1,4 +1,4 @@
-// Files that nobody ever reads half of.
+// Writes a file atomically, so that readers never see a partial one.
 
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

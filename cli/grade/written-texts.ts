@@ -1,6 +1,6 @@
-// Keeps the folder of texts to hand back. Its list, a hidden file among them,
-// says what the grader has written there. So a text goes when its learner has
-// no row any more, and nothing goes that a teacher has put there or changed.
+// Manages the folder of feedback files. A hidden manifest records what the
+// grader wrote, so that a file is deleted when its learner is gone, but never
+// if a teacher added or edited it.
 
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { writeWhole } from './write-whole.ts';
 
 export const LEARNERS = 'learners';
 const LIST = '.written.json';
-/** Digests of the texts, by the names of their files. */
+/** The manifest: the hash of each feedback file, by file name. */
 const schema = z.record(z.string().regex(/^[^/\\]+\.txt$/), z.string());
 
 export class WrittenTexts {
@@ -32,7 +32,8 @@ export class WrittenTexts {
     this.#now.set(name, digestOf(text));
   }
 
-  /** `isWhole`: what was not written this time is out of date. */
+  /** Saves the manifest. With `isWhole`, first deletes the unedited files that
+   *  this run did not write. */
   close(isWhole: boolean): void {
     for (const [name, digest] of isWhole ? this.#before : []) {
       const path = join(this.#folder, name);

@@ -1,26 +1,27 @@
-// A program in a text that is more than it: notes in Markdown, a mail, a .txt.
+// Extracts code from a text that may also contain prose: Markdown notes, an
+// email or a .txt file.
 
-/** An answer has to export something, and a note does not. */
+/** Matches an export, which distinguishes an answer from a note. */
 const EXPORT = new RegExp('^[ \\t]*export[ \\t]+(?:(?:default|async)[ \\t]+)*'
   + '(?:function|const|let|class|\\{)', 'm');
 const FENCED = /^(`{3,}|~{3,})[^\n`]*\n([\s\S]*?\n)\1[`~]*[ \t]*$/gm;
-/** A program begins with a comment, a directive or a word of the language. */
+/** Matches the start of a program: a comment, a directive or a keyword. */
 const BEGIN = new RegExp('^\\s*(?:\\/[/*]|[\'"]use |(?:import|export|const|let|'
   + 'class|function|async|type|interface)\\b)');
 
-/** Finds the code of a program's file that was saved with the words around it,
- *  as an answer in a chat has them. Undefined if all of it is code. */
+/** Extracts the fenced code from a source file that was saved with prose around
+ *  it, such as a chat reply. Returns undefined if there is none. */
 export function fencedIn(text: string): string | undefined {
   const code = BEGIN.test(text) ? text : programIn(text);
   return code === text ? undefined : code;
 }
 
-/** Matches the names of programs. */
+/** Matches the extensions of JavaScript and TypeScript files. */
 export const PROGRAMS = /\.[cm]?[jt]sx?$/i;
 export const TEXTS = /\.(?:txt|md|markdown|text)$/i;
 
-/** Undefined if there is none, or if it cannot be told from the words around
- *  it. */
+/** Returns the program in a text, or undefined if there is none or it cannot be
+ *  separated from the prose. */
 export function programIn(text: string): string | undefined {
   const fenced = [...text.matchAll(FENCED)].map(([, , code]) => code!)
     .filter((code) => EXPORT.test(code));

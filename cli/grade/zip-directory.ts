@@ -50,7 +50,7 @@ export function entriesOf(zip: Buffer): Entry[] {
   const entries: Entry[] = [];
   const isHeader = (at: number): boolean => has(zip, at, HEADER, HEADER_BYTES);
   let at = start;
-  // Some archivers let a 16-bit count overflow, so the size counts as well.
+  // Some archivers overflow the 16-bit count, so go by the size as well.
   while (entries.length < count || (at < start + size && isHeader(at))) {
     if (!isHeader(at)) throw damaged();
     const nameEnd = at + HEADER_BYTES + zip.readUInt16LE(at + 28);

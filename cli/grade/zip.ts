@@ -1,7 +1,6 @@
-// Reads a zip by its list of files, which stands at its end. Node's zlib does
-// the unpacking. What a library would add is what nobody hands in; and here a
-// file never unfolds to more than the list says, is held against its checksum,
-// and keeps a name that an old Windows has written.
+// Reads a zip archive, using Node's zlib to decompress. It covers only the
+// features that submissions use. A file never expands beyond its declared size,
+// its checksum is verified, and legacy Windows file names are decoded.
 
 import { crc32, inflateRawSync } from 'node:zlib';
 import { byName, utf8Of } from './folder.ts';
@@ -23,15 +22,15 @@ interface Tree {
   readonly files: Map<string, SavedFile>;
 }
 
-/** The folder that was packed. ZipError. */
+/** Opens a zip as a folder. Throws a ZipError if it is invalid. */
 export function zipFolder(zip: Buffer): Folder {
   const root: Tree = { folders: new Map(), files: new Map() };
   for (const entry of entriesOf(zip)) {
     const path = pathOf(entry.name);
     const names = path.split(/[/\\]/).filter((name) => name !== '');
-    // macOS adds what only macOS reads.
+    // Skip the metadata folder that macOS adds.
     if (names.length === 0 || names[0] === '__MACOSX') continue;
-    // An empty folder may be somebody who has handed in nothing.
+    // Keep empty folders: one may belong to a learner who submitted nothing.
     const last = /[/\\]$/.test(path) ? undefined : names.pop();
     let tree = root;
     for (const name of names) {
@@ -52,7 +51,7 @@ function folderOf({ folders, files }: Tree): Folder {
         [name, folderOf(tree)]));
     },
     get files() { return byName([...files]); },
-    // A packed link is a file that says where it leads.
+    // A symlink in a zip appears as a plain file containing its target.
     links: [],
   };
 }
@@ -81,7 +80,7 @@ function dataAt(zip: Buffer, local: number, packed: number): Buffer {
   return zip.subarray(from, from + packed);
 }
 
-/** At most as many bytes as are listed. Undefined if it does not unfold. */
+/** Decompresses to at most `bytes` bytes. Returns undefined on failure. */
 function unpacked(
   data: Buffer, method: number, bytes: number,
 ): Buffer | undefined {
@@ -95,8 +94,7 @@ function unpacked(
   }
 }
 
-/** The upper half of code page 437, in which names were written before they
- *  were UTF-8. */
+/** The upper half of code page 437, which zip file names used before UTF-8. */
 const OLD = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐'
   + '└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0';
 

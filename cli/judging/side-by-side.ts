@@ -1,5 +1,5 @@
-// Plays an exercise's scenario with a learner's text and with the engine's own
-// part, and words both runs for the terminal.
+// Runs an exercise's scenario with the learner's code and with the built-in
+// component, and formats the two runs side by side for the terminal.
 
 import { cleanLine } from '@clusterwright/grader';
 import { submissionOf } from '../../grader/judge/judge-file.ts';
@@ -12,7 +12,7 @@ import { pairedLines } from '../terminal/paired-table.ts';
 import type { Look } from '../terminal/terminal.ts';
 import { hanging } from '../terminal/wrap.ts';
 
-/** SubmissionError: the text does not compile or load. */
+/** Runs both versions. Throws a SubmissionError if the code does not load. */
 export async function sideBySideOf(
   { exercise, ground, reference }: LoadedExercise, text: string,
 ): Promise<SideBySide> {
@@ -29,7 +29,7 @@ export async function sideBySideOf(
   }
 }
 
-/** Shows all steps, or those that are worth a first look. */
+/** Formats the comparison, with all steps or only the most relevant range. */
 export function sideBySideLines(
   both: SideBySide, extent: 'all' | 'focus', look: Look,
 ): string[] {

@@ -1,5 +1,5 @@
-// clusterwright run --values LINE: what a line of the learner's file had in
-// hand each time it ran. The page shows the same below the line.
+// clusterwright run --values LINE: shows the variables at one line of the
+// learner's file each time it ran, as the site's editor does.
 
 import { jsonText, playTrial, SubmissionError } from '@clusterwright/grader';
 import type { JudgeOptions, ScenarioSpec } from '@clusterwright/grader';
@@ -16,7 +16,7 @@ import { labelled } from '../terminal/verdict-text.ts';
 import { counted } from '../terminal/wrap.ts';
 
 export interface ValuesAsked {
-  /** From 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
   readonly only: JudgeOptions['only'];
   readonly isJson: boolean;
@@ -28,7 +28,8 @@ interface Found {
   readonly values: LineValues;
 }
 
-/** UsageError: it is no line's number, or the file has not so many. */
+/** Parses the line number. Throws a UsageError unless the file has that
+ *  line. */
 export function lineFrom(asked: string, text: string): number {
   const count = text.split('\n').length;
   const line = /^\d+$/.test(asked) ? Number(asked) : 0;
@@ -37,7 +38,8 @@ export function lineFrom(asked: string, text: string): number {
     + `"${asked}"`);
 }
 
-/** Exit code 1: the line never ran, or the file does not. */
+/** Prints the values. Returns exit code 1 if the line never ran or the file
+ *  does not load. */
 export async function sayValues(
   loaded: LoadedExercise, text: string, asked: ValuesAsked, terminal: Terminal,
 ): Promise<number> {
@@ -61,7 +63,7 @@ export async function sayValues(
   return 0;
 }
 
-/** Of the scenarios that are meant, the first in which the line runs. */
+/** Returns the values from the first selected scenario that runs the line. */
 async function firstValues(
   { exercise, ground }: LoadedExercise, text: string,
   { line, only }: ValuesAsked, terminal: Terminal,

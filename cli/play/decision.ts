@@ -1,12 +1,12 @@
-// Prints an explained decision: the answer, what would have helped, and a
-// table of filters and scores, as wide as the terminal lets it be.
+// Formats the explanation of a scheduling decision: the result, what would have
+// helped, and a table of filters and scores sized to the terminal.
 
 import type { ExplainedNode, PodExplanation } from '@clusterwright/engine';
 import { harmless } from '@clusterwright/grader';
 import type { Look } from '../terminal/terminal.ts';
 import { counted, hanging } from '../terminal/wrap.ts';
 
-/** Columns of a plugin's name with its weight. */
+/** The width of the column with a plugin's name and weight. */
 const NAME_WIDTH = 38;
 const GAP = 2;
 
@@ -43,7 +43,7 @@ function helpful({ ways }: PodExplanation, look: Look): readonly string[] {
     ...ways.flatMap(({ text }) => hanging(' · ', harmless(text), look.width))];
 }
 
-/** Leaves out nodes for which there is no room: those with fewest points. */
+/** Formats the table, dropping the lowest-scoring nodes if not all fit. */
 function tableOf(
   { nodes, nodeName }: PodExplanation,
   look: Look,

@@ -1,5 +1,5 @@
-// One picture as text: time, nodes with their Pods, who waits for a node, how
-// far the workloads are, and what has just happened.
+// Renders one frame of a run as text: the time, nodes with their Pods, pending
+// Pods, workload progress, and recent events.
 
 import { replicaWords } from '@clusterwright/engine';
 import { harmless } from '@clusterwright/grader';
@@ -8,7 +8,7 @@ import type { Ink, Look } from '../terminal/terminal.ts';
 import { counted, cut, hanging } from '../terminal/wrap.ts';
 import type { Picture } from './pictures.ts';
 
-/** A sign for each state, so that colour carries nothing alone. */
+/** A symbol for each state, so that color is never the only cue. */
 export const SIGNS: Readonly<Record<string, readonly [string, Ink]>> = {
   'node-ready': ['✓', 'passed'],
   ready: ['✓', 'passed'],
@@ -21,7 +21,7 @@ export const SIGNS: Readonly<Record<string, readonly [string, Ink]>> = {
   terminating: ['–', 'dim'],
 };
 
-/** More on one node are only counted. */
+/** The maximum number of Pods listed per node. The rest are counted. */
 const PODS_MAX = 12;
 const TOLD_MAX = 8;
 const NAME_WIDTH = 36;
@@ -45,7 +45,8 @@ function signOf(fill: string, look: Look): string {
   return look.ink(ink, sign);
 }
 
-/** Says who leads, and what the app's users have noticed meanwhile. */
+/** Formats the control plane replicas, including which one is the leader, and
+ *  how many user requests succeeded or failed. */
 function replicaLines({ replicas, requests }: Picture, look: Look): string[] {
   if (replicas.length === 0) return [];
   const bySlot = [...replicas].sort((a, b) => (a.name < b.name ? -1 : 1));

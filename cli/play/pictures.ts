@@ -1,5 +1,5 @@
-// A run as a row of pictures: what happens shortly after one another is one
-// picture, and quiet time lies between two.
+// Splits a run into frames. Events that happen close together share a frame,
+// and a quiet period starts a new one.
 
 import { Leaders, stateAt } from '@clusterwright/engine';
 import type { Cluster, Replica } from '@clusterwright/engine';
@@ -7,18 +7,18 @@ import { censusOf, toldOf } from '@clusterwright/grader';
 import type { Census } from '@clusterwright/grader';
 
 export interface Picture {
-  /** Milliseconds since t = 0, at its end. */
+  /** The time at the end of the frame, in milliseconds since the run began. */
   readonly at: number;
   readonly census: Census;
-  /** Empty unless the control plane has machines of its own. */
+  /** Control plane replicas. Empty unless they run on their own machines. */
   readonly replicas: readonly Replica[];
-  /** Requests of the app's users that ended since the picture before. */
+  /** The application's user requests that finished since the last frame. */
   readonly requests: { readonly answered: number; readonly lost: number };
-  /** Lines of the story that were written since the picture before. */
+  /** Descriptions of the events since the last frame. */
   readonly told: readonly string[];
 }
 
-/** Things that happen less than this apart share a picture. */
+/** Events less than this far apart share a frame. */
 const QUIET_MS = 500;
 
 export function picturesOf(

@@ -1,6 +1,6 @@
-// What an editor needs to know a learner's file: the exercise's contract
-// beside it, and in `work/` the way to the engine's types and the names that a
-// component lacks. The grader reads none of it.
+// Generates the files that let an editor type-check a learner's code: the
+// exercise's contract.ts, a tsconfig.json that points to the engine's types,
+// and declarations of the globals. The grader reads none of them.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
@@ -14,8 +14,7 @@ const HEAD = `// For your editor; the grader does not read it. Every run makes
 // this file anew until you change it: `;
 const DIGEST = /^[0-9a-f]{16}\n/;
 
-/** Makes the files, or makes them anew. What the learner wrote or changed
- *  stays as it is. */
+/** Creates or regenerates the files, except any that the learner has edited. */
 export function refreshEditorFiles(work: string, place: Place): void {
   const contract = readText(topOf(place.folder), place.folder,
     'contract.ts');
@@ -33,7 +32,7 @@ function refresh(path: string, body: string): void {
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, text);
   } catch {
-    // A folder that nobody may write to still holds a file to be judged.
+    // Ignore write errors: code in a read-only folder can still be graded.
   }
 }
 
@@ -46,14 +45,15 @@ function textAt(path: string): string | undefined {
   }
 }
 
-/** Whether it is still as a run made it. */
+/** Whether a file was generated here and has not been edited since. */
 function isOurs(text: string): boolean {
   if (!text.startsWith(HEAD)) return false;
   const rest = text.slice(HEAD.length);
   return DIGEST.test(rest) && rest.startsWith(digestOf(rest.slice(17)));
 }
 
-/** As strict as the editor of the course's pages, and with no host's types. */
+/** Returns a tsconfig.json as strict as the site's editor, without Node or DOM
+ *  types. */
 function projectText(work: string): string {
   const realm = runnable(ROOT, 'engine/realm.ts').replace(/\.[jt]s$/, '');
   const compilerOptions = {
@@ -74,7 +74,8 @@ function projectText(work: string): string {
   return `${JSON.stringify({ compilerOptions }, null, 2)}\n`;
 }
 
-/** As a tsconfig.json names it: relative, so that both may move together. */
+/** Returns a relative path for tsconfig.json, so that the project can be
+ *  moved. */
 function pathFrom(folder: string, target: string): string {
   const path = relative(folder, target).split(sep).join('/');
   return isAbsolute(path) || path.startsWith('.') ? path : `./${path}`;

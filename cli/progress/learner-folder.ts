@@ -1,5 +1,5 @@
-// The folder that holds a learner's `work/` and `.cw.json`. The runner finds
-// it from any folder of the project, as npm and git do.
+// Finds the folder with a learner's `work/` and `.cw.json` from anywhere in the
+// project, as npm and git find their roots.
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
@@ -11,13 +11,14 @@ export const STANDING_FILE = '.cw.json';
 
 const TOP = resolve(ROOT);
 
-/** Below the project's top the nearest folder in which somebody has worked,
- *  else the top. Elsewhere the current folder, or the one around a `work/`. */
+/** Inside the project, returns the nearest ancestor that has work in it, or
+ *  else the project root. Elsewhere, returns the current folder, or the parent
+ *  of the enclosing `work/`. */
 export function learnerFolder(): string {
   const here = process.cwd();
   const above = foldersFrom(here);
-  // A runner of before made a second `work/` inside the first when it was
-  // started there. Only the outer one counts.
+  // Older versions created a nested `work/` when run from inside one, so use
+  // the outermost.
   const work = above.findLastIndex((folder) => basename(folder) === WORK
     && (dirname(folder) === TOP || holdsExercise(folder)));
   if (work >= 0) return dirname(above[work]!);
@@ -26,18 +27,19 @@ export function learnerFolder(): string {
     || holdsExercise(join(folder, WORK))) ?? TOP;
 }
 
-/** As a person names it in the current folder: '../scheduler-filter'. */
+/** Returns a path relative to the current folder, such as
+ *  '../scheduler-filter'. */
 export function shownPath(...parts: readonly string[]): string {
   return relative('', join(learnerFolder(), ...parts)) || '.';
 }
 
-/** Whether the current folder has a `.cw.json` that does not count. */
+/** Whether the current folder has a `.cw.json` other than the one in use. */
 export function hasStrayStanding(): boolean {
   return existsSync(STANDING_FILE)
     && shownPath(STANDING_FILE) !== STANDING_FILE;
 }
 
-/** The folder and those above it, at most to the project's top. */
+/** Lists a folder and its ancestors, stopping at the project root. */
 function foldersFrom(folder: string): string[] {
   const parent = dirname(folder);
   return folder === TOP || parent === folder

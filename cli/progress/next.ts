@@ -1,11 +1,11 @@
-// Which exercise comes next. List, verdict and watch all ask here.
+// Chooses the next exercise, for `list`, `watch` and the verdict text.
 
 import { places } from '../course/course.ts';
 import type { Place } from '../course/course.ts';
 import type { Standing } from './standing.ts';
 
-/** The course's first exercise that has not passed. `besides` is left out: a
- *  verdict says what is next after it, though not every pass is noted. */
+/** Returns the first exercise not yet passed. `besides` skips the exercise just
+ *  graded, since not every pass is saved to the progress file. */
 export function nextPlace(
   standing: Standing, besides?: Place,
 ): Place | undefined {

@@ -1,5 +1,5 @@
-// What a learner has written, in the slot that a scenario names: `use
-// slot=controllers/keep-one file=first-loop` means the file of that exercise.
+// Loads a learner's solution into a scenario. For example, `use
+// slot=controllers/keep-one file=first-loop` runs their file for first-loop.
 
 import type { SlotFill } from '@clusterwright/engine';
 import { SubmissionError } from '@clusterwright/grader';
@@ -11,11 +11,11 @@ import { placeOf, readLearnerFile } from './workplace.ts';
 export class OwnParts {
   #sandboxes: ChildSandboxes | undefined;
 
-  /** Throws a sentence if there is no such file, or it cannot run. */
+  /** Loads an exercise's file. Throws if it is missing or cannot run. */
   readonly load = async (slug: string): Promise<SlotFill> => {
     const place = placeNamed(slug);
     const text = readLearnerFile(placeOf(place));
-    // A compiler comes with these, and most scenarios need none.
+    // Import lazily: these load a compiler, which most scenarios do not need.
     const { loadExercise } = await import('../course/exercises.ts');
     const { submissionOf } = await import('../../grader/judge/judge-file.ts');
     const { ChildSandboxes: Sandboxes }
@@ -34,7 +34,7 @@ export class OwnParts {
     return { realm: () => sandbox.realm() };
   };
 
-  /** Ends what runs in sandboxes. */
+  /** Terminates the sandboxes. */
   close(): void {
     this.#sandboxes?.close();
   }

@@ -1,4 +1,4 @@
-// Which points each text of an exercise got, in a file beside its versions.
+// Stores the points that each version of a learner's file earned.
 
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,13 +8,14 @@ import { parsedJson } from '../json.ts';
 import { VERSIONS } from './versions.ts';
 
 const FILE = 'points.json';
-/** So many texts are remembered; there are at most a hundred versions. */
+/** The number of scores to keep. A file has at most a hundred versions. */
 const TEXTS_MAX = 200;
 
-/** By the text's digest, in the order in which they were judged. */
+/** Points by the hash of the source text, in the order of grading. */
 type Points = Readonly<Record<string, number>>;
 
-/** Of a run of all seeds. `folder` is the exercise's, in `work/`. */
+/** Records the points from a run with all seeds. `folder` is the exercise's
+ *  folder in `work/`. */
 export function notePoints(
   folder: string, text: string, { points, error }: Verdict,
 ): void {
@@ -29,19 +30,21 @@ export function notePoints(
   renameSync(`${path}.new`, path);
 }
 
-/** Undefined: the text was never judged on all seeds. */
+/** Returns a function that looks up a source text's points, or undefined if it
+ *  was never graded with all seeds. */
 export function pointsOf(folder: string): (text: string) => number | undefined {
   const points = pointsIn(folder);
   return (text) => points[digestOf(text)];
 }
 
-/** Whoever changes or deletes the file loses the points in a list. */
+/** Reads the saved points. A missing or corrupt file only loses these
+ *  scores. */
 function pointsIn(folder: string): Points {
   let text = '';
   try {
     text = readFileSync(join(folder, VERSIONS, FILE), 'utf8');
   } catch {
-    // Nothing was judged yet.
+    // Nothing has been graded yet.
   }
   const entries = Object.entries(parsedJson(text) ?? {});
   return Object.fromEntries(entries.filter((entry): entry is [string, number] =>

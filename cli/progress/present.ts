@@ -1,4 +1,4 @@
-// What a learner's file says now, and keeping that as a version.
+// Reads the current text of a learner's file, and saves it as a version.
 
 import { existsSync } from 'node:fs';
 import type { Place } from '../course/course.ts';
@@ -6,7 +6,7 @@ import { UsageError } from '../terminal/arguments.ts';
 import { keepVersions, writtenIn } from './versions.ts';
 import { folderOf, placeOf, readLearnerFile } from './workplace.ts';
 
-/** Undefined: there is no file, or it is no text. */
+/** Returns the file's text, or undefined if it is missing or not text. */
 export function presentText(place: Place): string | undefined {
   try {
     return readLearnerFile(placeOf(place));
@@ -16,8 +16,8 @@ export function presentText(place: Place): string | undefined {
   }
 }
 
-/** Before another text takes its place. False: there is a file, but it is no
- *  text that could be a version. */
+/** Saves the file as a version before it is overwritten. Returns false if the
+ *  file exists but is not text, and so could not be saved. */
 export function keepPresent(place: Place): boolean {
   const path = placeOf(place);
   const text = presentText(place);

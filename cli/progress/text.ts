@@ -1,29 +1,30 @@
-// Reads what a person saved, in whatever form their tools write a text.
+// Reads user-supplied text files, whatever their encoding and line endings.
 
 import { readFileSync, statSync } from 'node:fs';
 import { encodingOf } from '../../grader/progress/index.ts';
 import { UsageError } from '../terminal/arguments.ts';
 
-/** What is wrong with a file for which sourceText gives nothing. */
+/** The error message for a file that `sourceText` cannot decode. */
 export const NO_TEXT = 'is no text but binary data: save your code there '
   + 'again, as UTF-8';
 
-/** UsageError: there is no such file, it is too large, or it is no text. */
+/** Reads a text file. Throws a UsageError if it is missing, too large, or not
+ *  Unicode. */
 export function readSavedText(path: string, bytesMax: number): string {
   const text = unicodeText(readSavedBytes(path, bytesMax));
   if (text !== undefined) return text;
   throw new UsageError(`${path} is neither UTF-8 nor UTF-16: save it as UTF-8`);
 }
 
-/** The same for source code, which editors also save in a code page. */
+/** Like `readSavedText` for source code, which may be in a legacy code page. */
 export function readSavedSource(path: string, bytesMax: number): string {
   const text = sourceText(readSavedBytes(path, bytesMax));
   if (text !== undefined) return text;
   throw new UsageError(`${path} ${NO_TEXT}`);
 }
 
-/** UTF-8 or UTF-16, with or without a mark, which is left out. Undefined if
- *  it is neither. */
+/** Decodes UTF-8 or UTF-16, dropping any byte order mark. Returns undefined if
+ *  the bytes are neither. */
 export function unicodeText(bytes: Uint8Array): string | undefined {
   try {
     return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
@@ -32,11 +33,11 @@ export function unicodeText(bytes: Uint8Array): string | undefined {
   }
 }
 
-/** With `\n` at each line's end, so that a file says the same whichever editor
- *  saved it. Undefined if the bytes are no text. */
+/** Decodes source code and normalizes its line endings to `\n`. Returns
+ *  undefined for binary data. */
 export function sourceText(bytes: Uint8Array): string | undefined {
-  // An old code page has other bytes for letters outside ASCII alone. They
-  // stand in comments and strings, where U+FFFD in their place does no harm.
+  // A legacy code page differs only in non-ASCII letters. Those occur in
+  // comments and strings, where replacing them with U+FFFD is harmless.
   const text = unicodeText(bytes) ?? new TextDecoder().decode(bytes);
   const unknown = text.split('\ufffd').length - 1;
   const isBinary = text.includes('\0') || unknown * 3 > text.length;

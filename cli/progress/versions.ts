@@ -1,5 +1,5 @@
-// Earlier texts of a learner's file: plain files below it, in `.versions/`,
-// each named by the time at which it was written.
+// Keeps earlier versions of a learner's file as plain files in `.versions/`,
+// each named after the time it was written.
 
 import {
   mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync,
@@ -9,18 +9,19 @@ import { keptOf, newestFirst } from '../../grader/progress/index.ts';
 import type { Written } from '../../grader/progress/index.ts';
 import { sourceText } from './text.ts';
 
-/** The folder below an exercise's. */
+/** The name of the versions folder inside an exercise's folder. */
 export const VERSIONS = '.versions';
-/** '2026-11-21T09-30-00.000Z.replaced.ts': no colons, for Windows' sake. */
+/** Matches names like '2026-11-21T09-30-00.000Z.replaced.ts'. They have no
+ *  colons, because Windows forbids them. */
 const NAME = new RegExp('^(\\d{4}-\\d\\d-\\d\\dT\\d\\d)-(\\d\\d)-'
   + '(\\d\\d\\.\\d+Z)(\\.replaced)?(?:\\.\\d+)?\\.ts$');
 
-/** Newest first. `folder` is the exercise's, in `work/`. */
+/** Lists the versions, newest first. `folder` is the exercise's in `work/`. */
 export function versionsIn(folder: string): Written[] {
   return filesIn(folder).map(({ written }) => written).sort(newestFirst);
 }
 
-/** Keeps a text; which of the older ones then go is said in earlier.ts. */
+/** Saves these versions, and deletes the older ones that `keptOf` drops. */
 export function keepVersions(
   folder: string, texts: readonly Written[],
 ): void {
@@ -37,12 +38,12 @@ export function keepVersions(
   }
 }
 
-/** The text is about to be judged. */
+/** Saves a version of the text that is about to be graded. */
 export function keepJudged(path: string, text: string): void {
   keepVersions(dirname(path), [writtenIn(path, text)]);
 }
 
-/** The learner's file as a version. Its time is that of its last change. */
+/** Returns the text as a version, dated by the file's modification time. */
 export function writtenIn(path: string, text: string): Written {
   const { mtimeMs } = statSync(path);
   return { text, savedAt: new Date(Math.round(mtimeMs)).toISOString() };
@@ -54,7 +55,7 @@ function filesIn(folder: string) {
   try {
     names = readdirSync(path);
   } catch {
-    // Nothing was kept yet.
+    // No version has been saved yet.
   }
   return names.flatMap((name) => {
     const [, hour, minute, second, replaced] = NAME.exec(name) ?? [];
@@ -75,7 +76,7 @@ function write(folder: string, { text, savedAt, isReplaced }: Written): void {
   mkdirSync(path, { recursive: true });
   const time = new Date(savedAt).toISOString().replaceAll(':', '-');
   const name = isReplaced === true ? `${time}.replaced` : time;
-  // Two texts may have one time, from two devices.
+  // Versions from two devices may share a timestamp, so number duplicates.
   for (let count = 1; ; count += 1) {
     const free = count === 1 ? `${name}.ts` : `${name}.${count}.ts`;
     try {

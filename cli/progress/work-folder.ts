@@ -1,5 +1,5 @@
-// The work folder as one progress, and back: what stands in `work/`, the
-// earlier texts beside it, and `.cw.json`.
+// Converts between a progress file and the work folder: the code in `work/`,
+// its earlier versions, and `.cw.json`.
 
 import {
   existsSync, renameSync, utimesSync, writeFileSync,
@@ -19,14 +19,15 @@ import { withPlainLines } from './text.ts';
 import { keepVersions, versionsIn, writtenIn } from './versions.ts';
 import { ensureFile, folderOf, placeOf, readLearnerFile } from './workplace.ts';
 
-/** All that is known, code included. UsageError: a file is no learner's. */
+/** Collects all progress, including code. Throws a UsageError if a learner's
+ *  file cannot be read. */
 export function packed(standing: Standing): Progress {
   const exercises = { ...standing.progress.exercises };
   for (const place of places()) {
     const { slug } = place;
     const own = ownTexts(place);
     if (own === undefined) continue;
-    // `.cw.json` has a text, too, if it came before the exercise was known.
+    // `.cw.json` may also hold code, imported before the exercise existed.
     exercises[slug] = Object.hasOwn(exercises, slug)
       ? mergedExercise(own, exercises[slug]!) : own;
   }
@@ -37,7 +38,7 @@ function ownTexts(place: Place): ExerciseProgress | undefined {
   const path = placeOf(place);
   const versions = versionsIn(folderOf(place));
   const text = existsSync(path) ? readLearnerFile(path) : undefined;
-  // A starter that nobody has touched is no learner's text, however new.
+  // An unchanged starter is not the learner's code, however new it is.
   if (text === undefined || text === starterOf(place)) {
     return versions.length === 0 ? undefined : { earlier: versions };
   }
@@ -50,12 +51,12 @@ function starterOf({ folder }: Place): string {
   return readText(topOf(folder), folder, 'starter.ts');
 }
 
-/** What an import did to the text of one exercise. */
+/** The effect of an import on one exercise's file. */
 export type Change =
   'made' | 'replaced' | 'older' | 'same' | 'none' | 'unknown';
 
-/** Merges a progress into the folder. What a file said before is kept as a
- *  version before the file is written. */
+/** Merges imported progress into the work folder. A file's old text is saved as
+ *  a version before it is overwritten. */
 export function unpack(
   theirs: Progress, standing: Standing,
 ): ReadonlyMap<string, Change> {
@@ -74,7 +75,7 @@ export function unpack(
     exercises[slug] = merged;
   }
   const rest = Object.entries(exercises).map(([slug, one]) => (
-    // The texts are in `work/`, where a person finds them.
+    // Code is stored in `work/`, where the learner can find it, not here.
     [slug, known.has(slug)
       ? without(one, 'text', 'savedAt', 'earlier') : one] as const
   ));
@@ -84,7 +85,7 @@ export function unpack(
   return changes;
 }
 
-/** A runner of before exported texts with the line ends that it found. */
+/** Normalizes line endings, which older versions exported unchanged. */
 function withPlainTexts(one: ExerciseProgress): ExerciseProgress {
   const { text, earlier } = one;
   return {

@@ -1,19 +1,18 @@
-// Deadlines for a process with learner code. On a machine that is busy with
-// others a right answer may take long, and is still right: so what counts is
-// how long the process has worked, where the system says it.
+// Deadlines for a process that runs learner code. A correct answer may be slow
+// on a busy machine, so they count CPU time where the system reports it.
 
 import { readFileSync } from 'node:fs';
 import type { WallClock } from '../../grader/sandbox/index.ts';
 
-/** A process that uses no processor time is late after so many times the
- *  deadline. */
+/** Regardless of CPU time, a deadline expires after this multiple of it has
+ *  passed in real time. */
 const PATIENCE = 4;
-/** The kernel's clock ticks, of which `stat` counts so many in a second. */
+/** The length of the clock tick in which /proc/PID/stat counts CPU time. */
 const TICK_MS = 10;
-/** A process whose samples are this old has nobody waiting for it. */
+/** The number of samples to keep. No deadline is old enough to need more. */
 const SAMPLES_MAX = 600;
 
-/** Processor time of a process, as its kernel counts it. */
+/** Tracks a process's CPU time, as reported by the operating system. */
 export class Work {
   readonly #pid: number | undefined;
   readonly #samples: { readonly at: number; readonly workedMs: number }[] = [];
@@ -22,8 +21,7 @@ export class Work {
     this.#pid = pid;
   }
 
-  /** Notes the processor time used so far. `since` looks back at these
-   *  notes. */
+  /** Records the CPU time used so far, for `since` to look up later. */
   sample(): void {
     const workedMs = processorMs(this.#pid);
     if (workedMs === undefined) return;
@@ -31,7 +29,7 @@ export class Work {
     if (this.#samples.length > SAMPLES_MAX) this.#samples.shift();
   }
 
-  /** Infinity where the system does not say. */
+  /** Returns the CPU milliseconds used since `at`, or Infinity if unknown. */
   since(at: number): number {
     const workedMs = processorMs(this.#pid);
     if (workedMs === undefined) return Infinity;
@@ -40,7 +38,7 @@ export class Work {
   }
 }
 
-/** A clock that stands still while `workedSince` does. */
+/** Returns a clock whose timers count the CPU time from `workedSince`. */
 export function workClock(workedSince: (at: number) => number): WallClock {
   return {
     after(ms, run) {
@@ -61,7 +59,7 @@ export function workClock(workedSince: (at: number) => number): WallClock {
 function processorMs(pid: number | undefined): number | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    // The program's name stands in brackets, and may hold any text.
+    // Skip the process name, which is in parentheses and may contain any text.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const [user, system] = [Number(fields[11]), Number(fields[12])];
     return (user + system) * TICK_MS;

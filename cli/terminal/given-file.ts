@@ -1,14 +1,15 @@
-// Puts the name of the file that --file gave into messages. The sandbox knows
-// every file by its exercise's name, so that a verdict has the same bytes
-// wherever the text came from; a reader has to find the file that was read.
+// Shows the path given with --file in messages. The sandbox always uses the
+// exercise's standard file name, so that verdicts are byte-identical wherever
+// the code came from, but the user needs the real path.
 
 import type { Terminal } from './terminal.ts';
 
-/** Gives a copy of a text, or of plain data, with the places renamed. */
+/** Returns a copy of a string or of plain data with file locations renamed. */
 export type Renaming = <T>(told: T) => T;
 
-/** Turns 'scheduler.ts:14' into 'try/mine.ts:14', for the exercise's file `own`
- *  and the `given` one. Changes nothing if no file was given. */
+/** Returns a renaming from the exercise's file `own` to `given`, such as
+ *  'scheduler.ts:14' to 'try/mine.ts:14'. Without `given`, it changes
+ *  nothing. */
 export function renaming(own: string, given: string | undefined): Renaming {
   if (given === undefined) return (told) => told;
   const name = own.replace(/\W/g, '\\$&');
@@ -23,7 +24,8 @@ export function renaming(own: string, given: string | undefined): Renaming {
   return renamed as Renaming;
 }
 
-/** Renames in all that is printed, for verbs that tell things as they come. */
+/** Wraps a terminal to rename all output, for commands that print as they
+ *  go. */
 export function renamingOn(terminal: Terminal, renamed: Renaming): Terminal {
   return {
     ...terminal,

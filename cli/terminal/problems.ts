@@ -1,13 +1,14 @@
-// What is wrong, as compilers print it, so that an editor finds the line.
+// Formats failures like compiler errors, so that editors can jump to the line.
 
 import { cleanLine } from '@clusterwright/grader';
 import type { Verdict } from '@clusterwright/grader';
 
-/** How an editor reads such a line. */
+/** The pattern with which an editor parses these lines. */
 export const PROBLEM = /^(.+):(\d+):(\d+): (error|warning): (.+)$/;
 
-/** 'work/first-loop/keep-one.ts:16:1: error: expected …', one for each check
- *  that failed. What has no line of its own stands at the first. */
+/** Returns one line per failed check, such as
+ *  'work/first-loop/keep-one.ts:16:1: error: expected …'. A failure without a
+ *  location is reported at line 1. */
 export function problemLines(
   { error, gates, checks }: Verdict, file: string,
 ): string[] {

@@ -1,7 +1,8 @@
-// What somebody may have meant by a word that is not known, in a message.
+// Suggests a correction for a mistyped word in an error message.
 import { nearWord } from '../../grader/base/did-you-mean.ts';
 
-/** '; did you mean "list"?', or nothing if no known word is near. */
+/** Returns a suffix such as '; did you mean "list"?', or '' if no word is
+ *  close. */
 export function didYouMean(word: string, known: readonly string[]): string {
   const meant = nearWord(word, known);
   return meant === undefined ? '' : `; did you mean "${meant}"?`;

@@ -1,4 +1,5 @@
-// clusterwright cluster: serves a cluster to real clients, and shows it.
+// clusterwright cluster: serves a simulated cluster to real clients, with a
+// live view of its nodes and Pods.
 
 import { isIP } from 'node:net';
 import type { JournalEntry } from '@clusterwright/engine';
@@ -40,7 +41,7 @@ export async function runCluster(
   const options = optionsOf(read);
   let tell!: () => void;
   const told = new Promise<void>((resolve) => { tell = () => resolve(); });
-  // Listening before the start lets an early Ctrl-C clean up, too.
+  // Listen before starting, so that an early Ctrl-C also cleans up.
   for (const signal of SIGNALS) process.on(signal, tell);
   let learner: Learner | undefined;
   try {
@@ -93,7 +94,7 @@ function numberOf(
 async function learnerOf(read: Read): Promise<Learner | undefined> {
   const exercise = read.text('with');
   if (exercise !== undefined) {
-    // Loading this module loads a compiler, and most clusters need none.
+    // Import lazily: this loads a compiler, which most clusters do not need.
     const { loadLearner } = await import('../cluster/learner.ts');
     return loadLearner(exercise, read.text('file'));
   }
@@ -106,7 +107,7 @@ interface Run {
   readonly options: ServerOptions;
   readonly learner: Learner | undefined;
   readonly hasPage: boolean;
-  /** Resolves at Ctrl-C, or another signal to stop. */
+  /** Resolves on Ctrl-C or another termination signal. */
   readonly told: Promise<void>;
 }
 
@@ -114,7 +115,7 @@ async function serve(run: Run, terminal: Terminal): Promise<void> {
   const { options, learner, hasPage, told } = run;
   const { isInteractive } = terminal;
   const picture = new LivePicture();
-  /** Last words of each component that has failed, by its name. */
+  /** The last error message of each failed component, by component name. */
   const troubles = new Map<string, string>();
   const heard = (entry: JournalEntry): void => {
     if (isInteractive || hasPage) picture.hear(entry);
@@ -160,8 +161,8 @@ async function serve(run: Run, terminal: Terminal): Promise<void> {
   }
 }
 
-/** Redraws only a screen that has changed, so that a selection stays. Lines
- *  that the terminal has no room for would push the banner out. */
+/** Redraws the screen only when it changes, to preserve the text selection.
+ *  Truncates it to the terminal's height, so that the banner stays visible. */
 function keepDrawn(
   terminal: Terminal,
   lines: (room: number) => readonly string[],
@@ -180,7 +181,7 @@ function keepDrawn(
   return setInterval(draw, REDRAW_MS);
 }
 
-/** Rejects with the reason if the cluster cannot go on. */
+/** Resolves on a stop signal, or rejects if the cluster fails first. */
 function untilOver(server: RunningServer, told: Promise<void>): Promise<void> {
   return Promise.race([told, server.failure.then((error) => { throw error; })]);
 }

@@ -1,6 +1,6 @@
-// clusterwright collect: clones what the learners of a list have, a folder
-// each, for `grade`. Who cannot be fetched has handed in nothing that anybody
-// knows of, which is no reason for 0 points: `grade` says so.
+// clusterwright collect: clones each listed learner's repository into its own
+// folder, for `grade`. A failed fetch is recorded, so that `grade` reports it
+// instead of giving 0 points.
 
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,5 @@
-// clusterwright compare: the learner's scheduler and a real kube-scheduler, on
-// the same Pods; or another part of the learner's and the engine's own, in the
-// same scenario.
+// clusterwright compare: compares the learner's scheduler with recordings of a
+// real kube-scheduler, or another component with the built-in one.
 
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -26,7 +25,7 @@ import { hanging } from '../terminal/wrap.ts';
 
 const TABLES = join(ROOT, 'recordings', 'scheduler');
 
-/** Exit code 0: every table as kube-scheduler. 1: not yet. */
+/** Returns exit code 0 if the results match, and 1 otherwise. */
 export async function runCompare(
   args: readonly string[],
   terminal: Terminal,
@@ -64,7 +63,8 @@ export async function runCompare(
   return results.every(isSame) ? 0 : 1;
 }
 
-/** Exit code 0: users have the same cluster in both runs. 1: they have not. */
+/** Runs the learner's and the built-in component side by side. Returns exit
+ *  code 0 if users would see the same cluster in both runs, and 1 otherwise. */
 async function compareRuns(
   place: Place, read: Read, terminal: Terminal,
 ): Promise<number> {
@@ -109,7 +109,7 @@ function resultLines(
   results: readonly TableResult[],
   terminal: Terminal,
 ): readonly string[] {
-  // Shows each Pod where somebody asks about one table.
+  // List individual Pods only when there is a single table.
   const isWhole = results.length === 1;
   const { headline, isAllSame, sum, tables }
     = comparisonWords(results, isWhole ? 'each Pod' : 'each cause');

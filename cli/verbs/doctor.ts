@@ -1,4 +1,4 @@
-// clusterwright doctor: what a machine may lack, each tried and not guessed.
+// clusterwright doctor: checks the user's setup by trying each requirement.
 
 import {
   existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync,
@@ -17,7 +17,7 @@ interface Finding {
   readonly about: string;
   readonly isFine: boolean;
   readonly found: string;
-  /** What to do, where something is missing. */
+  /** How to fix the problem, if there is one. */
   readonly advice?: string;
 }
 
@@ -49,7 +49,7 @@ function lines(
   return [` ${mark}${head.slice(2)}`, ...more];
 }
 
-/** Only a sandbox that starts tells that this Node can have one. */
+/** Checks Node by starting a sandbox, the only proof that it supports one. */
 async function sandboxes(): Promise<Finding> {
   const about = 'Node';
   const { node: version } = process.versions;
@@ -108,7 +108,8 @@ function folder(): Finding {
 
 const SAVE_MS_MAX = 2_000;
 
-/** A network's folders, and some containers', tell of no change. */
+/** Checks for file change notifications, which network folders and some
+ *  containers do not deliver. */
 async function saves(): Promise<Finding> {
   const about = 'Saves';
   let scratch: string;
@@ -133,7 +134,8 @@ async function saves(): Promise<Finding> {
   return { about, isFine: true, found };
 }
 
-/** A tsconfig.json that the learner changed is theirs, and stays. */
+/** Checks that tsconfig.json finds the engine's types. It may be out of date,
+ *  because it is not regenerated once the learner has edited it. */
 function types(): Finding {
   const about = 'Editor';
   const path = shownPath(WORK, 'tsconfig.json');

@@ -1,4 +1,4 @@
-// clusterwright export: the work folder as one progress file.
+// clusterwright export: saves the work folder as a single progress file.
 
 import { closeSync, existsSync, openSync, writeFileSync } from 'node:fs';
 import { FILE_BYTES_MAX } from '../../grader/progress/index.ts';
@@ -40,7 +40,7 @@ function freeExport(): string {
   return path;
 }
 
-/** UsageError: there is something already, or it cannot be written. */
+/** Creates the file. Throws a UsageError if it exists or cannot be created. */
 function write(path: string, text: string): void {
   let file: number;
   try {

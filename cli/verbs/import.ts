@@ -12,7 +12,7 @@ import { readArguments, UsageError } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { counted } from '../terminal/wrap.ts';
 
-/** Limit up to which exercises that the course lacks are told one by one. */
+/** The most unknown exercises that are listed individually. */
 const UNKNOWN_MAX = 5;
 
 const WORDS: Readonly<Record<Change, string>> = {
@@ -48,7 +48,8 @@ export function runImport(
   return Promise.resolve(0);
 }
 
-/** Writes a line for each exercise. Many that the course lacks share one. */
+/** Returns one line per exercise, summarizing unknown ones if there are
+ *  many. */
 function rowsOf(changes: ReadonlyMap<string, Change>): readonly string[] {
   const unknown = [...changes].filter(([, change]) => change === 'unknown');
   const isMany = unknown.length > UNKNOWN_MAX;

@@ -1,5 +1,5 @@
-// clusterwright init: a folder to learn in, with what an editor and git need.
-// What is there already stays as it is.
+// clusterwright init: sets up a folder for the exercises, with files for the
+// editor and git. Existing files are not changed.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -53,8 +53,8 @@ function readme({ slug, spec: { file } }: Place): string {
 `;
 }
 
-/** For VS Code and editors that read its tasks. It starts the build task with
- *  Ctrl-Shift-B and puts each problem at its line. */
+/** A VS Code build task (Ctrl-Shift-B) that grades the open file and marks each
+ *  problem at its line. */
 const TASKS = {
   version: '2.0.0',
   tasks: [{
@@ -62,10 +62,10 @@ const TASKS = {
     type: 'shell',
     command: 'npx',
     args: [
-      // In a folder where it is not installed, npx would install whatever
-      // has the name, and an editor's task asks nobody.
+      // Without --no, npx could install any package with this name, and it
+      // would not prompt first inside an editor task.
       '--no', '--', 'clusterwright', 'run',
-      // A folder's name is no part of a command line.
+      // Quote the folder's name, so that the shell does not interpret it.
       { value: '${fileDirnameBasename}', quoting: 'strong' },
       '--problems',
     ],
@@ -82,7 +82,7 @@ const TASKS = {
   }],
 };
 
-/** False: there is something of that name. */
+/** Creates a file. Returns false if it already exists. */
 function writeNew(path: string, text: string): boolean {
   try {
     mkdirSync(dirname(path), { recursive: true });

@@ -1,5 +1,5 @@
-// clusterwright merge: the results of shards, or of a grading that was ended,
-// as those of one. Whoever has no verdict has a row that says so.
+// clusterwright merge: combines the results of shards or interrupted runs into
+// one report. A submission without a verdict gets a row that says so.
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -48,7 +48,8 @@ export async function runMerge(
   return exitOf(inOrder.graded);
 }
 
-/** Of a folder, or of those in it: a workflow puts each shard's into one. */
+/** Reads the grading log in a folder, or else those in its subfolders, as a CI
+ *  workflow has one per shard. */
 function recordsIn(folder: string): ReadRecord[] {
   if (!existsSync(folder)) {
     throw new UsageError(`expected a folder of results, found "${folder}"`);
@@ -69,7 +70,7 @@ interface MergedRow {
   readonly place: Place;
 }
 
-/** As one grading would have them: by submission, then as in the course. */
+/** Returns all rows in grading order: by submission, then by course order. */
 function rowsOf(records: readonly ReadRecord[]): MergedRow[] {
   const all = places();
   const rows = new Map(records.flatMap((record) => record.rows)

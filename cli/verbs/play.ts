@@ -1,5 +1,5 @@
-// clusterwright play: a scenario as pictures of nodes and Pods, one for each
-// time that something happens.
+// clusterwright play: shows a scenario as frames of nodes and Pods, one for
+// each moment at which something happens.
 
 import { pictureLines } from '../play/picture.ts';
 import { picturesOf } from '../play/pictures.ts';
@@ -19,7 +19,7 @@ export async function runPlay(
   const [file] = read.words;
   if (file === undefined) throw new UsageError('expected a scenario file');
   const ms = timeOf('for', read.text('for') ?? '1m');
-  // Keeps remarks to print them below each picture, which clears the screen.
+  // Save warnings to print below each frame, since a redraw clears the screen.
   const remarks: string[] = [];
   const complain = (text: string): void => void remarks.push(text);
   const pictures = await played(file, read.text('seed'), ms,
@@ -33,8 +33,8 @@ export async function runPlay(
   return 0;
 }
 
-/** Draws a picture for each moment at which something happens, until so many ms
- *  after the last command. */
+/** Runs the scenario until `ms` after its last command, and returns its
+ *  frames. */
 function played(
   file: string,
   seed: string | undefined,
@@ -47,8 +47,7 @@ function played(
   });
 }
 
-/** What an arrow key, Home or End makes of the picture's number. The keys are
- *  the escape sequences that terminals send. */
+/** Maps the escape sequence of each navigation key to the next frame index. */
 const LEADS: Readonly<Record<string, (at: number, last: number) => number>> = {
   '\x1b[C': (at) => at + 1,
   '\x1bOC': (at) => at + 1,

@@ -1,5 +1,5 @@
 // clusterwright trace: sends requests into a scenario's cluster, and prints the
-// way of each, hop by hop.
+// path of each, hop by hop.
 
 import type { Trace } from '@clusterwright/engine';
 import { harmless } from '@clusterwright/grader';
@@ -9,7 +9,7 @@ import type { Look, Terminal } from '../terminal/terminal.ts';
 import { counted, hanging } from '../terminal/wrap.ts';
 import { timeOf, withPlayed } from './scenario.ts';
 
-/** Time that the cluster is given to come to rest after the last command. */
+/** The longest wait for the cluster to settle after the last command. */
 const REST_MS = 30_000;
 const COUNT_MAX = 1_000;
 const RULE_INDENT = ' '.repeat(10);
@@ -61,7 +61,7 @@ function countOf(text = '1'): number {
     harmless(text)}"`);
 }
 
-/** Prints one request for each way in which they ended, with how many did. */
+/** Formats one trace per distinct outcome, with how many requests had it. */
 function tracesLines(traces: readonly Trace[], look: Look): readonly string[] {
   const endOf = ({ outcome, steps }: Trace): string =>
     `${outcome} ${steps.at(-1)?.says}`;
@@ -84,7 +84,7 @@ function tracesLines(traces: readonly Trace[], look: Look): readonly string[] {
   });
 }
 
-/** Indents the rest of a long rule, so that each rule's begin stands out. */
+/** Wraps a long rule with a hanging indent, so that its start stands out. */
 function ruleLines(rule: string, look: Look): readonly string[] {
   return hanging(RULE_INDENT, harmless(rule), look.width).map((line, at) =>
     look.ink('dim', at === 0 ? line.slice(2) : line));

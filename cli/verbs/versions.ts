@@ -1,4 +1,4 @@
-// clusterwright versions: what a learner's file said before.
+// clusterwright versions: lists, diffs or restores a file's earlier versions.
 
 import { writeFileSync } from 'node:fs';
 import { createTwoFilesPatch } from 'diff';
@@ -17,7 +17,7 @@ import { counted } from '../terminal/wrap.ts';
 import { diffLines } from './solution.ts';
 
 interface Version extends Written {
-  /** Undefined: it was never judged on all seeds. */
+  /** The points earned, or undefined if it was never graded with all seeds. */
   readonly points: number | undefined;
 }
 
@@ -69,7 +69,7 @@ function listText(versions: readonly Version[], place: Place): string {
   return [`earlier versions of ${placeOf(place)}`, ...rows].join('\n');
 }
 
-/** '2026-11-21 10:30:05', on this machine's clock. */
+/** Formats a timestamp in local time, such as '2026-11-21 10:30:05'. */
 function timeText(savedAt: string): string {
   const date = new Date(savedAt);
   const [year, month, day, ...clock] = [

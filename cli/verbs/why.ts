@@ -1,5 +1,5 @@
-// clusterwright why: why a Pod of a scenario is on its node, or on none, and
-// what would have helped it.
+// clusterwright why: explains why a scenario's Pod was scheduled on its node,
+// or on none, and what would have helped.
 
 import { explainPod, schedulingAnnotations } from '@clusterwright/engine';
 import type {
@@ -12,8 +12,8 @@ import { didYouMean } from '../terminal/suggest.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { timeOf, withPlayed } from './scenario.ts';
 
-/** Time that goes on after the last command, so that the scheduler comes to
- *  every Pod. */
+/** How long to run after the last command, so that the scheduler gets to every
+ *  Pod. */
 const REST_MS = 60_000;
 
 export async function runWhy(
@@ -58,7 +58,7 @@ export async function runWhy(
   return 0;
 }
 
-/** Takes 'web', 'ferry/web' and, as kubectl prints it, 'pod/web'. */
+/** Converts 'web', 'ferry/web' or kubectl's 'pod/web' to 'namespace/name'. */
 function keyOf(word: string): string {
   const name = word.replace(/^pods?\/(?=[^/]+$)/, '');
   return name.includes('/') ? name : `default/${name}`;

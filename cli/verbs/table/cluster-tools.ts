@@ -1,4 +1,4 @@
-// The verbs for working with simulated and real clusters, with their help.
+// The subcommands for simulated and real clusters, with their help text.
 
 import type { VerbTable } from './verb.ts';
 

@@ -1,4 +1,4 @@
-// The verbs for working through the exercises, with their help.
+// The subcommands for working through the exercises, with their help text.
 
 import type { VerbTable } from './verb.ts';
 

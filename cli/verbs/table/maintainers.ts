@@ -1,4 +1,4 @@
-// The verbs for testing the exercises and the engine, with their help.
+// The subcommands for testing the exercises and the engine, with help text.
 
 import type { VerbTable } from './verb.ts';
 

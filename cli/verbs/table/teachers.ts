@@ -1,4 +1,4 @@
-// The verbs for running a class, with their help.
+// The subcommands for running a class, with their help text.
 
 import type { VerbTable } from './verb.ts';
 

@@ -1,10 +1,10 @@
-// One row of the table of verbs. Rows import their verb only when it runs, so
-// that the help starts without loading the engine.
+// The definition of a CLI subcommand, or verb. Each imports its implementation
+// only when it runs, so that help is shown without loading the engine.
 
 import type { Terminal } from '../../terminal/terminal.ts';
 
-/** The site's runner page reads `summary` and `usage` from the source text of
- *  the rows, so keep them first, in this order, as single string literals. */
+/** The site's CLI reference page reads `summary` and `usage` from the source
+ *  text, so keep them first, in this order, as single string literals. */
 export interface Verb {
   /** One line for the list of verbs, in lower case and without a period. */
   readonly summary: string;

@@ -1,6 +1,6 @@
-// Hears of saves. Most systems tell of them at once. Folders of a network and
-// of some containers do not, and a system may have no watchers left beside a
-// large editor; so the file's own time is looked at, too.
+// Detects when a file is saved. Network folders and some containers deliver no
+// change notifications, and a large editor may use up all file watchers, so the
+// file's modification time is polled as well.
 
 import { statSync, watch } from 'node:fs';
 import type { FSWatcher } from 'node:fs';
@@ -8,8 +8,8 @@ import { dirname } from 'node:path';
 
 const LOOK_MS = 1_000;
 
-/** Calls `tell` after each save, and now and then without one. Returns what
- *  ends it. */
+/** Calls `tell` after each save, and sometimes spuriously. Returns a function
+ *  that stops watching. */
 export function onSave(file: string, tell: () => void): () => void {
   const watcher = folderWatcher(dirname(file), tell);
   let seen = stateOf(file);
@@ -30,8 +30,8 @@ function stateOf(file: string): string {
   return `${mtimeMs} ${size}`;
 }
 
-/** Of the folder: editors put another file in the place of the saved one.
- *  Undefined where there can be none. */
+/** Watches a whole folder, because editors save by replacing the file. Returns
+ *  undefined if no watcher can be created. */
 export function folderWatcher(
   folder: string, tell: () => void,
 ): FSWatcher | undefined {
