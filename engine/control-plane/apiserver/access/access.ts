@@ -1,7 +1,8 @@
-// Who is let in: whoever asks as somebody else than the component that he is,
-// and has the right to do what he asks.
-// Upstream: apiserver/pkg/endpoints/filters, in the same order. Different: the
-// cluster's own components and whoever types commands are not asked.
+// Authentication, impersonation and authorization of API requests that carry
+// credentials.
+// Upstream: apiserver/pkg/endpoints/filters, in the same order. Unlike
+// upstream, the cluster's own components and kubectl skip these checks unless
+// they send credentials.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { UserInfo } from '../../../machinery/api/authenticationv1.ts';
@@ -26,8 +27,9 @@ import { ensureRoles, hasRoles } from './bootstrap-roles.ts';
 import { holderOf } from './token.ts';
 import { componentUser, credentialsOf, userNamed } from './users.ts';
 
-/** Finds out who sends a request. Returns undefined if it needs no check: the
- *  sender is a component or kubectl, and asks as itself. */
+/** Identifies and authorizes the sender of a request. Returns undefined if no
+ *  check is needed, because a component or kubectl sent it without
+ *  credentials. */
 export function receive(
   registry: Registry,
   message: ApiMessage,
@@ -54,7 +56,8 @@ function* withRoles(registry: Registry, peer: Peer): Process<Asker> {
   return peer;
 }
 
-/** `sender` is the user that a request without a token counts as. */
+/** Authenticates a request, applies impersonation, and authorizes the resulting
+ *  user. A request without a token runs as `sender`. */
 export function* letIn(
   registry: Registry,
   message: ApiMessage,
@@ -83,7 +86,7 @@ function nowOf({ clock }: Registry): number {
   return parseTime(clock.date());
 }
 
-/** The user that a request is to count as. Throws Forbidden unless the sender
+/** Returns the user that a request runs as. Throws Forbidden unless the sender
  *  may impersonate that user. */
 function impersonated(
   registry: Registry,
@@ -120,7 +123,8 @@ function demand(
   if (!isAllowed) throw refusal(user.username ?? '', action, reason);
 }
 
-/** Answers a kind that is asked and not kept. */
+/** Handles a review kind, such as TokenReview, whose response is computed and
+ *  never stored. */
 export function* review(
   registry: Registry,
   target: Target,

@@ -1,6 +1,7 @@
-// What a request wants to do, and the refusal of it.
+// Derives the authorization attributes of a request, and builds the Forbidden
+// error for a denied one.
 // Upstream: apiserver/pkg/endpoints/filters/authorization.go and
-// handlers/responsewriters/errors.go. Same words.
+// handlers/responsewriters/errors.go. Same messages.
 
 import { ApiError, forbidden } from '../../../machinery/api/errors.ts';
 import type { HttpRequest } from '../../../machinery/contract/component.ts';
@@ -10,14 +11,15 @@ import type { Action } from '../kinds/access.ts';
 
 export function actionOf(request: ApiRequest): Action {
   const { verb, group, resource, subresource = '', name = '' } = request;
-  // A Namespace lies in itself, so that who has rights there may look at it.
+  // A Namespace object counts as being in its own namespace, so a user with
+  // permissions there can read it.
   const own = group === '' && resource === 'namespaces' ? name : '';
   const { namespace = own } = request;
   return { verb, group, resource, subresource, namespace, name };
 }
 
-/** A request that is about no object, such as /healthz, is an action on its
- *  path. */
+/** Returns the action to authorize for an HTTP request. A non-resource request,
+ *  such as /healthz, is authorized by its path. */
 export function actionOfHttp(request: HttpRequest): Action {
   const api = readHttp(request);
   if (api !== undefined) return actionOf(api);

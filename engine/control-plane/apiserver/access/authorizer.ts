@@ -1,9 +1,10 @@
-// Which rights somebody has: those of every role that a binding gives him, or
-// a group that he is in.
-// Upstream: plugin/pkg/auth/authorizer/rbac/rbac.go, pkg/registry/rbac/
-// validation/rule.go and the clusterrole-aggregation-controller. Same;
-// different: the rules of an aggregated ClusterRole are put together here,
-// when they are asked for, and not written into it.
+// The RBAC authorizer. A user has the permissions of every role that is bound
+// to the user or to one of the user's groups.
+// Upstream: plugin/pkg/auth/authorizer/rbac/rbac.go,
+// pkg/registry/rbac/validation/rule.go and the
+// clusterrole-aggregation-controller. Unlike upstream, the rules of an
+// aggregated ClusterRole are computed on demand and are not written to the
+// object.
 
 import type { UserInfo } from '../../../machinery/api/authenticationv1.ts';
 import type {
@@ -17,7 +18,7 @@ import type { AdmissionReads } from '../admission/index.ts';
 import type { Action, Decision, Rights } from '../kinds/access.ts';
 import { allows } from './rules.ts';
 
-/** The group whose members may do everything, whatever roles say. */
+/** The group whose members bypass RBAC and may do everything. */
 export const MASTERS = 'system:masters';
 
 type Binding = RoleBinding | ClusterRoleBinding;
@@ -55,7 +56,8 @@ export function rightsOf(
 interface Given {
   readonly binding: Binding;
   readonly subject: Subject;
-  /** A text says why there are none. */
+  /** The rules of the bound role, or an error message if the role is
+   *  missing. */
   readonly rules: readonly PolicyRule[] | string;
 }
 
@@ -106,8 +108,8 @@ function rulesOf(
   return kind === 'Role' ? role.rules ?? [] : aggregated(reads, role, []);
 }
 
-/** The rules of a ClusterRole. If it has an aggregationRule, they include those
- *  of the ClusterRoles that its selectors choose. */
+/** Returns the rules of a ClusterRole or, if it has an aggregationRule, the
+ *  rules of the ClusterRoles that its selectors match. */
 function aggregated(
   reads: AdmissionReads,
   role: ClusterRole,

@@ -1,9 +1,9 @@
-// The ClusterRoles that every cluster has, and who has them.
+// The default ClusterRoles and ClusterRoleBindings of every cluster.
 // Upstream: plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go and
-// pkg/registry/rbac/rest. Shorter: about the kinds that are served, without the
-// roles of the cluster's own components, which nobody holds to any. Different:
-// the server makes them when somebody first asks for roles, or as a user; so a
-// cluster where nobody does has not one write more.
+// pkg/registry/rbac/rest. This version covers only the kinds served here, and
+// omits the roles of the cluster's own components, which bypass RBAC. The API
+// server creates the roles on the first request that is about RBAC or carries
+// credentials, so other clusters see no extra writes.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { PolicyRule } from '../../../machinery/api/rbacv1.ts';
@@ -13,7 +13,8 @@ import { ensure } from '../bootstrap.ts';
 import type { Registry } from '../verbs/registry.ts';
 import { MASTERS } from './authorizer.ts';
 
-/** Verbs, group and resources; or a verb and paths. */
+/** Shorthand for a PolicyRule: verbs, API group and resources, or verbs and
+ *  non-resource URLs. Lists are separated by spaces. */
 type RuleText = readonly [verbs: string, group: string, resources: string]
   | readonly [verbs: string, paths: string];
 
@@ -68,11 +69,10 @@ const ADMIN: readonly RuleText[] = [
 
 interface RoleText {
   readonly rules: readonly RuleText[];
-  /** The ClusterRole collects the rules of all ClusterRoles labelled as
-   *  aggregating to this name. */
+  /** This role aggregates all ClusterRoles labeled `aggregate-to-<gathers>`. */
   readonly gathers?: string;
-  /** The ClusterRole is labelled so that the role of this name collects its
-   *  rules. */
+  /** This role is labeled `aggregate-to-<into>`, so the role with that name
+   *  includes its rules. */
   readonly into?: string;
 }
 
@@ -112,7 +112,8 @@ export function hasRoles(registry: Registry): boolean {
   return ready.has(registry);
 }
 
-/** Returns once the caches have them, too. */
+/** Creates the default roles and bindings if needed, and waits until the API
+ *  server's caches contain them. */
 export function* ensureRoles(registry: Registry): Process {
   if (ready.has(registry)) return;
   for (const [name, role] of Object.entries(ROLES)) {

@@ -1,6 +1,8 @@
-// Serves a stranger's request over HTTP, and notes each guard that it passes.
-// Upstream: apiserver/pkg/authentication/request/anonymous. Same: a request
-// without credentials is that of system:anonymous. Different: the notes.
+// Serves an outside client's HTTP request and records each stage of the request
+// pipeline that it passes.
+// Upstream: apiserver/pkg/authentication/request/anonymous. As upstream, a
+// request without credentials runs as system:anonymous. Upstream does not
+// record the stages.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { HttpRequest, HttpResponse, Peer }
@@ -10,7 +12,9 @@ import type { Asker, Registry } from '../verbs/registry.ts';
 import { letIn } from './access.ts';
 import { ANONYMOUS, credentialsOf, userNamed } from './users.ts';
 
-/** `answer` is the HTTP door, which first waits for the asker to be let in. */
+/** Serves a request and returns the response with the stages it passed.
+ *  `answer` is the HTTP handler, which first runs the access checks it is
+ *  given. */
 export function* follow(
   registry: Registry,
   request: HttpRequest,

@@ -1,4 +1,4 @@
-// Whether a rule of a role allows an action.
+// Decides whether an RBAC PolicyRule allows an action.
 // Upstream: pkg/apis/rbac/v1/evaluation_helpers.go. Same.
 
 import type { PolicyRule } from '../../../machinery/api/rbacv1.ts';
@@ -21,7 +21,8 @@ function isIn(words: readonly string[], word: string): boolean {
   return words.includes('*') || words.includes(word);
 }
 
-/** '*' is everything, '*' with a subresource is that of all. */
+/** Whether the rule covers the action's resource. '*' matches everything, and
+ *  '*' followed by a subresource matches that subresource of any resource. */
 function isAbout(
   { resources = [] }: PolicyRule,
   { resource, subresource }: Action,

@@ -1,8 +1,8 @@
-// Makes the StorageClass that claims get if they name none. kind installs it
-// when it makes a cluster; here the server makes it when somebody first asks
-// about classes or writes a claim, so that a cluster where nobody does has not
-// one write more. It counts as old as the cluster. Who deletes it is rid of it
-// until the server starts again.
+// Creates the default StorageClass, `standard`. The kind tool installs it at
+// cluster creation. Here the API server creates it on the first request that is
+// about StorageClasses or writes a PVC, so other clusters see no extra writes.
+// The class is backdated to the cluster's creation time. Once deleted, it stays
+// deleted until the API server restarts.
 
 import type { Process } from '../../../kernel/process.ts';
 import { namespaces, persistentvolumeclaims, storageclasses }
@@ -15,15 +15,15 @@ import { ensure } from '../bootstrap.ts';
 import type { Asker, Registry } from '../verbs/registry.ts';
 
 const NAME = 'standard';
-/** Requests by which a claim can come into being. A namespace's controller also
- *  deletes all claims of one that has none. */
+/** Verbs and HTTP methods that can create a PVC. Deletes are excluded because
+ *  the namespace controller sends them even when a namespace has no PVCs. */
 const MAKING = ['create', 'update', 'patch', 'POST', 'PUT', 'PATCH'];
 
-/** API servers that have made the class. */
+/** API servers that have already created the StorageClass. */
 const ready = new WeakSet<Registry>();
 
-/** Makes the class before the request is served, if the request is the first
- *  that needs it. `asker` is what lets its sender in, if anything has to. */
+/** Creates the StorageClass before serving the first request that needs it.
+ *  `asker` runs the request's access checks, if it has any. */
 export function afterStandardClass(
   registry: Registry,
   message: ApiMessage,
@@ -34,7 +34,8 @@ export function afterStandardClass(
   return withClass(registry, peer, asker);
 }
 
-/** Components watch classes from the start, and need none for that. */
+/** Whether a request needs the default StorageClass. Components watch
+ *  StorageClasses from startup, which must not trigger its creation. */
 function isAboutStorage(message: ApiMessage, { name }: Peer): boolean {
   if ('api' in message) {
     const { resource, verb } = message.api;

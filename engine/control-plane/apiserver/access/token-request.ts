@@ -1,4 +1,4 @@
-// serviceaccounts/token: a new token of an account.
+// The serviceaccounts/token subresource, which issues a ServiceAccount token.
 // Upstream: pkg/registry/core/serviceaccount/storage/token.go and
 // pkg/apis/authentication/validation. Same.
 
@@ -72,7 +72,8 @@ function checkDuration(seconds: number): void {
   if (at.causes.length > 0) throw invalid(KIND, '', at.causes);
 }
 
-/** The claim that ends the token with the object. */
+/** Returns the JWT claim that binds the token to a Pod or Secret, so that
+ *  deleting the object invalidates the token. */
 function* boundTo(
   registry: Registry,
   namespace: string,

@@ -1,9 +1,9 @@
-// Tokens of ServiceAccounts: made, and told from others.
-// Upstream: pkg/serviceaccount/{claims,jwt}.go and pkg/registry/core/
-// serviceaccount/storage/token.go. Same claims and form; different: the
-// signature is a plain hash with the cluster's own uid, which keeps no secret
-// from anybody, unless the host brings a signer; and no token outlives its date
-// by a grace.
+// Issues and verifies ServiceAccount tokens.
+// Upstream: pkg/serviceaccount/{claims,jwt}.go and
+// pkg/registry/core/serviceaccount/storage/token.go. Same claims and format.
+// Unless the calling code supplies a signer, the signature is a plain hash
+// salted with the cluster's UID, which is not secure. Tokens get no grace
+// period after they expire.
 
 import { fromBase64, toBase64 } from '../../../machinery/api/base64.ts';
 import { fnv32a } from '../../../machinery/api/hash.ts';
@@ -20,7 +20,7 @@ const MS = 1_000;
 
 export interface Claims {
   readonly aud: readonly string[];
-  /** Seconds since 1970. */
+  /** The expiration time, in seconds since the Unix epoch. */
   readonly exp: number;
   readonly iat: number;
   readonly iss: string;
@@ -47,8 +47,8 @@ export function tokenOf(registry: Registry, claims: Claims): string {
   return `${text}.${signer.sign(text)}`;
 }
 
-/** The account that a token was made for, or why the token does not count: its
- *  account or the object that it is bound to may be gone. */
+/** Returns the ServiceAccount that a token authenticates, or an error message
+ *  if the token is invalid, has expired, or refers to a deleted object. */
 export function holderOf(
   registry: Registry,
   nowMs: number,
@@ -106,7 +106,7 @@ function signature(reads: AdmissionReads, text: string): string {
   return url(toBase64(parts.join('')));
 }
 
-/** Base64 as addresses may have it. */
+/** Converts base64 to unpadded base64url. */
 function url(text: string): string {
   return text.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }

@@ -1,5 +1,5 @@
-// Who asks: a component by the name that the network gives it, an account by
-// its token, or whom one of them may be taken for.
+// Determines the user behind a request: a component by its network name, a
+// ServiceAccount by its token, or the user that either impersonates.
 // Upstream: apiserver/pkg/endpoints/filters/{authentication,impersonation}.go
 // and authentication/serviceaccount/util.go. Same names and groups.
 
@@ -13,7 +13,8 @@ const AUTHENTICATED = 'system:authenticated';
 const UNAUTHENTICATED = 'system:unauthenticated';
 export const ANONYMOUS = 'system:anonymous';
 
-/** Components, and who types commands, may do everything. */
+/** Returns the user for a component or kubectl. Both are in system:masters, so
+ *  they may do everything. */
 export function componentUser(name: string): UserInfo {
   const username = name === 'kubectl' ? 'kubernetes-admin'
     : `system:${name.replace(/^kubelet\//, 'node:')}`;
@@ -29,8 +30,8 @@ export function accountUser(namespace: string, name: string): UserInfo {
   };
 }
 
-/** A user by the name that a request gives. Without groups it gets those that
- *  every user, or every ServiceAccount, is in. */
+/** Builds the user that the credentials name. If they list no groups, the user
+ *  gets the default groups for a user or a ServiceAccount. */
 export function userNamed(
   { user: username = '', groups = [], uid }: Credentials,
 ): UserInfo {
@@ -46,8 +47,8 @@ export function userNamed(
   };
 }
 
-/** What a request says of its sender; undefined if it counts as the component
- *  that sent it. */
+/** Returns the token and impersonation settings of a request, or undefined if
+ *  it has none and so runs as the component that sent it. */
 export function credentialsOf(message: ApiMessage): Credentials | undefined {
   if ('api' in message) return message.as;
   return 'http' in message ? credentialsIn(message.http) : undefined;
@@ -55,7 +56,8 @@ export function credentialsOf(message: ApiMessage): Credentials | undefined {
 
 const BEARER = /^bearer +/i;
 
-/** A header that comes again stands once, with commas. */
+/** Reads credentials from the HTTP headers. A repeated header arrives as one
+ *  comma-separated value. */
 function credentialsIn(request: HttpRequest): Credentials | undefined {
   const headers = request?.headers ?? {};
   const found: Record<string, string> = {};

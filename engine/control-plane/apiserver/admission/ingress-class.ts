@@ -1,5 +1,5 @@
-// Gives a new Ingress that names no class the default one, and warns of what
-// nobody in this cluster will act upon.
+// Admission plugin that assigns the default IngressClass to a new Ingress
+// without one, and warns about settings that have no effect in this cluster.
 // Upstream: plugin/pkg/admission/network/defaultingressclass. Same, but
 // upstream gives no such warnings.
 
@@ -52,7 +52,7 @@ function warningsOf(
       + `controller heeds only ${NGINX_ANNOTATIONS.join(', ')}`);
 }
 
-/** Orders classes; of those made in one second the first by name wins. */
+/** Sorts IngressClasses newest first, breaking ties by name. */
 function youngestFirst(
   { metadata: a }: ApiObject,
   { metadata: b }: ApiObject,

@@ -1,6 +1,7 @@
-// LimitRanger: what a namespace's LimitRanges say of each container, Pod and
-// claim. First it gets what it does not say itself, then it is held to both
-// ends. Upstream: plugin/pkg/admission/limitranger. Same texts.
+// The LimitRanger admission plugin. It applies a namespace's LimitRanges to
+// containers, Pods and PVCs: first it fills in defaults, then it enforces the
+// minimum and maximum.
+// Upstream: plugin/pkg/admission/limitranger. Same messages.
 
 import { copyOf } from '../../../kernel/copy.ts';
 import type { ApiObject, ResourceList } from '../../../machinery/api/meta.ts';
@@ -31,7 +32,8 @@ function itemsOf(
     .filter((item) => item.type === type);
 }
 
-/** Gives a new Pod's containers the defaults of its namespace. */
+/** Applies the namespace's default requests and limits to a new Pod's
+ *  containers. */
 function giveLimits(
   object: ApiObject,
   request: AdmissionRequest,
@@ -90,7 +92,7 @@ function sorted(list: ResourceList): ResourceList | undefined {
   return all.length === 0 ? undefined : Object.fromEntries(all);
 }
 
-/** Refuses what has too little or too much. */
+/** Rejects a Pod or PVC whose requests or limits violate a LimitRange. */
 function checkLimits(
   request: AdmissionRequest,
   reads: AdmissionReads,
@@ -128,7 +130,8 @@ function amounts(list: ResourceList = {}): Amounts {
     .map(([name, quantity]) => [name, milliValue(quantity)]));
 }
 
-/** What is wrong, in upstream's words. A claim has no limits. */
+/** Returns upstream's error message for each violated bound. `limits` is
+ *  undefined for a PVC. */
 function judged(
   { type, min = {}, max = {}, maxLimitRequestRatio = {} }: v1.LimitRangeItem,
   requests: Amounts,

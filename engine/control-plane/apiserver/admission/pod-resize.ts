@@ -1,4 +1,5 @@
-// A Pod cannot be given more than its node has at all.
+// Admission plugin that rejects resizing a Pod beyond its node's allocatable
+// CPU or memory.
 // Upstream: plugin/pkg/admission/podresize. Same text.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';

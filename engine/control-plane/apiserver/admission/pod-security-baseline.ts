@@ -1,5 +1,5 @@
-// Rules of the Pod Security level "baseline": they forbid what gives a Pod
-// power over its node.
+// Checks for the Pod Security level "baseline", which forbids settings that
+// give a Pod privileged access to its node.
 // Upstream: k8s.io/pod-security-admission/policy/check_*.go. Same rules, texts
 // and versions.
 
@@ -32,7 +32,7 @@ const APPARMOR = 'container.apparmor.security.beta.kubernetes.io/';
 const SECCOMP = 'seccomp.security.alpha.kubernetes.io/pod';
 const SECCOMP_OF = 'container.seccomp.security.alpha.kubernetes.io/';
 
-/** Checks of the level, in the order in which messages name them. */
+/** The baseline checks, in the order in which error messages list them. */
 export const BASELINE: readonly Check[] = [
   { id: 'appArmorProfile', since: { 0: appArmor } },
   { id: 'capabilities_baseline', since: { 0: capabilities } },
@@ -54,7 +54,8 @@ export const BASELINE: readonly Check[] = [
   { id: 'windowsHostProcess', since: { 0: hostProcess } },
 ];
 
-/** Root in such a Pod is nobody on its node. */
+/** Skips a rule for Pods with `hostUsers: false`, because root in a user
+ *  namespace is unprivileged on the node. */
 export function unlessOwnUsers(rule: Rule): Rule {
   return (pod) => (pod.spec.hostUsers === false ? undefined : rule(pod));
 }
@@ -188,7 +189,7 @@ function seLinux(types: readonly string[]): Rule {
   };
 }
 
-/** Profiles were annotations before there were fields. */
+/** Checks the seccomp annotations, which predate the seccompProfile field. */
 function oldSeccomp(pod: PodLike): Finding | undefined {
   const { annotations = {} } = pod.metadata ?? {};
   const keys = [

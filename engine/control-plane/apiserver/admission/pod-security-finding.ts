@@ -1,11 +1,11 @@
-// Types for Pod Security's rules, and functions that word what a rule finds.
+// Types for Pod Security rules, and functions that format their violations.
 // Upstream: k8s.io/pod-security-admission/policy (helpers.go, visitor.go). Same
 // texts.
 
 import type { ObjectMeta } from '../../../machinery/api/meta.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 
-/** Pod or Pod template: rules judge both alike. */
+/** A Pod or a Pod template. The rules treat both the same way. */
 export interface PodLike {
   readonly metadata?: Partial<ObjectMeta>;
   readonly spec: v1.PodSpec;
@@ -15,14 +15,15 @@ export interface Finding {
   readonly reason: string;
   readonly detail: string;
 }
-/** Undefined: the Pod keeps the rule. */
+/** Returns the violation, or undefined if the Pod complies. */
 export type Rule = (pod: PodLike) => Finding | undefined;
 
-/** Rule in each of its forms, by the minor version that brought the form. */
+/** A Pod Security check. `since` holds each revision of its rule, keyed by the
+ *  Kubernetes minor version that introduced it. */
 export interface Check {
   readonly id: string;
   readonly since: Readonly<Record<number, Rule>>;
-  /** Id of the baseline's check that this one replaces. */
+  /** The ID of the baseline check that this check replaces. */
   readonly insteadOf?: string;
 }
 
@@ -35,12 +36,12 @@ export function quoted(items: Iterable<string>): string {
   return [...items].map((item) => `"${item}"`).join(', ');
 }
 
-/** Sorts the values, and leaves out repeated ones. */
+/** Sorts the values and removes duplicates. */
 export function sorted(items: Iterable<string>): readonly string[] {
   return [...new Set(items)].sort();
 }
 
-/** 'type "a"' or 'types "a", "b"'. */
+/** Formats a noun with quoted names: 'type "a"' or 'types "a", "b"'. */
 export function named(word: string, names: readonly string[]): string {
   return `${plural(word, names)} ${quoted(names)}`;
 }
@@ -59,8 +60,9 @@ export function breaking(
   return names.length === 0 ? undefined : named('container', names);
 }
 
-/** Finds who sets a field wrongly that Pod and containers have alike, as 'pod
- *  and container "a"', and to what. */
+/** Checks a securityContext field that exists on both the Pod and its
+ *  containers. Returns the offenders, formatted like 'pod and container "a"',
+ *  and their forbidden values. */
 export function setters<T>(
   pod: PodLike,
   pick: (

@@ -1,16 +1,16 @@
-// Reads what a namespace's labels ask of its Pods: a level for each mode, and
-// the version of Kubernetes whose rules count.
+// Parses a namespace's Pod Security labels: the level for each mode, and the
+// Kubernetes version whose rules apply.
 // Upstream: k8s.io/pod-security-admission/api/helpers.go. Same rules and texts.
 
 import type { Place } from '../validation/place.ts';
 
-/** Levels from lax to strict. */
+/** The Pod Security levels, from least to most restrictive. */
 const LEVELS = ['privileged', 'baseline', 'restricted'] as const;
 export type Level = (typeof LEVELS)[number];
 
 export interface Demand {
   readonly level: Level;
-  /** 'latest' or 'v1.25'. */
+  /** The policy version, such as 'latest' or 'v1.25'. */
   readonly version: string;
 }
 export interface Policy {
@@ -25,7 +25,8 @@ const NOTHING: Demand = { level: 'privileged', version: LATEST };
 const VERSION = /^v1\.(\d|[1-9]\d*)$/;
 const MODES = ['enforce', 'audit', 'warn'] as const;
 
-/** Undefined if the labels ask for nothing. */
+/** Parses a namespace's labels. Returns undefined if they set no Pod Security
+ *  mode. */
 export function policyOf(labels: Labels | undefined): Policy | undefined {
   if (labels === undefined) return undefined;
   if (!MODES.some((mode) => labels[PREFIX + mode] !== undefined)) {
@@ -36,13 +37,15 @@ export function policyOf(labels: Labels | undefined): Policy | undefined {
   const isSaid = labels[`${PREFIX}warn`] !== undefined
     || !isLevel(labels[`${PREFIX}enforce`]);
   if (isSaid || enforce.level === 'privileged') return { enforce, warn };
-  // Namespaces that only enforce a level also warn of templates that break it.
+  // Without a `warn` label, warn at the enforced level, so that users hear
+  // about Pod templates that violate it.
   const { version } = labels[`${PREFIX}warn-version`] === undefined
     ? enforce : warn;
   return { enforce, warn: { level: enforce.level, version } };
 }
 
-/** `otherwise` is the level that stands for a wrong word. */
+/** Reads the level and version of one mode. `otherwise` is the level to use if
+ *  the label's value is invalid. */
 function demandOf(
   labels: Labels,
   mode: string,
@@ -65,17 +68,18 @@ export function isStricter(a: Demand, b: Demand): boolean {
   return LEVELS.indexOf(a.level) > LEVELS.indexOf(b.level);
 }
 
-/** 'restricted:latest' */
+/** Formats a level and version, such as 'restricted:latest'. */
 export function demandText({ level, version }: Demand): string {
   return `${level}:${version}`;
 }
 
-/** Gives the minor version whose rules count; Infinity for the latest. */
+/** Returns the minor version whose rules apply, or Infinity for 'latest'. */
 export function minorOf({ version }: Demand): number {
   return version === LATEST ? Infinity : Number(version.slice('v1.'.length));
 }
 
-/** Notes labels that say nothing. `root` is the object's place. */
+/** Reports invalid Pod Security labels. `root` is the field path of the
+ *  Namespace object. */
 export function checkPolicy(labels: Labels | undefined, root: Place): void {
   const at = root.at('metadata').at('labels');
   for (const mode of MODES) {

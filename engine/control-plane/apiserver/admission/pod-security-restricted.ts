@@ -1,5 +1,5 @@
-// Rules that the Pod Security level "restricted" adds to "baseline": a Pod has
-// to say itself that it needs no power.
+// Checks that the Pod Security level "restricted" adds to "baseline". A Pod
+// must explicitly give up privileges to pass them.
 // Upstream: k8s.io/pod-security-admission/policy/check_*.go. Same rules, texts
 // and versions.
 
@@ -17,7 +17,7 @@ const VOLUMES = [
   'persistentVolumeClaim', 'projected', 'secret',
 ];
 
-/** Checks of the level, in the order in which messages name them. */
+/** The restricted checks, in the order in which error messages list them. */
 export const RESTRICTED: readonly Check[] = [
   { id: 'allowPrivilegeEscalation', since: {
     8: escalation, 25: unlessWindows(escalation),
@@ -37,7 +37,7 @@ export const RESTRICTED: readonly Check[] = [
     since: { 19: demandedSeccomp, 25: unlessWindows(demandedSeccomp) } },
 ];
 
-/** Windows has no such field to set. */
+/** Skips a rule for Windows Pods, which cannot set the field that it checks. */
 function unlessWindows(rule: Rule): Rule {
   return (pod) => (pod.spec.os?.name === 'windows' ? undefined : rule(pod));
 }

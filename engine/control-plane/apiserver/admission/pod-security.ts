@@ -1,9 +1,9 @@
-// PodSecurity: holds the Pods of a namespace to the level that its labels name.
-// What would make such Pods is taken with a warning, and so is a namespace
-// whose Pods break its new level. A namespace without these labels is asked
-// nothing.
-// Upstream: k8s.io/pod-security-admission/admission. Same texts; different:
-// there is no audit log, so what `audit` finds is told to nobody.
+// The PodSecurity admission plugin. It rejects Pods that violate the level in
+// their namespace's labels. A workload with a violating Pod template is
+// admitted with a warning, and so is a namespace whose existing Pods violate
+// its new level. Namespaces without these labels are not checked.
+// Upstream: k8s.io/pod-security-admission/admission. Same messages. There is no
+// audit log here, so the `audit` mode reports nothing.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { controllerOf } from '../../../machinery/api/owners.ts';
@@ -21,11 +21,13 @@ import { RESTRICTED } from './pod-security-restricted.ts';
 import { nameOf, refuse } from './request.ts';
 import type { AdmissionReads, AdmissionRequest, Plugin } from './request.ts';
 
-/** Parts of a Pod by which its containers change; the others are not judged. */
+/** The Pod subresources that can change containers (undefined is the Pod
+ *  itself). Requests to other subresources are not checked. */
 const PARTS: readonly (string | undefined)[] = [
   undefined, 'ephemeralcontainers', 'resize',
 ];
-/** Upstream looks at so many Pods of a namespace that gets a level. */
+/** Upstream checks at most this many existing Pods when a namespace gets a new
+ *  level. */
 const PODS_MAX = 3_000;
 
 export const podSecurity: Plugin = {
@@ -65,8 +67,8 @@ function policyIn(
   return policyOf(reads.get(namespaces, namespace)?.metadata.labels);
 }
 
-/** Lists the names and images of a Pod's containers. Updates can change nothing
- *  else that a rule is about. */
+/** Serializes the names and images of a Pod's containers. An update cannot
+ *  change anything else that Pod Security checks. */
 function imagesOf({ spec }: v1.Pod): string {
   const { initContainers, containers, ephemeralContainers } = spec;
   return JSON.stringify([initContainers, containers, ephemeralContainers]
@@ -84,8 +86,8 @@ function warnOfTemplate(
   if (template !== undefined) tell(request, policy.warn, template);
 }
 
-/** Finds the template of which an object makes Pods. Only Kubernetes' own kinds
- *  are known to do so. */
+/** Returns a workload's Pod template. Only the built-in `apps` and `batch`
+ *  kinds are recognized. */
 function templateOf(
   { resource: { group } }: AdmissionRequest,
   object: ApiObject,
@@ -109,7 +111,8 @@ function tell(
   warn(`would violate PodSecurity "${demandText(demand)}": ${inWords(found)}`);
 }
 
-/** Lists what the Pod breaks of a level, in the order of the level's checks. */
+/** Lists the Pod's violations of a level, in the order of the level's
+ *  checks. */
 function findings(demand: Demand, pod: PodLike): readonly Finding[] {
   if (demand.level === 'privileged') return [];
   const minor = minorOf(demand);
@@ -121,7 +124,8 @@ function findings(demand: Demand, pod: PodLike): readonly Finding[] {
     .filter((finding) => finding !== undefined);
 }
 
-/** Gives a check's rule as that version had it; undefined if it had none. */
+/** Returns a check's rule for a Kubernetes minor version, or undefined if the
+ *  check did not exist yet. */
 function ruleOf({ since }: Check, minor: number): Check['since'][number]
   | undefined {
   const [latest] = Object.keys(since).map(Number)
@@ -162,7 +166,8 @@ function checkNamespace(
   });
 }
 
-/** One sentence for all Pods that break the same rules. */
+/** Warns about existing Pods that violate a new level. Pods with the same
+ *  violations share one warning. */
 function warnOfPods(
   demand: Demand,
   all: readonly v1.Pod[],
@@ -192,7 +197,8 @@ function warnOfPods(
   texts.sort().forEach(warn);
 }
 
-/** One Pod of each controller first: its others are like it. */
+/** Moves one Pod of each controller to the front, because its other Pods are
+ *  likely to be identical. */
 function varied(all: readonly v1.Pod[]): readonly v1.Pod[] {
   const seen = new Set<string>();
   const later: v1.Pod[] = [];

@@ -1,7 +1,8 @@
-// ResourceQuota: whether an object still has room in its namespace, and what
-// the quota has used once it is there. verbs/quotas.ts writes that down.
-// Upstream: apiserver/pkg/admission/plugin/resourcequota. Same texts; simpler:
-// an update is not charged, the controller's next count has it.
+// ResourceQuota admission: checks that a new object fits in its namespace's
+// quota and computes the new usage, which verbs/quotas.ts then stores.
+// Upstream: apiserver/pkg/admission/plugin/resourcequota. Same messages. Unlike
+// upstream, updates are not charged here. The quota controller picks them up
+// when it next recalculates usage.
 
 import type { ApiObject, ResourceList } from '../../../machinery/api/meta.ts';
 import { compareQuantities } from '../../../machinery/api/quantity.ts';
@@ -11,8 +12,8 @@ import type * as v1 from '../../../machinery/api/v1.ts';
 import { refuse } from './request.ts';
 import type { AdmissionRequest } from './request.ts';
 
-/** The quota with the object counted, or itself if it does not count it.
- *  Throws Forbidden if there is no room. */
+/** Returns the quota with the object's usage added, or unchanged if it does not
+ *  track the object. Throws Forbidden if the quota would be exceeded. */
 export function charged(
   quota: v1.ResourceQuota,
   request: AdmissionRequest,
@@ -57,7 +58,8 @@ function shown(list: ResourceList, names: readonly string[]): string {
   return names.map((name) => `${name}=${list[name]}`).join(',');
 }
 
-/** Under a quota for cpu or memory every container has to say how much. */
+/** Lists the containers that omit a CPU or memory request or limit that the
+ *  quota tracks. Returns '' if there are none. */
 function missingIn({ spec }: v1.Pod, named: readonly string[]): string {
   const containers = [...spec.containers, ...spec.initContainers ?? []];
   return [...named].sort().flatMap((name) => {

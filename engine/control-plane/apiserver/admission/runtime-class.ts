@@ -1,5 +1,6 @@
-// RuntimeClass: a Pod that names one gets what the class says of overhead and
-// nodes. Upstream: plugin/pkg/admission/runtimeclass. Same.
+// The RuntimeClass admission plugin. It copies the overhead and scheduling
+// constraints of a RuntimeClass into each Pod that names it.
+// Upstream: plugin/pkg/admission/runtimeclass. Same.
 
 import type { ApiObject, ResourceList } from '../../../machinery/api/meta.ts';
 import type { RuntimeClass } from '../../../machinery/api/nodev1.ts';
@@ -21,7 +22,8 @@ function isNewPod({ resource, verb, subresource }: AdmissionRequest): boolean {
   return resource === pods && verb === 'create' && subresource === undefined;
 }
 
-/** Undefined if the Pod names none. */
+/** Returns the Pod's RuntimeClass, or undefined if it names none. Rejects the
+ *  Pod if the class does not exist. */
 function classOf(
   { spec: { runtimeClassName: name } }: v1.Pod,
   request: AdmissionRequest,
@@ -74,7 +76,8 @@ function merged(
   return { ...given, ...asked };
 }
 
-/** The class's, then those of the Pod's that are about another taint. */
+/** Merges tolerations: first the RuntimeClass's, then those of the Pod that
+ *  have a different key or effect. */
 function withAll(
   asked: readonly v1.Toleration[],
   given: readonly v1.Toleration[] = [],
@@ -83,8 +86,8 @@ function withAll(
     !asked.some((each) => each.key === key && each.effect === effect))];
 }
 
-/** The overhead is the class's to say: a Pod that has one by now has the
- *  class's, or has written its own. */
+/** Rejects a Pod whose overhead differs from its RuntimeClass's, because only
+ *  the class may set the overhead. */
 function checkOverhead(
   request: AdmissionRequest,
   reads: AdmissionReads,

@@ -1,6 +1,6 @@
-// What claims and volumes get on their way in: a claim that names no class the
-// default one, and both a finalizer that keeps them while they are in use. A
-// claim grows if its class allows it.
+// Admission for PVCs and PersistentVolumes. A PVC without a StorageClass gets
+// the default one, and both kinds get a finalizer that protects them while in
+// use. A PVC may be expanded only if its class allows it.
 // Upstream: plugin/pkg/admission/storage/{storageclass/setdefault,
 // storageobjectinuseprotection,persistentvolume/resize}. Same.
 

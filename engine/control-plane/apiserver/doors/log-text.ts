@@ -1,6 +1,7 @@
-// A container's log over HTTP: its options are in the query, and the answer
-// is plain text. Upstream: apiserver/pkg/endpoints/handlers/get.go and
-// PodLogOptions. Different: who follows a log gets all of it once it is over.
+// Serves a container's log over HTTP as plain text, with options from the query
+// string.
+// Upstream: apiserver/pkg/endpoints/handlers/get.go and PodLogOptions. Unlike
+// upstream, `follow` does not stream: the whole log is returned when it ends.
 
 import type { Process } from '../../../kernel/process.ts';
 import type {

@@ -1,7 +1,7 @@
-// The types of the API as OpenAPI tells them: what `kubectl explain` reads.
-// Upstream: apiserver/pkg/server/routes/openapi.go and kube-openapi. Same
-// addresses, names of types and form; without descriptions, and of the paths
-// only what says which kind lives there.
+// Serves the OpenAPI v3 schemas of the API, which `kubectl explain` reads.
+// Upstream: apiserver/pkg/server/routes/openapi.go and kube-openapi. Same URLs,
+// type names and format. Descriptions are omitted, and each path entry only
+// identifies the kind that it serves.
 
 import { apiVersionOf } from '../../../machinery/api/resource.ts';
 import type { Kind } from '../kinds/kind.ts';
@@ -12,7 +12,8 @@ import type { CustomType, Field, Struct, Type } from '../schema/index.ts';
 const ROOT = '/openapi/v3';
 const REFERENCE = '#/components/schemas/';
 
-/** The body for one of its paths; undefined for any other. */
+/** Returns the response body for a path under /openapi/v3, or undefined for an
+ *  unknown path. */
 export function openApi(kinds: Kinds, path: string): object | undefined {
   if (path !== ROOT && !path.startsWith(`${ROOT}/`)) return undefined;
   const documents = new Map<string, Kind[]>();
@@ -28,7 +29,8 @@ export function openApi(kinds: Kinds, path: string): object | undefined {
   return found && document(found, kinds);
 }
 
-/** 'api/v1', 'apis/apps/v1' */
+/** Returns the path of a kind's group version, such as 'api/v1' or
+ *  'apis/apps/v1'. */
 function apiPath({ resource }: Kind): string {
   return `${resource.group === '' ? 'api' : 'apis'}/${apiVersionOf(resource)}`;
 }
@@ -67,7 +69,8 @@ function document(kinds: readonly Kind[], { all }: Kinds): object {
   };
 }
 
-/** A custom resource's is whole, with what every object has. */
+/** Returns a custom resource's full schema, with apiVersion, kind and metadata
+ *  added. */
 function customSchema({ schema }: CustomType, type: object): object {
   const text = { type: 'string' };
   return {
@@ -80,7 +83,8 @@ function customSchema({ schema }: CustomType, type: object): object {
   };
 }
 
-/** A struct's own, and those of all structs within it. */
+/** Adds the schema of a struct and, recursively, of every struct it
+ *  contains. */
 function addSchemas(
   schemas: Record<string, object>,
   { name, list }: Struct,
@@ -107,8 +111,8 @@ function innermost(type: Type): Type {
     ? innermost(type.of) : type;
 }
 
-/** Required is, by and large, what is always written and no struct. These are
- *  required, too, and those below are not. */
+/** By default, a field is required if it is always serialized and is not a
+ *  struct. REQUIRED and OPTIONAL list the exceptions. */
 const REQUIRED = new Set(`
 ContainerRestartRule.action ContainerRestartRuleOnExitCodes.operator
 CronJob.spec CronJobSpec.jobTemplate DaemonSetSpec.template

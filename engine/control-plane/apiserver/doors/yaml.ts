@@ -1,7 +1,8 @@
-// YAML at the HTTP door: bodies in it become JSON on their way in, and answers
-// become it for clients that prefer it.
+// YAML support for the HTTP endpoint. Request bodies are converted from YAML to
+// JSON, and responses to YAML for clients that prefer it.
 // Upstream: the YAML serializer of apimachinery/pkg/runtime/serializer/json,
-// which converts in the same way. Different: kubectl's words for bad YAML.
+// which converts in the same way. Here, invalid YAML is reported with kubectl's
+// error messages.
 
 import type { Process } from '../../../kernel/process.ts';
 import { badRequest, isApiError } from '../../../machinery/api/errors.ts';
@@ -11,7 +12,7 @@ import { answerHttp, failure } from './http.ts';
 import { headerOf, JSON_TYPE, viewOf } from './media.ts';
 import { parseUrl, requestInfo } from './request-info.ts';
 
-/** Reader and writer of YAML, which the server shares with kubectl. */
+/** The YAML parser and serializer, which the API server shares with kubectl. */
 export interface Yaml {
   readonly read: (text: string) => {
     readonly values: readonly unknown[];
@@ -23,7 +24,7 @@ export interface Yaml {
 const YAML_TYPE = 'application/yaml';
 const APPLY_TYPE = 'application/apply-patch+yaml';
 
-/** Makes an HTTP door that speaks YAML, too. */
+/** Creates an HTTP handler that accepts and returns YAML as well as JSON. */
 export function httpDoorWith({ read, write }: Yaml): typeof answerHttp {
   function* prepared(
     ...[registry, request, peer, letIn]: Parameters<typeof answerHttp>
@@ -53,21 +54,23 @@ export function httpDoorWith({ read, write }: Yaml): typeof answerHttp {
   };
 }
 
-/** Tells whether the sender only asks if it may send a body, as HTTP clients do
- *  with `Expect: 100-continue`. */
+/** Whether the client sent `Expect: 100-continue` and is waiting for permission
+ *  to send the body. */
 function asksToContinue(request: HttpRequest): boolean {
   return request.body === undefined
     && headerOf(request, 'expect') === '100-continue';
 }
 
-/** Turns a body of YAML into its value. Throws BadRequest if it has none. */
+/** Converts a YAML request body to JSON. Throws BadRequest if it does not
+ *  parse. */
 function withJson(request: HttpRequest, read: Yaml['read']): HttpRequest {
   const [type] = headerOf(request, 'content-type').split(';');
   if (type !== YAML_TYPE && type !== APPLY_TYPE) return request;
   const typed = type === YAML_TYPE
     ? withHeader(request, 'content-type', JSON_TYPE) : request;
   const { body } = request;
-  // Clients apply JSON under YAML's type, and the door finds more in its text.
+  // Clients send JSON apply patches with the YAML content type. Keep that text
+  // as is, because the handler gets more from it than from a parsed value.
   if (typeof body !== 'string' || body.trim() === '' || isJson(body)) {
     return typed;
   }
@@ -76,7 +79,8 @@ function withJson(request: HttpRequest, read: Yaml['read']): HttpRequest {
   throw badRequest(`error decoding YAML: ${problem}`);
 }
 
-/** Tells JSON from YAML that begins like it, as `{"kind": Pod}` does. */
+/** Distinguishes JSON from YAML that only looks like it, such as `{"kind":
+ *  Pod}`. */
 function isJson(text: string): boolean {
   try {
     JSON.parse(text);
@@ -86,8 +90,8 @@ function isJson(text: string): boolean {
   }
 }
 
-/** Gives the Accept header that asks for the same as JSON, if the client's
- *  first choice is YAML. Watches have no such form. */
+/** If the client's first choice is YAML, returns the equivalent Accept header
+ *  for JSON. Watches are never served as YAML. */
 function acceptForYaml(request: HttpRequest): string | undefined {
   const accept = headerOf(request, 'accept');
   if (!accept.includes(YAML_TYPE) || !request.path.startsWith('/api')) {

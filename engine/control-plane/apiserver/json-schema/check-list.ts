@@ -1,4 +1,5 @@
-// What a schema says of how its lists and maps merge.
+// Validates the list and map merge extensions of a CRD schema, such as
+// x-kubernetes-list-type.
 // Upstream: ValidateCustomResourceDefinitionOpenAPISchema and
 // validateMapListKeysMapSet. Same rules and texts.
 
@@ -50,7 +51,8 @@ function checkKind(
   at.at(name).oneOf(value, values);
 }
 
-/** Each key is a plain field that every item has. */
+/** Checks that each list map key is a scalar field that is required or has a
+ *  default. */
 function checkKeys(
   keys: readonly string[],
   items: JSONSchemaProps | undefined,

@@ -1,9 +1,9 @@
-// Whether a schema is one that a CustomResourceDefinition can have: structural,
-// with defaults that fit it, and nothing that the server cannot hold to.
-// Upstream: apiextensions-apiserver/pkg/apiserver/schema/{validation,complete}
-// .go, schema/defaulting/validation.go and apis/apiextensions/validation. Same
-// rules and texts; different: rules in the Common Expression Language are kept,
-// and nobody checks them.
+// Validates the schema of a CustomResourceDefinition. It must be structural,
+// its defaults must be valid, and it must use no unsupported keywords.
+// Upstream:
+// apiextensions-apiserver/pkg/apiserver/schema/{validation,complete}.go,
+// schema/defaulting/validation.go and apis/apiextensions/validation. Same rules
+// and messages. CEL rules are stored but never checked.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import type { JSONSchemaProps }
@@ -27,7 +27,7 @@ const NO_TYPE: Readonly<Record<Level, string>> = {
   field: 'for specified object fields',
 };
 
-/** `at` is the place of openAPIV3Schema. */
+/** Validates a CRD schema. `at` is the field path of openAPIV3Schema. */
 export function checkSchema(schema: JSONSchemaProps, at: Place): void {
   const structural = new Place(at.path, []);
   checkStructure(schema, structural, 'root');
@@ -37,7 +37,8 @@ export function checkSchema(schema: JSONSchemaProps, at: Place): void {
   checkParts(schema, at);
 }
 
-/** The schemas of what is within a value, with their places. */
+/** Returns the schemas of a value's items and properties, with their field
+ *  paths. */
 function innerOf(
   { items, properties = {}, additionalProperties: more }: JSONSchemaProps,
   at: Place,
@@ -51,7 +52,8 @@ function innerOf(
   ];
 }
 
-/** The schemas that only judge, with their places. */
+/** Returns the subschemas under anyOf, allOf, oneOf and not, with their field
+ *  paths. */
 function judgesOf(
   schema: JSONSchemaProps,
   at: Place,
@@ -114,7 +116,8 @@ function checkPattern(pattern: string | undefined, at: Place): void {
   }
 }
 
-/** What the schema of an object may say of what every object has. */
+/** Checks what the root schema may declare for kind, apiVersion and
+ *  metadata. */
 function checkMetadata(
   { kind, apiVersion, metadata }: Readonly<Record<string, JSONSchemaProps>>,
   at: Place,
@@ -136,8 +139,8 @@ function checkMetadata(
     + 'but metadata is implicitly specified');
 }
 
-/** What a schema within anyOf and its like leaves to the one around it, and how
- *  errors say so. */
+/** Keywords that a structural schema forbids inside anyOf, allOf, oneOf and
+ *  not. Each maps to the word that its error message uses. */
 const LEFT_OUT = {
   type: 'empty', additionalProperties: 'undefined', default: 'undefined',
   title: 'empty', description: 'empty', nullable: 'false', [PRESERVES]: 'false',
@@ -146,7 +149,9 @@ const LEFT_OUT = {
   'x-kubernetes-map-type': 'undefined', 'x-kubernetes-validations': 'empty',
 } as const;
 
-/** `isEither`: its own alternatives may be an integer and a text. */
+/** Checks a subschema of anyOf, allOf, oneOf or not. `isEither` is true under
+ *  x-kubernetes-int-or-string, where the types integer and string are
+ *  allowed. */
 function checkJudge(
   schema: JSONSchemaProps,
   at: Place,
@@ -168,7 +173,8 @@ function checkJudge(
     .forbidden('must not be specified in a nested context');
 }
 
-/** Every field that is judged is a field of the schema itself. */
+/** Checks that every field named inside anyOf, allOf, oneOf or not is also
+ *  declared by the enclosing schema. */
 function checkComplete(
   judge: JSONSchemaProps,
   from: Place,
@@ -208,7 +214,8 @@ function checkDefaults(schema: JSONSchemaProps, at: Place): void {
 const UNSUPPORTED = ['id', 'additionalItems', 'patternProperties',
   'definitions', 'dependencies', '$ref'];
 
-/** What every schema in it may say. */
+/** Recursively checks the restrictions that apply to every subschema, such as
+ *  unsupported keywords. */
 function checkParts(schema: JSONSchemaProps, at: Place): void {
   const { type, properties = {}, additionalProperties } = schema;
   if (type) at.at('type').oneOf(type, TYPES);

@@ -1,8 +1,9 @@
-// Whether a custom resource's values are what its schema says.
-// Upstream: kube-openapi/pkg/validation/validate, with the texts of its errors
-// package and what apiextensions-apiserver/pkg/apiserver/validation makes of
-// them. Same; of alternatives that all fail, the one with the fewest errors is
-// told, and fewer formats are known.
+// Validates a custom resource against its schema.
+// Upstream: kube-openapi/pkg/validation/validate, with the messages of its
+// errors package as converted by
+// apiextensions-apiserver/pkg/apiserver/validation. Here, if all alternatives
+// fail, the one with the fewest errors is reported, and fewer formats are
+// supported.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import type { JSONSchemaProps }
@@ -12,10 +13,10 @@ import { isRecord } from '../validation/decode.ts';
 import { Place } from '../validation/place.ts';
 import { patternOf } from './pattern.ts';
 
-/** What errors call the place of a value that is an object itself. */
+/** The field path shown in errors that belong to no particular field. */
 export const NOWHERE = '<nil>';
 
-/** Adds what is wrong with a value to the causes of its place. */
+/** Validates a value against a schema and adds the errors to `at.causes`. */
 export function checkValue(
   value: unknown,
   schema: JSONSchemaProps,
@@ -70,7 +71,7 @@ function typeNameOf(value: unknown): string {
 
 const CLOCK = '\\d\\d:\\d\\d';
 
-/** What of the text each format allows. */
+/** The supported string formats and the patterns that they must match. */
 const FORMATS: Readonly<Record<string, RegExp>> = {
   'date': /^\d{4}-\d\d-\d\d$/,
   'date-time': new RegExp(`^\\d{4}-\\d\\d-\\d\\d[Tt ]${CLOCK}:\\d\\d(\\.\\d+)?`
@@ -136,7 +137,8 @@ function checkItems(
   checkUnique(value, schema, at);
 }
 
-/** The items of sets, and the keys of lists that are maps. */
+/** Reports duplicate items in a `set` list and duplicate keys in a `map`
+ *  list. */
 function checkUnique(
   value: readonly unknown[],
   schema: JSONSchemaProps,

@@ -1,6 +1,7 @@
-// Puts a schema's defaults into a custom resource.
-// Upstream: apiextensions-apiserver/pkg/apiserver/schema/defaulting/
-// algorithm.go. Same results; parts that lack nothing are shared.
+// Applies a schema's defaults to a custom resource.
+// Upstream:
+// apiextensions-apiserver/pkg/apiserver/schema/defaulting/algorithm.go. Same
+// results. Subtrees that need no defaults are shared, not copied.
 
 import type { JSONSchemaProps }
   from '../../../machinery/api/apiextensionsv1.ts';
@@ -26,7 +27,8 @@ export function withDefaults(value: unknown, schema: Schema): unknown {
   return isSame ? value : Object.fromEntries(entries);
 }
 
-/** The default in the place of what is absent, or null and may not be. */
+/** Substitutes the default for a value that is absent, or null but not
+ *  nullable, then applies nested defaults. */
 function fillOne(value: unknown, schema: Schema): unknown {
   const isMissing = value === undefined
     || (value === null && schema?.nullable !== true);

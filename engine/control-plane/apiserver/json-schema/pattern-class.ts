@@ -1,7 +1,6 @@
-// The characters that one place of a pattern allows, as an expression of
-// JavaScript that matches one of them. It has to hold with the flag i as well,
-// where a negated class within another one would mean something else; so what
-// is negated stands in a lookahead.
+// Translates the character classes of a Go regular expression into JavaScript
+// patterns that match one character. Negation uses a lookahead, because a
+// nested negated class would change its meaning under the `i` flag.
 // Upstream: regexp/syntax/parse.go (parseClass, parseEscape), perl_groups.go.
 
 import { one, PatternError } from './pattern-reader.ts';
@@ -23,15 +22,16 @@ const LETTERS: Readonly<Record<string, number>> = {
   a: 7, f: 12, n: 10, r: 13, t: 9, v: 11,
 };
 
-/** A letter, octal digits, hexadecimal digits, or a sign that means itself. */
+/** Matches a Go escape sequence: a control letter, octal digits, hex digits, or
+ *  escaped punctuation. */
 const ESCAPE = new RegExp([
   '\\\\(?:([afnrtv])', '(0[0-7]{0,2}|[1-7][0-7]{1,2})',
   'x(?:([\\da-fA-F]{2})|\\{([\\da-fA-F]+)\\})', '([\\0-\\/:-@[-`{-\\x7f]))',
 ].join('|'), 'y');
 const CODE_MAX = 0x10ffff;
 
-/** What stands next: a class, an escape, a dot or the character itself.
- *  `dotsAll`: a dot matches a line's end, too. */
+/** Reads the next class, escape, dot or literal and returns it as a JavaScript
+ *  pattern. With `dotsAll`, a dot also matches a newline. */
 export function charactersIn(text: TextReader, dotsAll: boolean): string {
   if (text.take(/\./uy) !== undefined) return dotsAll ? '[^]' : '[^\\n]';
   if (text.next === '[') return bracketed(text);
@@ -69,7 +69,7 @@ function posix(text: TextReader): string | undefined {
   return sign === '' ? POSIX[name] : not(POSIX[name]!);
 }
 
-/** \d and \pL, with their opposites. */
+/** Reads a Perl or Unicode class, such as \d or \pL, or its negation. */
 function named(text: TextReader): string | undefined {
   const letter = text.take(/\\([dswDSW])/uy)?.[1];
   if (letter !== undefined) {
@@ -87,7 +87,8 @@ function named(text: TextReader): string | undefined {
   return (sign === 'P') === (opposite === '') ? not(source) : source;
 }
 
-/** A general category, or a script. */
+/** Translates the name of a Unicode general category or script. Returns
+ *  undefined if the name is unknown. */
 function unicode(name: string): string | undefined {
   if (!/^\w+$/.test(name)) return undefined;
   const isWide = /^(?:Any|Assigned|ASCII)$/.test(name);
@@ -124,8 +125,8 @@ function character(text: TextReader): number {
   if (text.take(/\\$/uy) !== undefined) {
     throw new PatternError('trailing backslash at end of expression', '');
   }
-  // A number that is too large is taken up to its end, and others up to the
-  // sign that is none of theirs.
+  // The error quotes an out-of-range code point in full, and any other bad
+  // escape up to its first invalid character.
   if (more === undefined) text.take(/\\x\{?[\da-fA-F]*[^]?|\\[^]/uy);
   throw new PatternError('invalid escape sequence',
     text.since(at).replace(/^(\\x\{[\da-fA-F]+)\}$/, '$1'));

@@ -1,6 +1,6 @@
-// A pattern's text, read piece by piece.
+// A cursor over the source text of a regular expression, used by its parser.
 
-/** What is wrong with a pattern, in the words of Go's regexp. */
+/** A regular expression syntax error, worded as in Go's regexp package. */
 export class PatternError extends SyntaxError {
   constructor(what: string, where: string) {
     super(`error parsing regexp: ${what}: \`${where}\``);
@@ -27,7 +27,8 @@ export class TextReader {
     return this.whole.charAt(this.#at);
   }
 
-  /** Passes over what a sticky expression finds here, and returns it. */
+  /** Consumes and returns the match of a sticky regex at the current
+   *  position. */
   take(pattern: RegExp): RegExpExecArray | undefined {
     pattern.lastIndex = this.#at;
     const found = pattern.exec(this.whole) ?? undefined;
@@ -40,7 +41,8 @@ export class TextReader {
   }
 }
 
-/** A character as JavaScript's expressions spell it, wherever it stands. */
+/** Returns a JavaScript regex escape for a code point, valid both inside and
+ *  outside a character class. */
 export function one(code: number): string {
   return `\\u{${code.toString(16)}}`;
 }

@@ -1,6 +1,7 @@
-// What a pattern's text says, as a tree.
+// Parses a Go regular expression into a syntax tree.
 // Upstream: regexp/syntax/parse.go, as regexp.Compile calls it. Same syntax and
-// complaints; different: classes of Unicode have to be spelled as Unicode does.
+// errors, except that Unicode class names must use their exact Unicode
+// spelling.
 
 import { charactersIn } from './pattern-class.ts';
 import { one, PatternError, TextReader } from './pattern-reader.ts';
@@ -21,7 +22,7 @@ export interface Repeated {
   readonly to: number;
 }
 
-/** Throws a PatternError. */
+/** Parses a regular expression. Throws a PatternError if it is invalid. */
 export function readPattern(text: string): Node {
   return new Reader(text).read();
 }
@@ -36,8 +37,8 @@ const FLAGS = /\(\?([imsU]*)(?:-([imsU]+))?([:)])/uy;
 
 class Reader {
   readonly #text: TextReader;
-  /** Which of i, m and s hold here. Whether a way is greedy tells nobody where
-   *  nothing but a match counts. */
+  /** The active flags (i, m, s). Greediness is ignored, because callers only
+   *  ask whether the pattern matches. */
   #flags = '';
 
   constructor(text: string) {
@@ -60,7 +61,7 @@ class Reader {
 
   #row(): Node {
     const of: Node[] = [];
-    /** Where the count right before began. */
+    /** The offset of the previous token if it was a repetition operator. */
     let last: number | undefined;
     while (!this.#text.isOver && !/[|)]/.test(this.#text.next)) {
       const start = this.#text.at;
@@ -101,7 +102,8 @@ class Reader {
     throw this.#wrong('invalid repeat count', start);
   }
 
-  /** Usually one; none where only flags change, and several after \Q. */
+  /** Parses the next atom. Returns no nodes for a group that only sets flags,
+   *  and several for a \Q literal. */
   #atoms(): readonly Node[] {
     const text = this.#text;
     if (text.next === '(') return this.#group();
@@ -149,7 +151,7 @@ class Reader {
   }
 }
 
-/** Whether nothing in it is repeated more than `max` times in all. */
+/** Whether the combined count of nested repetitions stays within `max`. */
 function isBearable(node: Node, max: number): boolean {
   if (node.kind === 'row' || node.kind === 'either') {
     return node.of.every((each) => isBearable(each, max));

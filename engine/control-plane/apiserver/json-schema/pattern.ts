@@ -1,13 +1,14 @@
-// The patterns of schemas, matched in time that grows with the text alone:
-// anybody who may write objects may write a pattern, and must not be able to
-// keep the server busy for ever, as JavaScript's own matching can be.
-// Upstream: Go's regexp, which follows all ways at once, too. Same syntax;
-// longer texts than 64 Ki characters match nothing.
+// Matches the `pattern` of a CRD schema in time linear in the input. Users
+// supply these patterns, and JavaScript's backtracking engine would let one of
+// them hang the API server.
+// Upstream: Go's regexp, which also follows all alternatives at once. Same
+// syntax. Here, strings longer than 65,536 characters never match.
 
 import { readPattern } from './pattern-text.ts';
 import type { Node, Place, Repeated } from './pattern-text.ts';
 
-/** `to` are the places where it may go on. */
+/** An instruction of a compiled pattern. `go` forks to each instruction index
+ *  in `to`. */
 type Step =
   | { readonly op: 'one'; readonly test: RegExp }
   | { readonly op: 'place'; readonly place: Place }
@@ -25,7 +26,7 @@ export interface Pattern {
 const known = new Map<string, Pattern>();
 const KNOWN_MAX = 1_000;
 
-/** Throws a SyntaxError if it is none. */
+/** Compiles a pattern and caches it. Throws a SyntaxError if it is invalid. */
 export function patternOf(text: string): Pattern {
   let pattern = known.get(text);
   if (pattern === undefined) {
@@ -80,7 +81,7 @@ function writeMany({ of, from, to }: Repeated, steps: Step[]): void {
   for (const out of outs) out.push(steps.length);
 }
 
-/** Follows all ways at once, a character at a time. */
+/** Simulates the NFA, advancing all active states one character at a time. */
 function isFound(steps: readonly Step[], text: string): boolean {
   if (text.length > TEXT_MAX) return false;
   const characters = [...text];
@@ -108,7 +109,8 @@ function isFound(steps: readonly Step[], text: string): boolean {
   return false;
 }
 
-/** Whether a place is between two characters; the text's ends have one. */
+/** Whether an anchor, such as ^ or \b, matches between two characters. `before`
+ *  and `after` are undefined at the ends of the string. */
 function isAt(
   place: Place,
   before: string | undefined,

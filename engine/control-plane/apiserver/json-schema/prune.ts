@@ -1,7 +1,7 @@
-// Takes out of a custom resource what its schema does not know.
+// Removes the fields of a custom resource that its schema does not declare.
 // Upstream: apiextensions-apiserver/pkg/apiserver/schema/pruning/algorithm.go
-// and defaulting/prunenulls.go. Same results; parts that lose nothing are
-// shared.
+// and defaulting/prunenulls.go. Same results. Unchanged subtrees are shared,
+// not copied.
 
 import type { JSONSchemaProps }
   from '../../../machinery/api/apiextensionsv1.ts';
@@ -12,10 +12,10 @@ type Path = readonly (string | number)[];
 
 const PRESERVES = 'x-kubernetes-preserve-unknown-fields';
 const EMBEDS = 'x-kubernetes-embedded-resource';
-/** What every object has, whether its schema says so or not. */
+/** Fields that every API object has, even if its schema omits them. */
 const META = ['apiVersion', 'kind', 'metadata'];
 
-/** The schema of a field; undefined if nothing is said of it. */
+/** Returns the schema of a field, or undefined if it has none. */
 export function schemaAt(schema: Schema, name: string): Schema {
   const { properties = {}, additionalProperties } = schema ?? {};
   if (Object.hasOwn(properties, name)) return properties[name];
@@ -23,7 +23,8 @@ export function schemaAt(schema: Schema, name: string): Schema {
     ? additionalProperties : undefined;
 }
 
-/** A whole object. The paths of what goes are added to `unknown`. */
+/** Prunes a whole object and appends the paths of its unknown fields to
+ *  `unknown`. */
 export function pruneObject(
   object: object,
   schema: JSONSchemaProps,
@@ -33,7 +34,8 @@ export function pruneObject(
   return prune(object, root, [], unknown, false) as object;
 }
 
-/** `isKept`: a list that keeps unknown fields has them kept in its items. */
+/** Prunes one value. `isKept` is true for the items of a list that has
+ *  x-kubernetes-preserve-unknown-fields. */
 function prune(
   value: unknown,
   schema: Schema,
@@ -75,13 +77,14 @@ function isKnown(schema: Schema, name: string): boolean {
   return Object.hasOwn(properties, name) || Boolean(additionalProperties);
 }
 
-/** A null that may not be one, and has no default that could replace it. */
+/** Whether the value is null in a field that is not nullable and has no
+ *  default. */
 function isEmptyNull(value: unknown, schema: Schema): boolean {
   return value === null && schema !== undefined && schema.nullable !== true
     && schema.default === undefined;
 }
 
-/** 'spec.items[0].name' */
+/** Formats a field path, such as 'spec.items[0].name'. */
 function textOf(path: Path): string {
   return path.map((step) => (typeof step === 'number' ? `[${step}]` : step))
     .join('.').replaceAll('.[', '[');

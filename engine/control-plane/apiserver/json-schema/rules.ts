@@ -1,20 +1,21 @@
-// Rules in the Common Expression Language: whether a schema has any, and what
-// is said where they have nothing to judge.
+// Detects CEL validation rules in a schema, and adds upstream's note that they
+// were skipped for an invalid object.
 // Upstream: apiextensions-apiserver/pkg/registry/customresource/strategy.go
-// hasBlockingErr. Same text; different: they are never checked.
+// hasBlockingErr. Same message, but CEL rules are never evaluated here.
 
 import type { JSONSchemaProps }
   from '../../../machinery/api/apiextensionsv1.ts';
 import type { Place } from '../validation/place.ts';
 import { NOWHERE } from './check-value.ts';
 
-/** What leaves the schema's rules without a value that they could judge. */
+/** Validation errors after which upstream does not evaluate CEL rules. */
 const BLOCKING = [
   'FieldValueNotSupported', 'FieldValueRequired', 'FieldValueTooLong',
   'FieldValueTooMany', 'FieldValueTypeInvalid',
 ];
 
-/** Adds to what is wrong with an object that its rules were not asked. */
+/** Adds the "some validation rules were not checked" error if the schema has
+ *  CEL rules and the object has a blocking error. */
 export function tellUnchecked(
   schema: JSONSchemaProps,
   { causes }: Place,
@@ -30,7 +31,7 @@ export function tellUnchecked(
   });
 }
 
-/** Whether it says something in the Common Expression Language. */
+/** Whether the schema or a nested schema has CEL validation rules. */
 export function hasRules(schema: JSONSchemaProps): boolean {
   const { items, properties = {}, additionalProperties: more } = schema;
   return schema['x-kubernetes-validations'] !== undefined

@@ -1,9 +1,10 @@
-// The order in which a custom resource's fields are stored: by name.
+// Sorts a custom resource's fields by name, the order in which they are stored.
 // Upstream: encoding/json over Go maps.
 
 import { isRecord } from '../validation/decode.ts';
 
-/** The value with all fields in order; itself if they are. */
+/** Sorts object keys recursively. Returns the same value if it is already
+ *  sorted. */
 export function sortedFields<T>(value: T): T {
   if (Array.isArray(value)) {
     const items = value.map(sortedFields);

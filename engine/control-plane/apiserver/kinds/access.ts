@@ -1,39 +1,42 @@
-// What reviews ask of whoever knows the users and their rights.
+// The interface through which review kinds, such as SubjectAccessReview, query
+// authentication and authorization.
 // Upstream: apiserver/pkg/authorization/authorizer (Authorizer, RuleResolver)
-// and authentication/authenticator. Same questions.
+// and authentication/authenticator. Same operations.
 
 import type { UserInfo } from '../../../machinery/api/authenticationv1.ts';
 import type { PolicyRule } from '../../../machinery/api/rbacv1.ts';
 
-/** An action that needs a right: on objects, or on a path such as /healthz. */
+/** An action to authorize, either on a resource or on a non-resource path such
+ *  as /healthz. */
 export interface Action {
   readonly verb: string;
   readonly group: string;
   readonly resource: string;
-  /** '' for the object itself. */
+  /** The subresource, or '' for the object itself. */
   readonly subresource: string;
-  /** '' for what is in no namespace, and for all of them. */
+  /** The namespace, or '' for a cluster-scoped or all-namespaces request. */
   readonly namespace: string;
-  /** '' for many. */
+  /** The object's name, or '' for a collection. */
   readonly name: string;
-  /** The path, if the action is on no object: '/healthz'. */
+  /** The URL path of a non-resource request, such as '/healthz'. */
   readonly path?: string;
 }
 
 export interface Decision {
   readonly isAllowed: boolean;
-  /** Which binding allows it, or what is missing; '' where nothing is. */
+  /** Names the binding that allows the action, or the roles that could not be
+   *  found. Otherwise ''. */
   readonly reason: string;
 }
 
 export interface Rights {
   readonly rules: readonly PolicyRule[];
-  /** Why rules could not be looked up. */
+  /** Error messages for bound roles that could not be found. */
   readonly problems: readonly string[];
 }
 
-/** The user that a token belongs to, or a text that says why it belongs to
- *  nobody. */
+/** The user that a token authenticates, or an error message if the token is
+ *  invalid. */
 export type Holder =
   | { readonly user: UserInfo; readonly audiences: readonly string[] }
   | string;
@@ -41,12 +44,12 @@ export type Holder =
 export interface Access {
   /** The user who sent the request. */
   readonly asker: UserInfo;
-  /** The server's date. */
+  /** The API server's current time, as a timestamp. */
   readonly now: string;
   decide(user: UserInfo, action: Action): Decision;
   rightsOf(user: UserInfo, namespace: string): Rights;
   holderOf(token: string): Holder;
 }
 
-/** For kinds that the server answers and never stores, such as reviews. */
+/** Spread into kinds that the API server never stores, such as reviews. */
 export const NOT_STORED = { prefix: '' } as const;

@@ -1,4 +1,4 @@
-// Checks of what a HorizontalPodAutoscaler asks for.
+// Validates the spec of a HorizontalPodAutoscaler.
 // Upstream: pkg/apis/autoscaling/validation. Same texts and order.
 
 import type * as autoscalingv2
@@ -24,8 +24,9 @@ const TARGET_TYPES = ['Utilization', 'Value', 'AverageValue'];
 const EITHER = 'must set either a target raw value or a target utilization';
 const BOTH = 'may not set both a target raw value and a target utilization';
 
-/** Judges a spec. `old` is there if it is an update: what it refers to as
- *  before may be called as before. */
+/** Validates an HPA spec. On update, `old` is the previous spec, and the
+ *  apiVersion of scaleTargetRef is not checked if it and the kind are
+ *  unchanged. */
 export function checkAutoscaler(spec: Spec, at: Place, old?: Spec): void {
   const { minReplicas: min = 1, maxReplicas: max, scaleTargetRef } = spec;
   if (min < 1) {
@@ -55,8 +56,8 @@ export function checkAutoscaler(spec: Spec, at: Place, old?: Spec): void {
   checkRules(scaleDown, at.at('behavior').at('scaleDown'));
 }
 
-/** `version` says what the apiVersion has to have: a group, a form, or
- *  nothing. */
+/** Validates an object reference. `version` says what its apiVersion needs: an
+ *  API group ('group'), only valid syntax ('core'), or nothing ('any'). */
 function checkReference(
   { kind, name, apiVersion = '' }: Reference,
   at: Place,
@@ -116,8 +117,8 @@ function checkPolicy(
   }
 }
 
-/** Fields in which a metric may be described, in the order in which they are
- *  looked at, with the types that they belong to. */
+/** The validator for each source field of a MetricSpec, in the order in which
+ *  the fields are examined. */
 const SOURCES = {
   object: checkObject, external: checkExternal, pods: checkPods,
   resource: checkResource, containerResource: checkContainer,

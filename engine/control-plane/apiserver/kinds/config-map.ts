@@ -1,4 +1,4 @@
-// ConfigMaps: settings for containers.
+// The ConfigMap kind: configuration data for containers.
 // Upstream: pkg/registry/core/configmap, and validateConfigMap of
 // pkg/apis/core/validation. Same.
 
@@ -49,7 +49,8 @@ function checkData(object: v1.ConfigMap, at: Place): void {
   if (size > DATA_MAX) at.item('').tooLong(DATA_MAX);
 }
 
-/** The length in UTF-8: a surrogate pair is two units and four bytes. */
+/** Returns the UTF-8 length of a string. A surrogate pair is two UTF-16 code
+ *  units and four bytes. */
 function bytes(text: string): number {
   let size = text.length;
   for (let index = 0; index < text.length; index += 1) {

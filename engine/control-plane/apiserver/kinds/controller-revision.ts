@@ -1,4 +1,5 @@
-// ControllerRevisions: what a DaemonSet's or StatefulSet's template was.
+// The ControllerRevision kind: a snapshot of a DaemonSet's or StatefulSet's Pod
+// template.
 // Upstream: pkg/registry/apps/controllerrevision and
 // printControllerRevision. Same.
 
@@ -30,7 +31,7 @@ ControllerRevision: metadata !ObjectMeta, data any, revision !int64
   },
 });
 
-/** 'statefulset.apps/db' */
+/** Formats the owning controller, such as 'statefulset.apps/db'. */
 function controllerText(object: appsv1.ControllerRevision): string {
   const owner = controllerOf(object);
   if (owner === undefined) return NONE;

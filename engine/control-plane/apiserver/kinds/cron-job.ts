@@ -1,4 +1,4 @@
-// CronJobs: Jobs by the clock.
+// The CronJob kind: creates Jobs on a schedule.
 // Upstream: pkg/registry/batch/cronjob, pkg/apis/batch/{v1,validation} and
 // printCronJob. Same.
 
@@ -17,8 +17,8 @@ import {
   countSpec, firstGeneration, keepSpec, keepStatus,
 } from './prepare.ts';
 
-/** A Job's name is the CronJob's with up to 11 characters more, and may have
- *  63. */
+/** A Job's name is limited to 63 characters, and the controller appends up to
+ *  11 to the CronJob's name. */
 const NAME_MAX = 52;
 
 export const cronJob = defineKind<batchv1.CronJob>({

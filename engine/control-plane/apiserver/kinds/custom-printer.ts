@@ -1,4 +1,5 @@
-// How tables show a custom resource: by the columns of its definition.
+// Builds table output for a custom resource from its CRD's
+// additionalPrinterColumns.
 // Upstream: apiextensions-apiserver/pkg/registry/customresource/tableconvertor.
 // Same cells.
 
@@ -12,7 +13,7 @@ import type { Millis } from '../../../kernel/time.ts';
 import { age, columns } from '../printing/index.ts';
 import type { Cell, Printer } from '../printing/index.ts';
 
-/** Of definitions without any. */
+/** The default column for a CRD that defines no printer columns. */
 const AGE: readonly CustomResourceColumnDefinition[] = [
   { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },
 ];
@@ -40,12 +41,13 @@ export function customPrinter(
   };
 }
 
-/** None if there is no such path: then its cells are empty. */
+/** Parses a column's JSONPath. An invalid path yields no parts, so the column's
+ *  cells are empty. */
 function partsOf(jsonPath: string): readonly Part[] {
   return orNothing(() => parseTemplate(`{${jsonPath}}`)) ?? [];
 }
 
-/** Of several values the first counts. */
+/** Evaluates a JSONPath and returns the first match. */
 function valueAt(object: object, parts: readonly Part[]): unknown {
   return orNothing(() => findAll(parts, object))?.[0]?.[0];
 }

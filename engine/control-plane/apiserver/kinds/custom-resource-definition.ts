@@ -1,8 +1,8 @@
-// CustomResourceDefinitions: kinds that a cluster serves besides. How it comes
-// to serve them is told in verbs/definitions.ts.
+// The CustomResourceDefinition kind, which adds new kinds to a cluster. See
+// verbs/definitions.ts for how the API server starts serving them.
 // Upstream: apiextensions-apiserver/pkg/registry/customresourcedefinition and
-// pkg/apis/apiextensions/{v1,validation}. Same for what is modelled; a schema
-// in additionalProperties is kept as it was sent.
+// pkg/apis/apiextensions/{v1,validation}. Same for the modeled fields. A schema
+// in additionalProperties is stored exactly as sent.
 
 import type * as apiextensionsv1
   from '../../../machinery/api/apiextensionsv1.ts';
@@ -17,7 +17,8 @@ import { countSpec, firstGeneration, keepSpec } from './prepare.ts';
 type Definition = apiextensionsv1.CustomResourceDefinition;
 type Condition = apiextensionsv1.CustomResourceDefinitionCondition;
 
-/** Holds a definition until its objects are gone. */
+/** The finalizer that keeps a CRD until all its custom resources are
+ *  deleted. */
 export const CLEANUP = 'customresourcecleanup.apiextensions.k8s.io';
 
 export const customResourceDefinition = defineKind<Definition>({
@@ -105,7 +106,8 @@ ValidationRule: rule !string, message string, messageExpression string,
   }),
 });
 
-/** Says which versions have rules that nobody checks here. */
+/** Returns a warning for each version with CEL rules, which are not evaluated
+ *  here. */
 function uncheckedRules({ spec }: Definition): readonly string[] {
   return (spec.versions ?? []).flatMap(({ name, schema }) =>
     (hasRules(schema?.openAPIV3Schema ?? {}) ? [`spec.versions[${name}]: `
@@ -125,7 +127,7 @@ function finishSpec(
     { conversion: { strategy: 'None' } });
 }
 
-/** With the version that is stored among those that may have been. */
+/** Adds the current storage version to status.storedVersions. */
 function withStored(object: Definition): Definition {
   const { spec, status } = object;
   const { name } = spec.versions?.find(({ storage }) => storage) ?? {};
@@ -137,8 +139,8 @@ function withStored(object: Definition): Definition {
   };
 }
 
-/** The definition with the condition, which has its own time only if its status
- *  is another one than before. */
+/** Sets a condition on a CRD. Its lastTransitionTime changes only if its status
+ *  does. */
 export function withCondition(
   object: Definition,
   now: string,

@@ -1,6 +1,8 @@
-// Where a custom resource has what its scale subresource says.
-// Upstream: apiextensions-apiserver/pkg/registry/customresource/{etcd,
-// validator}.go. Same.
+// Implements the scale subresource of a custom resource, using the field paths
+// in its CRD.
+// Upstream:
+// apiextensions-apiserver/pkg/registry/customresource/{etcd,validator}.go.
+// Same.
 
 import { copyOf } from '../../../kernel/copy.ts';
 import type { CustomResourceSubresourceScale }
@@ -32,7 +34,7 @@ export function scalingOf(scale: CustomResourceSubresourceScale): Scaling {
   };
 }
 
-/** '.spec.replicas' */
+/** Splits a path such as '.spec.replicas' into field names. */
 function stepsOf(path: string): readonly string[] {
   return path.slice(1).split('.');
 }

@@ -1,9 +1,8 @@
-// The kind that a version of a CustomResourceDefinition defines. It follows
-// from the definition alone, so every server serves the same, whenever it
-// began.
+// Builds the Kind for one version of a CustomResourceDefinition. The result
+// depends only on the CRD, so all API servers agree on it no matter when they
+// started.
 // Upstream: apiextensions-apiserver/pkg/registry/customresource and
-// customresource_handler.go. Same; different: rules in the Common Expression
-// Language are not checked.
+// customresource_handler.go. Same, except that CEL rules are not evaluated.
 
 import { copyOf } from '../../../kernel/copy.ts';
 import { deepFreeze } from '../../../kernel/freeze.ts';
@@ -88,7 +87,8 @@ export function customKind(definition: Definition, version: Version): Kind {
   }) as Kind;
 }
 
-/** Names the version to use instead, if there is a newer one. */
+/** Returns the default deprecation warning, which recommends a newer version if
+ *  there is one. */
 function deprecationOf(
   { group, names: { kind }, versions }: Definition['spec'],
   { name }: Version,
@@ -110,8 +110,8 @@ function typeOf(schema: Schema): CustomType {
   };
 }
 
-/** Objects are stored in one version, with fields in order, and shown in that
- *  which is asked for. */
+/** Converts objects to the storage version, with sorted fields, and back to the
+ *  requested version. */
 function storedForms(
   { spec }: Definition,
   resource: CustomResource,
@@ -133,7 +133,7 @@ function storedForms(
       if (form === undefined) {
         const pruned = type.pruned(asVersion(object, own), []);
         form = type.filled(pruned as ApiObject);
-        // Whoever asks next shares it.
+        // Freeze the cached result, because later readers share it.
         shown.set(object, deepFreeze(form));
       }
       return form;
@@ -148,7 +148,8 @@ function withStatus(object: Custom, status: unknown): Custom {
   return changed;
 }
 
-/** A write of the status leaves all else as it was, labels too. */
+/** Applies a status update. Everything else, including labels, stays as it
+ *  was. */
 function writeStatus(object: Custom, old: Custom): Custom {
   const { managedFields } = object.metadata;
   const kept = copyOf(old);
@@ -160,7 +161,8 @@ function writeStatus(object: Custom, old: Custom): Custom {
   return withStatus(kept as Custom, object.status);
 }
 
-/** Here errors name places from the status on. */
+/** Validates the status. As upstream, the error messages use paths relative to
+ *  `status`. */
 function checkStatus(status: unknown, schema: Schema, at: Place): void {
   const own = schema.properties?.status;
   if (status === undefined || own === undefined) return;

@@ -1,4 +1,4 @@
-// DaemonSets: a Pod on each node.
+// The DaemonSet kind: runs one Pod on each node.
 // Upstream: pkg/registry/apps/daemonset, pkg/apis/apps/{v1,validation} and
 // printDaemonSet. Same.
 
@@ -21,7 +21,7 @@ import {
   countSpec, firstGeneration, keepSpec, keepStatus,
 } from './prepare.ts';
 
-/** Counts the changes of the template. */
+/** The annotation that counts changes to the Pod template. */
 const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation';
 
 export const daemonSet = defineKind<appsv1.DaemonSet>({

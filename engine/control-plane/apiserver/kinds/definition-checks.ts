@@ -1,6 +1,7 @@
-// What a CustomResourceDefinition is refused for.
-// Upstream: apiextensions-apiserver/pkg/apis/apiextensions/validation/
-// validation.go. Same rules and texts for what is modelled.
+// Validates CustomResourceDefinitions.
+// Upstream:
+// apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go. Same
+// rules and messages for the modeled fields.
 
 import { dnsSubdomain, form } from '../../../machinery/api/names.ts';
 import type {
@@ -16,7 +17,7 @@ const LABEL_MAX = 63;
 const APPROVAL = 'api-approved.kubernetes.io';
 const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string'];
 
-/** A name in lower case that begins with a letter. */
+/** Validates a DNS-1035 label: a lowercase name that starts with a letter. */
 const label = form(
   '[a-z]([-a-z0-9]*[a-z0-9])?',
   "a DNS-1035 label must consist of lower case alphanumeric characters or '-', "
@@ -76,7 +77,8 @@ export function checkDefinition(
   }
 }
 
-/** What is stored by its names cannot get others. */
+/** Rejects changes to the fields that determine where and how the custom
+ *  resources are stored. */
 export function checkDefinitionUpdate(
   { spec }: CustomResourceDefinition,
   { spec: old, status }: CustomResourceDefinition,
@@ -101,7 +103,8 @@ function checkGroup(group: string, at: Place): void {
   }
 }
 
-/** Groups of the project itself are for kinds that it has looked at. */
+/** Requires the approval annotation in the k8s.io and kubernetes.io groups,
+ *  which are reserved for APIs that the Kubernetes project has reviewed. */
 function checkApproval(group: string, said: string, root: Place): void {
   if (!/(^|\.)(k8s|kubernetes)\.io$/.test(group)) return;
   if (/^unapproved|^\w+:\/\/\w/.test(said)) return;

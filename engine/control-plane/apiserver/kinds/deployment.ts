@@ -1,4 +1,4 @@
-// Deployments: bring Pods from one version to the next.
+// The Deployment kind: rolls Pods out from one version to the next.
 // Upstream: pkg/registry/apps/deployment, pkg/apis/apps/{v1,validation} and
 // printDeployment. Same.
 
@@ -68,7 +68,8 @@ DeploymentCondition: type !DeploymentConditionType, status !ConditionStatus,
   prepareForCreate: (object) => firstGeneration({ ...object, status: {} }),
   prepareForUpdate(object, old) {
     const own = keepStatus(object, old);
-    // Annotations count, because a rollback once was asked for by one.
+    // Annotation changes also increment the generation, because rollbacks used
+    // to be requested through an annotation.
     return count(own, old, !isEqual(own.spec, old.spec)
       || !isEqual(own.metadata.annotations, old.metadata.annotations));
   },
@@ -143,7 +144,8 @@ function checkCountOrPercent(value: number | string, at: Place): void {
   else at.name(value, percent);
 }
 
-/** The number in '25%'; 0 for what is no percentage. */
+/** Returns the number in a count or a percentage such as '25%', or 0 for any
+ *  other string. */
 function amount(value: number | string): number {
   if (typeof value === 'number') return value;
   return percent(value).length > 0 ? 0 : Number(value.slice(0, -1));

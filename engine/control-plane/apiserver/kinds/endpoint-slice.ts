@@ -1,6 +1,6 @@
-// EndpointSlices: the addresses behind a Service.
-// Upstream: pkg/registry/discovery/endpointslice, pkg/apis/discovery/
-// validation and printEndpointSlice. Same.
+// The EndpointSlice kind: the addresses behind a Service.
+// Upstream: pkg/registry/discovery/endpointslice, pkg/apis/discovery/validation
+// and printEndpointSlice. Same.
 
 import type { Endpoint, EndpointSlice }
   from '../../../machinery/api/discoveryv1.ts';
@@ -38,7 +38,7 @@ SliceEndpointPort: name *string, protocol *Protocol, port *int32,
   validation: { body: checkSlice, update: checkTypeKept },
   printer: {
     columns: columns('Name', 'AddressType', 'Ports', 'Endpoints', 'Age'),
-    // Lists come as null where the writer had none.
+    // `ports` and `endpoints` are null if the client omitted them.
     cells: ({ metadata, addressType, ports, endpoints }, now) => [
       metadata.name,
       addressType,

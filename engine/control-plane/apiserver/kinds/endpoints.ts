@@ -1,4 +1,5 @@
-// Endpoints: the addresses behind a Service, in the older form.
+// The Endpoints kind: the addresses behind a Service, in the API that predates
+// EndpointSlice.
 // Upstream: pkg/registry/core/endpoint, ValidateEndpoints and printEndpoints.
 // Same.
 

@@ -1,4 +1,5 @@
-// Events: short notes about objects, for people. They end after an hour.
+// The core v1 Event kind: human-readable notes about objects, which expire
+// after an hour.
 // Upstream: pkg/registry/core/event and printEvent. Same.
 
 import type { Millis } from '../../../kernel/time.ts';
@@ -9,7 +10,7 @@ import type { Cell } from '../printing/index.ts';
 import { checkCoreEvent } from '../validation/event.ts';
 import { defineKind } from './kind.ts';
 
-/** What holds for the Events of either group. */
+/** Settings shared by Events in the core and events.k8s.io groups. */
 export const COMMON = {
   prefix: '/registry/events/',
   selectableFields: [

@@ -1,4 +1,5 @@
-// The other door to the same Events: the core form is stored.
+// The Event kind of events.k8s.io/v1. It serves the same objects as the core
+// Event kind and stores them in the core format.
 // Upstream: pkg/apis/events/v1/conversion.go. Same pairs of fields.
 
 import type * as eventsv1 from '../../../machinery/api/eventsv1.ts';
@@ -38,7 +39,7 @@ EventsEventSeries: count !int32, lastObservedTime !microTime
 const CORE = rootOf(events)!;
 const OTHER = rootOf(eventsEvents)!;
 
-/** From events.k8s.io/v1 to v1. */
+/** Converts an Event from events.k8s.io/v1 to core v1. */
 function toStoredEvent(object: ApiObject): ApiObject {
   const event = object as eventsv1.Event;
   return assemble(CORE, {
@@ -54,10 +55,11 @@ function toStoredEvent(object: ApiObject): ApiObject {
   }) as unknown as v1.Event;
 }
 
-/** Watchers of the one group share what was made for the first of them. */
+/** Caches converted Events, so that all events.k8s.io watchers share one
+ *  copy. */
 const SHOWN = new WeakMap<ApiObject, ApiObject>();
 
-/** From v1 to events.k8s.io/v1. */
+/** Converts an Event from core v1 to events.k8s.io/v1. */
 function fromStoredEvent(object: ApiObject): ApiObject {
   let shown = SHOWN.get(object);
   if (shown === undefined) {
@@ -77,7 +79,8 @@ function converted(event: v1.Event): ApiObject {
     deprecatedFirstTimestamp: event.firstTimestamp,
     deprecatedLastTimestamp: event.lastTimestamp,
     deprecatedCount: event.count,
-    // What is always written there is not here.
+    // Core v1 always serializes these two fields, but events.k8s.io/v1 omits
+    // them when empty.
     reportingController: event.reportingComponent || undefined,
     reportingInstance: event.reportingInstance || undefined,
   }) as unknown as eventsv1.Event;

@@ -1,5 +1,5 @@
-// HorizontalPodAutoscalers in their older form, which knows a target for CPU
-// alone. Everything else stands in annotations.
+// The autoscaling/v1 HorizontalPodAutoscaler, which has fields only for a CPU
+// target. Everything else is carried in annotations.
 // Upstream: pkg/apis/autoscaling/v1/conversion.go. Same annotations.
 
 import type * as autoscalingv2
@@ -30,7 +30,7 @@ interface OldAutoscaler extends ApiObject {
 }
 
 const PREFIX = 'autoscaling.alpha.kubernetes.io/';
-/** Target of an autoscaler that names none. */
+/** The default target CPU utilization, in percent. */
 const USUAL = 80;
 
 const resource: Resource<OldAutoscaler> = Object.freeze({
@@ -73,7 +73,7 @@ OldAutoscalerStatus: observedGeneration *int64, lastScaleTime *time,
 const OLD = rootOf(resource)!;
 const NEW = rootOf(horizontalpodautoscalers)!;
 
-/** Turns the older form into the one that is stored. */
+/** Converts an autoscaling/v1 HPA to autoscaling/v2, the storage version. */
 function stored(object: OldAutoscaler): Autoscaler {
   const { metadata: { annotations = {}, ...metadata }, spec, status } = object;
   const noted = <T>(name: string): T | undefined =>
@@ -113,7 +113,7 @@ function stored(object: OldAutoscaler): Autoscaler {
   }) as unknown as Autoscaler;
 }
 
-/** Turns the stored form into the older one. */
+/** Converts a stored autoscaling/v2 HPA to autoscaling/v1. */
 function shown(object: Autoscaler): OldAutoscaler {
   const { metadata, spec, status } = object;
   const { metrics = [], behavior, ...rest } = spec;
@@ -159,7 +159,7 @@ function listOf(metrics: readonly object[]): readonly Fields[] | undefined {
     : metrics.map((each) => oldMetric(each as Fields));
 }
 
-/** Reads an annotation; one that is no JSON says nothing, as upstream. */
+/** Parses a JSON annotation. As upstream, invalid JSON is ignored. */
 function read(text: string | undefined): unknown {
   if (text === undefined) return undefined;
   try {

@@ -1,5 +1,5 @@
-// HorizontalPodAutoscalers: as many Pods as their work needs. The controller
-// of that name looks after them.
+// The HorizontalPodAutoscaler kind: scales a workload to match its load. The
+// HPA controller does the scaling.
 // Upstream: pkg/registry/autoscaling, pkg/apis/autoscaling/v2 and
 // printHorizontalPodAutoscaler. Same.
 
@@ -17,7 +17,7 @@ import { keepSpec, keepStatus } from './prepare.ts';
 type Autoscaler = autoscalingv2.HorizontalPodAutoscaler;
 type Rules = autoscalingv2.HPAScalingRules;
 
-/** Metrics of an autoscaler that names none. */
+/** The default metric: 80% average CPU utilization. */
 const CPU_80: readonly autoscalingv2.MetricSpec[] = [{
   type: 'Resource',
   resource: {
@@ -33,14 +33,15 @@ const SCALE_UP: Rules = {
     { type: 'Percent', value: 100, periodSeconds: 15 },
   ],
 };
-/** Rules for scaling down. The controller has a flag for their window. */
+/** The default scale-down rules. The stabilization window is left unset because
+ *  it comes from a controller flag. */
 const SCALE_DOWN: Rules = {
   selectPolicy: 'Max',
   policies: [{ type: 'Percent', value: 100, periodSeconds: 15 }],
 };
 
 const UNKNOWN = '<unknown>';
-/** Columns have room for so many metrics. */
+/** The maximum number of metrics shown in the Targets column. */
 const SHOWN_MAX = 2;
 
 export const horizontalPodAutoscaler = defineKind<Autoscaler>({
@@ -144,7 +145,8 @@ function checkStatus(
   notNegative(desiredReplicas, at.at('desiredReplicas'));
 }
 
-/** 'cpu: 12%/50%': what there is of each metric, and what there should be. */
+/** Formats the current and target value of each metric, such as 'cpu:
+ *  12%/50%'. */
 function targets(
   specs: readonly autoscalingv2.MetricSpec[],
   statuses: readonly autoscalingv2.MetricStatus[],

@@ -1,6 +1,7 @@
-// IngressClasses: who looks after the Ingresses that name them.
-// Upstream: pkg/registry/networking/ingressclass, pkg/apis/networking/
-// validation and printIngressClass. Same; a controller's name is not judged.
+// The IngressClass kind: names the controller that implements an Ingress.
+// Upstream: pkg/registry/networking/ingressclass,
+// pkg/apis/networking/validation and printIngressClass. Same, except that the
+// controller name is not validated.
 
 import type { IngressClass } from '../../../machinery/api/networkingv1.ts';
 import { ingressclasses } from '../../../machinery/api/resource.ts';

@@ -1,7 +1,8 @@
-// Ingresses: how requests from outside find a Service. addons/ingress/ looks
-// after them in a cluster that has enabled it.
+// The Ingress kind: routes external requests to Services. addons/ingress/
+// implements it in clusters that enable the add-on.
 // Upstream: pkg/registry/networking/ingress, pkg/apis/networking/validation and
-// printIngress. Same, but for names of secrets and hosts with a wildcard.
+// printIngress. Same, except that Secret names and wildcard hosts are not
+// validated.
 
 import { dnsSubdomain } from '../../../machinery/api/names.ts';
 import type {

@@ -1,6 +1,6 @@
 // Checks the spec of a Job, and of the jobTemplate of a CronJob.
 // Upstream: pkg/apis/batch/validation, and validationOptionsForJob of
-// pkg/registry/batch/job/strategy.go. Same words.
+// pkg/registry/batch/job/strategy.go. Same messages.
 
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';
 import { conditionOf } from '../../../machinery/api/conditions.ts';
@@ -126,15 +126,16 @@ export function checkKept(
   for (const name of KEPT) immutable(spec[name], old[name], at.at(name));
 }
 
-/** Tells whether the Job is suspended and has no Pods. Only then may its next
- *  ones run elsewhere or have another size. */
+/** Whether the Job is suspended and has no active Pods. Only then may the
+ *  scheduling constraints and resources in its template change. */
 function mayChangePods({ spec, status }: batchv1.Job): boolean {
   const isAtRest = status.startTime === undefined
     || conditionOf({ status }, 'Suspended')?.status === 'True';
   return spec.suspend === true && isAtRest && (status.active ?? 0) === 0;
 }
 
-/** Gives the Pods' old spec with the new values of fields that may change. */
+/** Returns the old Pod spec with its mutable fields replaced by the new
+ *  values. */
 function withFreeFields(old: v1.PodSpec, next: v1.PodSpec): v1.PodSpec {
   const { nodeSelector, tolerations, schedulingGates } = next;
   const { nodeAffinity } = next.affinity ?? {};
@@ -157,7 +158,8 @@ function withFreeFields(old: v1.PodSpec, next: v1.PodSpec): v1.PodSpec {
   }) as v1.PodSpec;
 }
 
-/** Lets only indexed Jobs change completions, always with parallelism. */
+/** Allows `completions` to change only in an indexed Job, and only together
+ *  with `parallelism`. */
 function checkCompletions(
   { completions, completionMode, parallelism }: batchv1.JobSpec,
   old: batchv1.JobSpec,

@@ -1,5 +1,5 @@
 // Checks a Job's podFailurePolicy and successPolicy.
-// Upstream: pkg/apis/batch/validation. Same words.
+// Upstream: pkg/apis/batch/validation. Same messages.
 
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';
 import { qualifiedName } from '../../../machinery/api/names.ts';
@@ -141,7 +141,8 @@ function checkSuccessRule(
   }
 }
 
-/** Counts the indexes in a text like '0-2,5', or says what is wrong with it. */
+/** Counts the indexes in a string such as '0-2,5'. Returns an error message if
+ *  the string is invalid. */
 function countOf(text: string, completions: number): number | string {
   let total = 0;
   let last = -1;

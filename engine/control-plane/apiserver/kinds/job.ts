@@ -1,4 +1,4 @@
-// Jobs: Pods that are to come to a good end.
+// The Job kind: runs Pods to successful completion.
 // Upstream: pkg/registry/batch/job, pkg/apis/batch/{v1,validation} and
 // printJob. Same.
 
@@ -19,9 +19,11 @@ import {
 } from './prepare.ts';
 
 const PREFIX = 'batch.kubernetes.io/';
-/** Limit of a Job whose indexes have limits of their own: in effect none. */
+/** The default backoffLimit when backoffLimitPerIndex is set, which is
+ *  effectively unlimited. */
 const NO_LIMIT = 2_147_483_647;
-/** The first that is True is the Job's status. */
+/** Condition types in order of precedence. The Status column shows the first
+ *  that is True. */
 const PHASES = [
   'Complete', 'Failed', 'Suspended', 'FailureTarget', 'SuccessCriteriaMet',
 ];
@@ -88,8 +90,8 @@ UncountedTerminatedPods: succeeded []string, failed []string
   prepareForStatusUpdate: keepSpec,
 });
 
-/** Fills in what a Job gets, and the jobTemplate of a CronJob does not: that is
- *  filled in when its Job is made. */
+/** Applies the Job defaults. A CronJob's jobTemplate does not get them until a
+ *  Job is created from it. */
 function withDefaults(filled: batchv1.Job): batchv1.Job {
   const { spec } = filled;
   const isPlain = spec.completions === undefined
@@ -114,7 +116,8 @@ function withStatus(
       { status: 'True' });
 }
 
-/** A Job's Pods are found by its uid, which nobody else can have. */
+/** Generates the Job's selector and Pod labels from its UID, so that the
+ *  selector matches no other Job's Pods. */
 function withSelector(object: batchv1.Job): batchv1.Job {
   const { metadata, spec } = object;
   if (spec.manualSelector) return object;

@@ -1,7 +1,7 @@
-// What the API server has to know of a kind. Each kind is a file beside this
-// one, and a line in index.ts or further.ts serves it.
-// Upstream: pkg/registry/<group>/<kind>/{strategy,storage}.go, with what
-// pkg/apis/<group> adds to the scheme and pkg/printers prints.
+// The Kind interface: everything the API server needs to know about a kind.
+// Each kind is defined in its own file in this folder.
+// Upstream: pkg/registry/<group>/<kind>/{strategy,storage}.go, plus the scheme
+// registration in pkg/apis/<group> and the table output in pkg/printers.
 
 import type { ApiObject, Time } from '../../../machinery/api/meta.ts';
 import type { ComponentName } from '../../../machinery/contract/component.ts';
@@ -21,10 +21,11 @@ export type Subresource =
 
 /** How the scale subresource reads and writes an object. */
 export interface Scaling {
-  /** '.spec.replicas' */
+  /** The path of the desired replica count, such as '.spec.replicas'. */
   readonly specReplicasPath: string;
   read(object: ApiObject): {
-    /** Undefined if the object does not say how many there are to be. */
+    /** The desired replica count, or undefined if the object does not set
+     *  one. */
     readonly replicas: number | undefined;
     readonly current: number;
     readonly selector: string;
@@ -32,97 +33,106 @@ export interface Scaling {
   write(object: ApiObject, replicas: number): ApiObject;
 }
 
-/** What only kinds have that a CustomResourceDefinition defines. */
+/** Extra properties of a kind that a CustomResourceDefinition defines. */
 export interface Custom {
   readonly listKind: string;
-  /** Since when it is served. */
+  /** When the CRD became Established and the kind was first served. */
   readonly establishedAt?: Time | undefined;
-  /** Whether its definition is being deleted. */
+  /** Whether the CRD is being deleted. */
   readonly isTerminating: boolean;
   readonly scaling?: Scaling | undefined;
 }
 
 export interface Kind<T extends ApiObject = ApiObject> {
   readonly resource: Resource<T>;
-  /** Where its objects stand in the store. By default below the plural:
-   *  '/registry/pods/'. */
+  /** The etcd key prefix of the kind's objects. It defaults to the plural name,
+   *  as in '/registry/pods/'. */
   readonly prefix: EtcdKey;
-  /** Its structs, the object's own first, as schema/schema.ts reads them.
-   *  Structs that several kinds share stand in schema/. */
+  /** The kind's struct definitions, root type first, in the notation that
+   *  schema/schema.ts parses. Structs shared by several kinds live in
+   *  schema/. */
   readonly structs?: string;
   readonly defaulting?: Defaulting;
   readonly validation: Validation<T>;
-  /** How tables show the kind. Without it they have a name and a creation
-   *  date. */
+  /** The kind's table output. The default shows the name and creation time. */
   readonly printer?: Printer<T>;
 
   readonly subresources: readonly Subresource[];
-  /** Whether it is in a namespace and its status has no defaults. */
+  /** Set if the kind is namespaced and its status has no defaults. */
   readonly hasPlainStatus?: true;
-  /** Field selectors beside metadata.name and metadata.namespace. */
+  /** Fields allowed in field selectors, besides metadata.name and
+   *  metadata.namespace. */
   readonly selectableFields?: readonly string[];
-  /** The field by which watches are found. */
+  /** The field by which watchers are indexed, such as spec.nodeName for
+   *  Pods. */
   readonly indexedField: string;
-  /** What whoever asks for it is told. */
+  /** The deprecation warning returned with requests for this kind. */
   readonly deprecation?: string;
-  /** What whoever writes the object is told, beside what is told of templates;
-   *  `old` is there if it is an update. */
+  /** Returns warnings for a client that writes the object, in addition to the
+   *  Pod template warnings. `old` is set on updates. */
   warningsOf?(object: T, old?: T): readonly string[];
 
   readonly custom?: Custom;
 
-  /** A kind that is asked and not kept has this alone: the object with its
-   *  answer, for who creates it. */
+  /** Computes the response to a create request. Only review kinds, which are
+   *  never stored, define this. */
   answer?(object: T, access: Access): T;
 
-  /** Component that answers all requests for the kind. */
+  /** The component that serves all requests for this kind, such as
+   *  metrics-server. */
   readonly server?: ComponentName;
 
-  /** Sets what a new object begins with. */
+  /** Initializes a new object, for example its status and generation. */
   prepareForCreate(object: T): T;
-  /** Takes back what a write of the main resource may not change, and counts
-   *  the generation. */
+  /** Reverts the fields that an update of the main resource may not change, and
+   *  increments the generation if needed. */
   prepareForUpdate(object: T, old: T): T;
-  /** The same for the status subresource; absent where there is none. */
+  /** Like prepareForUpdate, for the status subresource. Absent if the kind has
+   *  none. */
   prepareForStatusUpdate?(object: T, old: T): T;
-  /** The same for a namespace's finalize subresource. */
+  /** Like prepareForUpdate, for the finalize subresource of a Namespace. */
   prepareForFinalize?(object: T, old: T): T;
 
-  /** As prepareForStatusUpdate, for subresources that change a part of the
-   *  spec. */
+  /** Like prepareForUpdate, for subresources that change part of the spec, such
+   *  as a Pod's `resize`. */
   prepareForPart?(object: T, old: T, part: string): T;
 
-  /** Whether a PUT may make the object. */
+  /** Whether a PUT may create the object. */
   readonly allowsCreateOnUpdate?: boolean;
   /** Whether a PUT without a resourceVersion is refused. */
   readonly requiresVersion?: boolean;
-  /** Whether the server gives its objects addresses and ports. */
+  /** Set if the API server allocates cluster IPs and node ports for the
+   *  kind. */
   readonly hasAddresses?: true;
-  /** Between the form that is asked for and the one that is stored. */
+  /** Convert between the requested API version and the storage version. */
   toStored?(object: ApiObject): ApiObject;
   fromStored?(object: ApiObject): ApiObject;
 
   /** Whether a DELETE answers with the object instead of a Status. */
   readonly returnsDeleted?: boolean;
-  /** Whether there is no DELETE of all at once. */
+  /** Set if the kind does not support deletecollection. */
   readonly isDeletedSingly?: true;
-  /** Set if a DELETE without a propagation policy leaves what the object owns.
-   *  The text is the warning that the client gets; '' is none. */
+  /** Set if a DELETE without a propagation policy orphans the object's
+   *  dependents. The value is the warning for the client, or '' for none. */
   readonly orphansByDefault?: string;
-  /** Whether propagation policies mean nothing to it. */
+  /** Whether deletion propagation policies are ignored for this kind. */
   readonly ignoresOwners?: boolean;
-  /** Whether it ends by itself, and after how long. */
+  /** If set, objects expire after this many seconds. */
   readonly ttlSeconds?: number;
-  /** Why an object may not be deleted; undefined if it may. */
+  /** Returns the reason an object may not be deleted, or undefined if it
+   *  may. */
   refusesDeletion?(name: string): string | undefined;
-  /** Graceful deletion: how long an object is given, of what is asked. */
+  /** Returns the grace period for deleting an object. `asked` is the period
+   *  that the client requested. */
   gracePeriodSeconds?(object: T, asked?: number): number;
-  /** Whether finalizers of its own keep it: spec.finalizers. */
+  /** Whether kind-specific finalizers, such as a Namespace's spec.finalizers,
+   *  block the object's removal. */
   isHeld?(object: T): boolean;
-  /** The object as its first DELETE leaves it, where a second one is needed
-   *  once nothing holds it. */
+  /** Marks the object as terminating, for kinds that are deleted in two steps.
+   *  A second DELETE removes it once its finalizers are gone. */
   terminating?(object: T, now: string): T;
-  /** The kind whose object of the same name goes with it. */
+  /** A resource whose object of the same name is deleted along with this one,
+   *  such as a Service's Endpoints. */
   readonly takesAlong?: Resource;
 }
 
@@ -137,8 +147,8 @@ const PLAIN = {
   prepareForUpdate: <T>(object: T): T => object,
 } as const;
 
-/** The kind, with what most kinds have in common. Its structs and defaults
- *  are known from then on. */
+/** Fills in the defaults of a kind, and registers its structs and field
+ *  defaults globally. */
 export function defineKind<T extends ApiObject>(given: Given<T>): Kind<T> {
   const { resource, structs, defaulting } = given;
   if (structs !== undefined) addKind(resource, structs);

@@ -1,6 +1,6 @@
-// Leases: the heartbeats of nodes, and who leads.
-// Upstream: pkg/registry/coordination/lease and pkg/apis/coordination/
-// validation. Same.
+// The Lease kind, used for node heartbeats and leader election.
+// Upstream: pkg/registry/coordination/lease and
+// pkg/apis/coordination/validation. Same.
 
 import type { Lease, LeaseSpec }
   from '../../../machinery/api/coordinationv1.ts';

@@ -1,5 +1,5 @@
-// LimitRanges: what each Pod, container or claim of a namespace may have;
-// admission/limit-ranger.ts holds them to it.
+// The LimitRange kind: resource bounds for each Pod, container or PVC in a
+// namespace. admission/limit-ranger.ts enforces them.
 // Upstream: pkg/registry/core/limitrange, pkg/apis/core/{v1,validation}. Same
 // for what is modelled.
 
@@ -12,7 +12,8 @@ import { isRepeated } from '../validation/checks.ts';
 import type { Place } from '../validation/place.ts';
 import { defineKind } from './kind.ts';
 
-/** From the least to the most, with upstream's words for them. */
+/** The bounds in ascending order, each with the name that upstream's error
+ *  messages use. */
 const BOUNDS = [
   ['min', 'min'], ['defaultRequest', 'default request'],
   ['default', 'default'], ['max', 'max'],
@@ -30,8 +31,8 @@ LimitRangeItem: type !LimitType, max {}quantity, min {}quantity,
   validation: { isMetaRepeated: true, body: checkLimits },
 });
 
-/** What a container may have at most it has unless it says otherwise, and what
- *  it has it asks for. */
+/** Fills in a container item's defaults: the default limit falls back to `max`,
+ *  and the default request to the default limit, then to `min`. */
 function withDefaults(item: v1.LimitRangeItem): v1.LimitRangeItem {
   if (item.type !== 'Container') return item;
   const limits = over(item.max, item.default);

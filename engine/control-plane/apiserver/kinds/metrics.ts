@@ -1,5 +1,5 @@
-// NodeMetrics and PodMetrics: what nodes and Pods use. The metrics-server
-// answers for them.
+// The NodeMetrics and PodMetrics kinds, which report resource usage. They are
+// served by metrics-server.
 // Upstream: k8s.io/metrics/pkg/apis/metrics/v1beta1 and metrics-server's
 // pkg/api/table.go. Same.
 

@@ -1,5 +1,5 @@
-// Namespaces: rooms for names. One that is deleted first says that it ends,
-// and goes once its finalizers are empty.
+// The Namespace kind. A deleted Namespace first becomes Terminating, and is
+// removed once it has no finalizers left.
 // Upstream: pkg/registry/core/namespace. Same.
 
 import { dnsLabel, qualifiedName } from '../../../machinery/api/names.ts';

@@ -1,7 +1,8 @@
-// NetworkPolicies: who may talk to which Pods. The server only keeps them; the
-// network plugin's agent on each node enforces them.
-// Upstream: pkg/registry/networking/networkpolicy, pkg/apis/networking/
-// {v1,validation} and printNetworkPolicy. Same for what is modelled.
+// The NetworkPolicy kind: restricts traffic to and from Pods. The API server
+// only stores policies. The network plugin's agent on each node enforces them.
+// Upstream: pkg/registry/networking/networkpolicy,
+// pkg/apis/networking/{v1,validation} and printNetworkPolicy. Same for the
+// modeled fields.
 
 import type {
   IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort,

@@ -1,4 +1,4 @@
-// Nodes: the machines.
+// The Node kind: a machine in the cluster.
 // Upstream: pkg/registry/core/node, ValidateNode of pkg/apis/core/validation
 // and printNode. Same for what is modelled.
 
@@ -22,7 +22,7 @@ const ROLE_LABEL = 'kubernetes.io/role';
 
 export const node = defineKind<v1.Node>({
   resource: nodes,
-  // Nodes were once called minions, and the store still says so.
+  // Nodes were once called minions, and their etcd prefix still uses that name.
   prefix: '/registry/minions/',
   structs: `
 Node: metadata !ObjectMeta, spec !NodeSpec, status !NodeStatus
@@ -55,7 +55,7 @@ NodeFeatures: supplementalGroupsPolicy *bool
 `,
   defaulting: {
     fields: {
-      // Upstream's conversion keeps the two fields alike.
+      // Upstream's conversion keeps podCIDR and podCIDRs in sync.
       NodeSpec: ({ podCIDR, podCIDRs }: v1.NodeSpec) => ({
         podCIDR: podCIDRs?.[0], podCIDRs: podCIDR ? [podCIDR] : undefined,
       }),

@@ -1,10 +1,10 @@
-// Metrics of autoscaling/v1 and of autoscaling/v2, each turned into the other.
+// Converts HPA metrics between autoscaling/v1 and autoscaling/v2.
 // Upstream: pkg/apis/autoscaling/v1/conversion.go. Same fields.
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** Paths in the newer form by the field of the older one, for what is wanted
- *  and for what was measured. */
+/** For each metric source, maps v1 field names to v2 paths. A capitalized name
+ *  takes the prefix `target` in a spec and `current` in a status. */
 const SOURCES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   resource: {
     name: 'name', AverageUtilization: 'averageUtilization',
@@ -32,8 +32,8 @@ function sourceOf({ type }: Fields): string | undefined {
   return (TYPES as Readonly<Record<string, string>>)[type as string];
 }
 
-/** Pairs of an older field and the path of the newer one. `amounts` is where
- *  amounts stand in the newer form. */
+/** Pairs each v1 field name with its v2 path. `amounts` is the v2 field that
+ *  holds the metric's values. */
 function pairs(source: string, amounts: 'current' | 'target') {
   const fields = SOURCES[source === 'containerResource' ? 'resource' : source]!;
   return Object.entries(fields).map(([old, path]) => {

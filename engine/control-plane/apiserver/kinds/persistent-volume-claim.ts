@@ -1,7 +1,7 @@
-// PersistentVolumeClaims: ask for storage that outlives Pods.
+// The PersistentVolumeClaim kind: a request for storage that outlives Pods.
 // Upstream: pkg/registry/core/persistentvolumeclaim,
-// ValidatePersistentVolumeClaim and printPersistentVolumeClaim. Same, but that
-// the refusal of a changed spec ends before the diff of Go structs.
+// ValidatePersistentVolumeClaim and printPersistentVolumeClaim. Same, except
+// that the error for a changed spec omits the diff of Go structs.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import { compareQuantities } from '../../../machinery/api/quantity.ts';
@@ -40,7 +40,8 @@ ModifyVolumeStatus: targetVolumeAttributesClassName string,
 `,
   defaulting: {
     fields: {
-      // StatefulSets hold whole claims, with their types.
+      // Default kind and apiVersion too, because a StatefulSet's
+      // volumeClaimTemplates are complete PVC objects.
       PersistentVolumeClaim: {
         kind: 'PersistentVolumeClaim', apiVersion: 'v1',
       },
@@ -91,8 +92,8 @@ function checkClaim({ spec }: v1.PersistentVolumeClaim, root: Place): void {
   checkVolumeMode(spec.volumeMode, at.at('volumeMode'));
 }
 
-/** What may change: a claim gets its volume, or a class if it named none, and a
- *  bound one may ask for more. */
+/** Validates a PVC update. An unset volumeName or storageClassName may be set,
+ *  and a bound PVC may request more storage. */
 function checkKept(
   claim: v1.PersistentVolumeClaim,
   old: v1.PersistentVolumeClaim,

@@ -1,7 +1,8 @@
-// PersistentVolumes: storage that outlives Pods.
+// The PersistentVolume kind: storage that outlives Pods.
 // Upstream: pkg/registry/core/persistentvolume, ValidatePersistentVolume and
-// printPersistentVolume. Different: whoever writes a phase writes its time, and
-// vendors' own sources are taken as they come.
+// printPersistentVolume. Unlike upstream, the client that sets the phase must
+// also set lastPhaseTransitionTime, and vendor-specific volume sources are not
+// validated.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import { persistentvolumes } from '../../../machinery/api/resource.ts';
@@ -18,7 +19,7 @@ import { defineKind } from './kind.ts';
 import { keepSpec, keepStatus } from './prepare.ts';
 
 const POLICIES = ['Delete', 'Recycle', 'Retain'];
-/** Fields of the spec that are no source. */
+/** The spec fields that are not volume sources. */
 const PLAIN = new Set([
   'capacity', 'accessModes', 'claimRef', 'persistentVolumeReclaimPolicy',
   'storageClassName', 'mountOptions', 'volumeMode', 'nodeAffinity',

@@ -1,5 +1,6 @@
-// Resolves matchLabelKeys and mismatchLabelKeys of a new Pod: they mean Pods
-// that have the same value of a label as it has itself, or another one.
+// Expands matchLabelKeys and mismatchLabelKeys in a new Pod's affinity terms.
+// They select Pods whose value for a label equals, or differs from, the new
+// Pod's own.
 // Upstream: applyMatchLabelKeysAndMismatchLabelKeys of
 // pkg/registry/core/pod/strategy.go. Same.
 
@@ -7,8 +8,9 @@ import type * as v1 from '../../../machinery/api/v1.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
-/** Adds the Pod's matchLabelKeys and mismatchLabelKeys to its selectors as
- *  demands. Returns the same Pod if it has none. */
+/** Adds the Pod's matchLabelKeys and mismatchLabelKeys to its affinity
+ *  selectors as matchExpressions. Returns the same Pod if it has no Pod
+ *  affinity or anti-affinity. */
 export function withLabelKeys(pod: v1.Pod): v1.Pod {
   const { affinity } = pod.spec;
   if (affinity === undefined) return pod;
@@ -46,7 +48,7 @@ function termFor(term: v1.PodAffinityTerm, labels: Labels): v1.PodAffinityTerm {
     ...demandsOn(matchLabelKeys, 'In', labels),
     ...demandsOn(mismatchLabelKeys, 'NotIn', labels),
   ];
-  // Terms without a selector mean nobody.
+  // A term without a selector matches no Pods, so leave it unchanged.
   if (labelSelector === undefined || demands.length === 0) return term;
   const { matchExpressions = [] } = labelSelector;
   return { ...term, labelSelector: {

@@ -1,5 +1,5 @@
-// PodDisruptionBudgets: how many Pods may be away at once. The disruption
-// controller counts them, and an eviction asks what it counted.
+// The PodDisruptionBudget kind: limits how many Pods may be unavailable at
+// once. The disruption controller maintains its status, which evictions check.
 // Upstream: pkg/registry/policy/poddisruptionbudget, pkg/apis/policy/validation
 // and printPodDisruptionBudget. Same.
 

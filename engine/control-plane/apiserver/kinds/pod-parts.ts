@@ -1,7 +1,7 @@
-// What of a Pod changes by subresources of its own: containers for debugging,
-// and resources while it runs.
+// Update strategies for the ephemeralcontainers and resize subresources of a
+// Pod.
 // Upstream: pkg/registry/core/pod/strategy.go (podEphemeralContainersStrategy,
-// podResizeStrategy). Same: all else stays as it was.
+// podResizeStrategy). As upstream, all other fields keep their old values.
 
 import type * as v1 from '../../../machinery/api/v1.ts';
 import { countSpec } from './prepare.ts';

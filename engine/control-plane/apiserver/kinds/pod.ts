@@ -1,5 +1,5 @@
-// Pods: containers that run together on a node. What is large about them has
-// files of its own: schema/pod.ts, defaulting/pod.ts, validation/pod*.ts,
+// The Pod kind: containers that run together on a node. Its larger parts have
+// their own files: schema/pod.ts, defaulting/pod.ts, validation/pod*.ts and
 // printing/pod.ts.
 // Upstream: pkg/registry/core/pod. Same.
 
@@ -82,7 +82,8 @@ function warnOfName({ metadata: { name } }: v1.Pod): readonly string[] {
     + `recommended: [${wrong.join(' ')}]`];
 }
 
-/** None if it never ran or has ended. */
+/** Returns the deletion grace period, which is 0 for a Pod that is unscheduled
+ *  or has finished. */
 function gracePeriodSeconds(object: v1.Pod, asked?: number): number {
   const { nodeName, terminationGracePeriodSeconds } = object.spec;
   if (!nodeName || isFinished(object)) return 0;
@@ -90,7 +91,8 @@ function gracePeriodSeconds(object: v1.Pod, asked?: number): number {
   return seconds < 0 ? 1 : seconds;
 }
 
-/** A gated Pod says so from the start. */
+/** Returns the initial PodScheduled=False condition for a Pod with scheduling
+ *  gates. */
 function gatedConditions(pod: v1.Pod): readonly v1.PodCondition[] | undefined {
   if ((pod.spec.schedulingGates ?? []).length === 0) return undefined;
   const message = 'Scheduling is blocked due to non-empty scheduling gates';

@@ -1,6 +1,6 @@
-// What kinds do alike with an object before it is stored: which parts of it
-// are not the writer's to set, and when its generation rises.
-// Upstream: the strategies in pkg/registry, each by itself. Same rules.
+// Shared steps that prepare an object for storage: restoring fields that the
+// client may not change, and incrementing the generation.
+// Upstream: the per-kind strategies in pkg/registry. Same rules.
 
 import { copyOf } from '../../../kernel/copy.ts';
 import { isEqual } from '../../../machinery/api/equal.ts';
@@ -9,7 +9,7 @@ import type { ApiObject, ObjectMeta } from '../../../machinery/api/meta.ts';
 type WithSpec = ApiObject & { readonly spec?: unknown };
 type WithStatus = ApiObject & { readonly status?: unknown };
 
-/** The new object with the old one's status. */
+/** Returns the new object with the old object's status. */
 export function keepStatus<T extends WithStatus>(object: T, old: T): T {
   const { status } = old;
   if (object.status === status) return object;
@@ -18,7 +18,7 @@ export function keepStatus<T extends WithStatus>(object: T, old: T): T {
   return kept as T;
 }
 
-/** The new object with the old one's spec. */
+/** Returns the new object with the old object's spec. */
 export function keepSpec<T extends WithSpec>(object: T, old: T): T {
   const { spec } = old;
   if (object.spec === spec) return object;
@@ -27,7 +27,8 @@ export function keepSpec<T extends WithSpec>(object: T, old: T): T {
   return kept as T;
 }
 
-/** The new object with one field of the old one's metadata. */
+/** Returns the new object with one metadata field restored from the old
+ *  object. */
 export function keepMeta<T extends ApiObject>(
   object: T,
   old: T,
@@ -42,12 +43,12 @@ export function keepMeta<T extends ApiObject>(
   };
 }
 
-/** With a generation more if the spec has changed. */
+/** Increments the generation if the spec changed. */
 export function countSpec<T extends WithSpec>(object: T, old: T): T {
   return count(object, old, !isEqual(object.spec, old.spec));
 }
 
-/** With a generation more if something has changed that counts. */
+/** Increments the generation if `isChanged` is true. */
 export function count<T extends ApiObject>(
   object: T,
   old: T,
@@ -57,7 +58,7 @@ export function count<T extends ApiObject>(
   return withGeneration(object, (old.metadata.generation ?? 0) + 1);
 }
 
-/** What a new object begins with. */
+/** Sets the generation of a new object to 1. */
 export function firstGeneration<T extends ApiObject>(object: T): T {
   return withGeneration(object, 1);
 }

@@ -1,6 +1,6 @@
-// PriorityClasses: which Pods go first.
-// Upstream: pkg/registry/scheduling/priorityclass and pkg/apis/scheduling/
-// {validation,helpers}. Same.
+// The PriorityClass kind: assigns a scheduling priority to Pods.
+// Upstream: pkg/registry/scheduling/priorityclass and
+// pkg/apis/scheduling/{validation,helpers}. Same.
 
 import { priorityclasses } from '../../../machinery/api/resource.ts';
 import type { PriorityClass } from '../../../machinery/api/schedulingv1.ts';
@@ -14,7 +14,7 @@ import { firstGeneration } from './prepare.ts';
 const USER_PRIORITY_MAX = 1_000_000_000;
 const SYSTEM_PREFIX = 'system-';
 
-/** The values of the classes that a server makes for the cluster itself. */
+/** The values of the built-in PriorityClasses, which the API server creates. */
 export const SYSTEM_CLASSES: Readonly<Record<string, number>> = {
   'system-node-critical': 2_000_001_000,
   'system-cluster-critical': 2_000_000_000,

@@ -1,4 +1,4 @@
-// ReplicaSets: so many Pods of one template.
+// The ReplicaSet kind: maintains a number of Pods from one template.
 // Upstream: pkg/registry/apps/replicaset, pkg/apis/apps/{v1,validation} and
 // printReplicaSet. Same.
 

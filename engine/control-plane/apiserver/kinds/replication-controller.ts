@@ -1,6 +1,7 @@
-// ReplicationControllers: so many Pods of one template, found by plain labels.
-// Upstream: pkg/registry/core/replicationcontroller, pkg/apis/core/{v1,
-// validation} and printReplicationController. Same.
+// The ReplicationController kind: like a ReplicaSet, but its selector is a
+// plain label map.
+// Upstream: pkg/registry/core/replicationcontroller,
+// pkg/apis/core/{v1,validation} and printReplicationController. Same.
 
 import { asReplicaSet } from '../../../machinery/api/as-replica-set.ts';
 import { replicationcontrollers } from '../../../machinery/api/resource.ts';
@@ -54,8 +55,8 @@ ReplicationControllerCondition: type !ReplicationControllerConditionType,
   prepareForStatusUpdate: keepSpec,
 });
 
-/** Takes the template's labels for the selector and for its own labels, where
- *  there are none. */
+/** Defaults an empty selector and empty metadata.labels to the Pod template's
+ *  labels. */
 function withTemplateLabels(
   filled: v1.ReplicationController,
 ): v1.ReplicationController {

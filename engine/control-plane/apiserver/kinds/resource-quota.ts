@@ -1,5 +1,5 @@
-// ResourceQuotas: what all objects of a namespace may come to;
-// admission/resource-quota.ts holds them to it.
+// The ResourceQuota kind: limits the total usage of a namespace.
+// admission/resource-quota.ts enforces it.
 // Upstream: pkg/registry/core/resourcequota, ValidateResourceQuota and
 // printResourceQuota. Same for what is modelled.
 

@@ -1,6 +1,6 @@
-// RoleBindings and ClusterRoleBindings: who may do it.
-// Upstream: pkg/registry/rbac/{rolebinding,clusterrolebinding}, pkg/apis/rbac/
-// {v1,validation} and printRoleBinding. Same.
+// The RoleBinding and ClusterRoleBinding kinds, which grant a role to subjects.
+// Upstream: pkg/registry/rbac/{rolebinding,clusterrolebinding},
+// pkg/apis/rbac/{v1,validation} and printRoleBinding. Same.
 
 import { dnsSubdomain } from '../../../machinery/api/names.ts';
 import type { ClusterRoleBinding, RoleBinding, RoleRef, Subject }
@@ -90,7 +90,8 @@ function checkBinding(
   place.at('kind').oneOf(roleRef.kind, kinds);
   if (roleRef.name === '') place.at('name').required();
   else place.at('name').name(roleRef.name, pathSegment);
-  // RoleBindings mean an account beside them if its namespace is not given.
+  // In a RoleBinding, a ServiceAccount subject may omit its namespace, which
+  // defaults to the binding's.
   const isNamespaced = kind === 'RoleBinding';
   at.at('subjects').each(subjects, (subject, place) =>
     checkSubject(subject, place, isNamespaced));

@@ -1,6 +1,7 @@
-// Roles and ClusterRoles: what may be done.
+// The Role and ClusterRole kinds, which list RBAC permissions.
 // Upstream: pkg/registry/rbac/{role,clusterrole} and pkg/apis/rbac/validation.
-// Same, but that nobody is kept from giving away rights that he lacks.
+// Same, except that there is no escalation check: users can grant permissions
+// that they do not hold.
 
 import type { ClusterRole, PolicyRule, Role }
   from '../../../machinery/api/rbacv1.ts';
@@ -39,7 +40,8 @@ AggregationRule: clusterRoleSelectors []LabelSelector
   },
 });
 
-/** A rule is about resources or about paths, and a namespace has no paths. */
+/** Checks that a rule names either resources or non-resource URLs. A namespaced
+ *  Role may name only resources. */
 function checkRule(
   rule: Partial<PolicyRule>,
   at: Place,

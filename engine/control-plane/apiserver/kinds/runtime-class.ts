@@ -1,4 +1,4 @@
-// RuntimeClasses: by which handler of a node's runtime containers are run.
+// The RuntimeClass kind: selects the container runtime handler that runs a Pod.
 // Upstream: pkg/registry/node/runtimeclass and pkg/apis/node/validation.
 // Same.
 

@@ -1,7 +1,7 @@
-// Secrets: as ConfigMaps, for what not everybody may read.
-// Upstream: pkg/registry/core/secret, ValidateSecret of pkg/apis/core/
-// validation and the conversion of stringData. Same; what a registry's login
-// holds is not read.
+// The Secret kind: like a ConfigMap, but for confidential data.
+// Upstream: pkg/registry/core/secret, ValidateSecret of
+// pkg/apis/core/validation and the conversion of stringData. Same, except that
+// the contents of Docker registry credentials are not parsed.
 
 import { toBase64 } from '../../../machinery/api/base64.ts';
 import { isEqual } from '../../../machinery/api/equal.ts';
@@ -17,7 +17,7 @@ import { defineKind } from './kind.ts';
 const DATA_MAX = 1024 * 1024;
 const ACCOUNT_NAME = 'kubernetes.io/service-account.name';
 
-/** The keys that Secrets of a type must have. */
+/** The data keys that each Secret type requires. */
 const KEYS: ReadonlyMap<string, readonly string[]> = new Map([
   ['kubernetes.io/dockercfg', ['.dockercfg']],
   ['kubernetes.io/dockerconfigjson', ['.dockerconfigjson']],
@@ -50,7 +50,7 @@ Secret: metadata !ObjectMeta, immutable *bool, data {}bytes,
   selectableFields: ['type'],
 });
 
-/** Plain texts are encoded and never stored as they came. */
+/** Base64-encodes stringData into data. stringData itself is never stored. */
 function withStringData(filled: v1.Secret): v1.Secret {
   const { stringData } = filled;
   if (stringData === undefined) return filled;

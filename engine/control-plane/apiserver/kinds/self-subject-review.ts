@@ -1,4 +1,5 @@
-// SelfSubjectReview: who one is to the server.
+// The SelfSubjectReview kind: tells callers which user the API server sees them
+// as.
 // Upstream: pkg/registry/authentication/selfsubjectreview. Same.
 
 import type { SelfSubjectReview }

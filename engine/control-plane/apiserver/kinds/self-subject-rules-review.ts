@@ -1,4 +1,5 @@
-// SelfSubjectRulesReview: all that one may do in a namespace.
+// The SelfSubjectRulesReview kind: lists the caller's permissions in a
+// namespace.
 // Upstream: pkg/registry/authorization/selfsubjectrulesreview. Same.
 
 import type { SelfSubjectRulesReview, SubjectRulesReviewStatus }

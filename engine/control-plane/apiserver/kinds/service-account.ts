@@ -1,4 +1,4 @@
-// ServiceAccounts: who a Pod is to the API server.
+// The ServiceAccount kind: a Pod's identity toward the API server.
 // Upstream: pkg/registry/core/serviceaccount. Same.
 
 import { serviceaccounts } from '../../../machinery/api/resource.ts';

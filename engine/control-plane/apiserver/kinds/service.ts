@@ -1,6 +1,6 @@
-// Services: one address for many Pods.
+// The Service kind: one stable address for a set of Pods.
 // Upstream: pkg/registry/core/service, pkg/apis/core/v1/defaults.go and
-// printService. Same for one family of addresses.
+// printService. Same for single-stack clusters.
 
 import { dnsLabel } from '../../../machinery/api/names.ts';
 import { endpoints, services } from '../../../machinery/api/resource.ts';
@@ -95,7 +95,8 @@ function serviceDefaults(spec: v1.ServiceSpec): Partial<v1.ServiceSpec> {
   };
 }
 
-/** Keeps the status, but for the balancer of a Service that has none now. */
+/** Keeps the old status, but clears status.loadBalancer if the Service is no
+ *  longer of type LoadBalancer. */
 function keepBalancer(object: v1.Service, old: v1.Service): v1.Service {
   const kept = keepStatus(object, old);
   const isLost = old.spec.type === 'LoadBalancer'
@@ -136,7 +137,8 @@ function portText({ port, nodePort, protocol }: v1.ServicePort): string {
   return `${port}${nodePort ? `:${nodePort}` : ''}/${protocol}`;
 }
 
-/** Fields that say nothing for such a Service, or are on their way out. */
+/** Warns about fields that are deprecated or are ignored for this type of
+ *  Service. */
 function warnOfIgnored({ spec }: v1.Service): readonly string[] {
   const { type, sessionAffinity = 'None', externalIPs = [] } = spec;
   const isHeadless = type === 'ClusterIP' && spec.clusterIP === 'None';

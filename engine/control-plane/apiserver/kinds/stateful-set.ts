@@ -1,4 +1,4 @@
-// StatefulSets: Pods that each have a name, and storage, of their own.
+// The StatefulSet kind: Pods with stable names and their own storage.
 // Upstream: pkg/registry/apps/statefulset, pkg/apis/apps/{v1,validation} and
 // printStatefulSet. Same.
 
@@ -17,7 +17,7 @@ import {
   countSpec, firstGeneration, keepSpec, keepStatus,
 } from './prepare.ts';
 
-/** Too long a name for one line of the structs. */
+/** A field declaration that is too long to fit on one line in `structs`. */
 const RETENTION = 'persistentVolumeClaimRetentionPolicy '
   + '*StatefulSetPersistentVolumeClaimRetentionPolicy';
 const RETAIN = { whenDeleted: 'Retain', whenScaled: 'Retain' };

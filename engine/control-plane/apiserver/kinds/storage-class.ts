@@ -1,4 +1,4 @@
-// StorageClasses: sorts of storage that claims can ask for.
+// The StorageClass kind: a type of storage that PVCs can request.
 // Upstream: pkg/registry/storage/storageclass, ValidateStorageClass and
 // printStorageClass. Same.
 

@@ -1,6 +1,9 @@
-// SubjectAccessReview and its two sisters: whether somebody may do something.
-// Upstream: pkg/registry/authorization/{subject,selfsubject,localsubject}-
-// accessreview and pkg/apis/authorization/validation. Same; no selectors.
+// SubjectAccessReview and its Self and Local variants, which ask whether a user
+// may perform an action.
+// Upstream:
+// pkg/registry/authorization/{subject,selfsubject,localsubject}accessreview and
+// pkg/apis/authorization/validation. Same, but without field and label
+// selectors.
 
 import type { UserInfo } from '../../../machinery/api/authenticationv1.ts';
 import type {

@@ -1,5 +1,5 @@
-// TokenReview: whose token it is. Upstream: pkg/registry/authentication/
-// tokenreview. Same.
+// The TokenReview kind: identifies the user behind a token.
+// Upstream: pkg/registry/authentication/tokenreview. Same.
 
 import type { TokenReview, TokenReviewStatus }
   from '../../../machinery/api/authenticationv1.ts';

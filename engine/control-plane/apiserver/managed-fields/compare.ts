@@ -1,6 +1,6 @@
-// What one state of an object has that another has not.
-// Upstream: structured-merge-diff typed/compare.go. Same fields; different:
-// of several items with the same keys the first one counts.
+// Computes the fields that differ between two versions of an object.
+// Upstream: structured-merge-diff typed/compare.go. Same results, except that
+// only the first of several list items with the same keys is compared.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import { isRecord } from '../validation/decode.ts';
@@ -9,9 +9,10 @@ import type { FieldSet, Step } from './field-set.ts';
 import { isOne, isPlain, shapeBelow, stepTo } from './shape.ts';
 import type { Shape } from './shape.ts';
 
-/** No field is in both. */
+/** The difference between two versions of an object. The two sets are
+ *  disjoint. */
 export interface Changes {
-  /** Set anew or to another value. */
+  /** Fields that were added or given a new value. */
   readonly set: FieldSet;
   readonly removed: FieldSet;
 }
@@ -26,7 +27,8 @@ export function changesBetween(
   return changes;
 }
 
-/** undefined is what is not there; null is there, and empty. */
+/** Adds the differences under `path` to `changes`. An undefined value is
+ *  absent, while null is present but empty. */
 function compare(
   old: unknown,
   next: unknown,
@@ -57,7 +59,7 @@ function partsOf(value: unknown, shape: Shape): Map<Step, unknown> {
     }
   } else if (isRecord(value)) {
     for (const name in value) parts.set(`f:${name}`, value[name]);
-    // What is always written is there, though it may be empty.
+    // A field that is always serialized counts as present, even when unset.
     for (const { name, isAlwaysWritten } of shape?.struct?.list ?? []) {
       if (isAlwaysWritten && value[name] === undefined) {
         parts.set(`f:${name}`, null);

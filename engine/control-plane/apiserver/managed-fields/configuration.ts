@@ -1,6 +1,6 @@
-// What somebody applies, before the merge and after it.
+// Validates a server-side apply configuration, and decodes the merged result.
 // Upstream: managedfields/internal/{versioncheck,structuredmerge}.go. Same
-// texts; different: what cannot be converted is told without its name.
+// messages, except that a conversion error omits the object's name.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { apiVersionOf } from '../../../machinery/api/resource.ts';
@@ -14,8 +14,8 @@ import { shapeOfRoot } from './shape.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** The fields that an applied configuration names. Throws a bad request, in
- *  upstream's words, where it does not fit the resource. */
+/** Returns the set of fields in an applied configuration. Throws upstream's
+ *  error if the configuration does not match the resource. */
 export function setOf(resource: Resource, config: Json): FieldSet {
   const { apiVersion = '', kind = '' } = config;
   const metadata = (config.metadata ?? {}) as Partial<ApiObject['metadata']>;
@@ -36,7 +36,7 @@ export function setOf(resource: Resource, config: Json): FieldSet {
     + `${name}; ${said}): ${texts.join('\n')}`);
 }
 
-/** What the merge came to, read as a body would be. */
+/** Decodes the result of a merge in the same way as a request body. */
 export function objectOf(
   resource: Resource,
   merged: Json,

@@ -1,4 +1,5 @@
-// An apply that would change what others own.
+// Detects server-side apply conflicts: changes to fields that another manager
+// owns.
 // Upstream: managedfields/internal/conflict.go. Same texts.
 
 import { ApiError } from '../../../machinery/api/errors.ts';
@@ -6,7 +7,8 @@ import { intersection, pathsOf } from './field-set.ts';
 import type { FieldSet } from './field-set.ts';
 import type { Owner, Owners } from './owners.ts';
 
-/** Throws if anybody but `id` owns one of the fields. */
+/** Throws a Conflict error if a manager other than `id` owns a changed
+ *  field. */
 export function refuseConflicts(
   owners: Owners,
   id: string,

@@ -1,5 +1,4 @@
-// How a custom resource's values merge when a configuration is applied: as its
-// schema says.
+// Derives a custom resource's server-side apply merge rules from its schema.
 // Upstream: apiextensions-apiserver's buildOpenAPIModelsForApply.
 
 import type { JSONSchemaProps }
@@ -17,7 +16,8 @@ const SCALARS: Readonly<Record<string, Type>> = {
   integer: { kind: 'scalar', name: 'int64', isText: false },
 };
 
-/** `meta` is the shape of what every object has; only a whole object has it. */
+/** Converts a schema to a Shape. `meta` holds the shapes of apiVersion, kind
+ *  and metadata, and is passed only for the root object. */
 export function customShape(
   schema: JSONSchemaProps | undefined,
   meta: Readonly<Record<string, Shape>> = {},
@@ -51,7 +51,7 @@ export function customShape(
   };
 }
 
-/** A struct of which only the names matter. */
+/** Builds a stub Struct that holds only field names. */
 function structWith(shapes: ReadonlyMap<string, Shape>): Struct {
   const fields = new Map([...shapes.keys()].map((name) =>
     [name, { name } as Field]));

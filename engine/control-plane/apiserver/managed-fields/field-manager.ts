@@ -1,8 +1,8 @@
-// Server-side apply, and the record of who owns which field.
+// Server-side apply and the tracking of field ownership in managedFields.
 // Upstream: apimachinery/pkg/util/managedfields and structured-merge-diff
-// merge/update.go. Same merges, conflicts and texts; different: an object's
-// writers are recorded from its first apply on. What it had until then is
-// owned by "before-first-apply", its status by the same name there.
+// merge/update.go. Same merges, conflicts and messages. Here, tracking starts
+// with an object's first apply. Its earlier fields are assigned to the manager
+// "before-first-apply", with a separate entry for the status.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';
@@ -23,18 +23,21 @@ import { ownable, ownerOf, ownersOf } from './writer.ts';
 import type { Writer } from './writer.ts';
 
 export interface FieldManager {
-  /** The object with the configuration applied, which is still to be read;
-   *  `live` is undefined for a new one. Throws ApiError: 400 for another
-   *  kind, 409 for fields of others unless forced, 500 for wrong fields. */
+  /** Merges `config` into `live`, which is undefined for a new object. The
+   *  result still has to be read like a request body. Throws an ApiError: 400
+   *  for the wrong kind, 409 for an unforced conflict, 500 for invalid
+   *  fields. */
   apply(
     writer: Writer,
     live: ApiObject | undefined,
     config: unknown,
     isForced: boolean,
   ): ApiObject;
-  /** `next` with its writer recorded as the owner of what it changes. */
+  /** Returns `next` with `writer` recorded as the owner of the changed
+   *  fields. */
   update(writer: Writer, live: ApiObject, next: ApiObject): ApiObject;
-  /** `live` if `next` differs in the times of its record alone. */
+  /** Returns `live` if `next` differs only in its managedFields timestamps, and
+   *  `next` otherwise. */
   settle(next: ApiObject, live: ApiObject): ApiObject;
 }
 
@@ -58,7 +61,8 @@ function apply(
   const last = owners.get(id);
   const before = union(last?.set ?? {}, adopted(manager, live, owners, shape));
   owners.set(id, own);
-  // What it applied before and nobody names any longer goes.
+  // Remove the fields that this manager applied before and that no manager owns
+  // anymore.
   const next = remove(merge(live, config, shape), difference(
     withNamed(before, shape), withNamed(union(set, allOf(owners)), shape),
   ), shape) as FieldsOfObject;
@@ -67,7 +71,8 @@ function apply(
   if (!isForced) refuseConflicts(owners, id, changed);
   take(owners, id, union(changed, ownable(writer, changes.removed)));
   const isSame = live !== undefined && isEqual(live, next);
-  // Who changes nothing keeps the old time, or has none.
+  // An apply that changes nothing keeps the entry's old timestamp, if it had
+  // one.
   owners.set(id, { ...own, time: isSame ? last?.time ?? '' : date });
   const object = objectOf(resource, next, live);
   return withOwners(noted(manager, object, config), owners);
@@ -83,7 +88,7 @@ function update(
   const { managedFields: sent = [] } = next.metadata;
   const { managedFields: kept = [] } = live.metadata;
   const isOwn = subresource === undefined && sent !== kept;
-  // One empty entry asks to forget them all.
+  // A single empty entry is the client's way to clear managedFields.
   if (isOwn && sent.length === 1 && isEqual(sent[0], {})) {
     return withOwners(next, new Map());
   }
@@ -117,7 +122,7 @@ function allOf(owners: Owners): FieldSet {
   return unionOf([...owners.values()].map(({ set }) => set));
 }
 
-/** The fields have left all owners but one. */
+/** Removes `fields` from every owner except `id`. */
 function take(owners: Owners, id: string, fields: FieldSet): void {
   for (const [other, owner] of owners) {
     if (other === id) continue;

@@ -1,21 +1,23 @@
-// Sets of fields, as managedFields write them: a tree of steps, in which a
-// set of `.spec.replicas` reads {"f:spec": {"f:replicas": {".": {}}}}.
+// Field sets in the tree format of managedFields. In memory, the set that
+// contains `.spec.replicas` is {"f:spec": {"f:replicas": {".": {}}}}.
 // Upstream: sigs.k8s.io/structured-merge-diff/fieldpath. Same steps, order
 // and texts.
 
 import { isRecord } from '../validation/decode.ts';
 
-/** A step is `f:name` for a field, `k:{"name":"a"}` for the item of a list
- *  with these keys, `v:"a"` for that value in a set, `i:0` for a place. */
+/** One element of a field path: `f:name` for a field, `k:{"name":"a"}` for the
+ *  list item with these keys, `v:"a"` for a value in a set, or `i:0` for a list
+ *  index. */
 export type Step = string;
 
 export interface FieldSet {
   [step: Step]: FieldSet;
 }
 
-/** Stands in a node whose own field is in the set, whatever lies below. */
+/** The key that marks a node's own field as a member of the set, regardless of
+ *  its children. */
 const SELF = '.';
-/** Deeper than any field of the API. */
+/** The nesting limit, which is deeper than any field in the API. */
 const DEPTH_MAX = 100;
 
 export function isEmptySet(set: FieldSet): boolean {
@@ -28,7 +30,7 @@ export function isSelfIn(node: FieldSet): boolean {
   return SELF in node;
 }
 
-/** Adds the field at the end of the path; the whole object is no field. */
+/** Adds the field at `path` to the set. An empty path adds nothing. */
 export function insert(set: FieldSet, path: readonly Step[]): void {
   let node = set;
   for (const step of path) node = node[step] ??= {};
@@ -39,8 +41,8 @@ export function union(a: FieldSet, b: FieldSet): FieldSet {
   return combine(a, b, (inA, inB) => inA || inB);
 }
 
-/** Joins the sets into a new one. A copy for each of them would take the square
- *  of their number. */
+/** Returns the union of many sets. It builds a single result, because repeated
+ *  union() calls would take quadratic time. */
 export function unionOf(sets: Iterable<FieldSet>): FieldSet {
   const all: FieldSet = {};
   for (const set of sets) addAll(all, set);
@@ -55,8 +57,8 @@ export function intersection(a: FieldSet, b: FieldSet): FieldSet {
   return combine(a, b, (inA, inB) => inA && inB);
 }
 
-/** What only `a` has. A field's parent and what lies below it are fields of
- *  their own, and stay. */
+/** Returns the fields that are in `a` but not in `b`. Removing a field does not
+ *  remove its parent or its children. */
 export function difference(a: FieldSet, b: FieldSet): FieldSet {
   return combine(a, b, (inA, inB) => inA && !inB);
 }
@@ -78,7 +80,7 @@ function combine(
     if (!isEmptySet(inner)) result[step] = inner;
   };
   for (const step in a) add(step);
-  // What only `b` has is looked at where it can be kept.
+  // Skip the fields that only `b` has if none of them can be in the result.
   if (!isKept(false, true)) return result;
   for (const step in b) {
     if (!(step in a)) add(step);
@@ -86,7 +88,7 @@ function combine(
   return result;
 }
 
-/** What of the set lies neither at nor below the paths. */
+/** Returns the set without the field at the given path and all its children. */
 export function without(
   set: FieldSet,
   [step, ...rest]: readonly Step[],
@@ -98,7 +100,8 @@ export function without(
   return isEmptySet(left) ? others : { ...others, [step]: left };
 }
 
-/** As it is written: in order, and a field without others below it is {}. */
+/** Serializes a set to the FieldsV1 format, with sorted keys and {} for a
+ *  leaf. */
 export function writtenSet(set: FieldSet): FieldSet {
   const steps = Object.keys(set).sort(inOrder);
   if (steps.length === 1 && steps[0] === SELF) return {};
@@ -106,7 +109,8 @@ export function writtenSet(set: FieldSet): FieldSet {
     [step, step === SELF ? {} : writtenSet(set[step]!)]));
 }
 
-/** The set that was written so; undefined if it is none. */
+/** Parses a set from the FieldsV1 format. Returns undefined if it is
+ *  malformed. */
 export function readSet(written: unknown, depth = 0): FieldSet | undefined {
   if (!isRecord(written) || depth > DEPTH_MAX) return undefined;
   const set: FieldSet = {};
@@ -121,7 +125,8 @@ export function readSet(written: unknown, depth = 0): FieldSet | undefined {
   return set;
 }
 
-/** Each field's path as text, as in `.spec.containers[name="a"].image`. */
+/** Formats the path of each field, such as
+ *  `.spec.containers[name="a"].image`. */
 export function pathsOf(set: FieldSet, before = ''): string[] {
   const steps = Object.keys(set).filter((step) => step !== SELF).sort(inOrder);
   const own = steps.filter((step) => SELF in set[step]!);
@@ -144,7 +149,8 @@ export function textOf(step: Step): string {
 
 const KINDS = '.fkvi';
 
-/** Fields first, then items by their keys: numbers by size, text by letters. */
+/** Orders steps: fields first, then list items by key. Numbers compare
+ *  numerically and strings lexically. */
 function inOrder(a: Step, b: Step): number {
   const kind = KINDS.indexOf(a[0]!) - KINDS.indexOf(b[0]!);
   if (kind !== 0 || a === b) return kind;
@@ -156,8 +162,8 @@ function inOrder(a: Step, b: Step): number {
 
 type Value = string | number | boolean;
 
-/** What a step says: a name, a value, or names and values of keys by turns;
- *  undefined if it is no step. */
+/** Parses a step into a field name, a value, or alternating key names and
+ *  values. Returns undefined if the step is malformed. */
 function valuesOf(step: Step): readonly Value[] | undefined {
   const rest = step.slice(2);
   if (step.startsWith('f:')) return [rest];

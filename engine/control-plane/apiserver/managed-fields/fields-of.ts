@@ -1,7 +1,8 @@
-// The fields that a configuration names, and what is wrong with it.
-// Upstream: structured-merge-diff typed/{tofieldset,validate}.go. Same
-// fields and texts, in one pass; different: a value of a wrong type is told
-// as JSON.
+// Collects the fields that an apply configuration sets, and validates their
+// types.
+// Upstream: structured-merge-diff typed/{tofieldset,validate}.go. Same fields
+// and messages, computed in one pass. Here, a value of the wrong type is
+// printed as JSON.
 
 import { goText } from '../patch/patch-body.ts';
 import { DEPTH_MAX } from '../patch/merge-patch.ts';
@@ -13,7 +14,7 @@ import type { Shape } from './shape.ts';
 
 export interface Fields {
   readonly set: FieldSet;
-  /** One a wrong field, with its path. */
+  /** One error message per invalid field, including its path. */
   readonly complaints: readonly string[];
 }
 
@@ -27,8 +28,8 @@ class Reader implements Fields {
   readonly set: FieldSet = {};
   readonly complaints: string[] = [];
 
-  /** `set` takes the fields; what lies in an atomic value is judged and goes
-   *  nowhere. */
+  /** Adds a value's fields to `set`. The contents of an atomic value are
+   *  validated but not added. */
   read(
     value: unknown,
     shape: Shape,

@@ -1,5 +1,5 @@
-// What kubectl applied from its own side, which it notes in an annotation,
-// passes to its server-side apply without a conflict.
+// Lets kubectl switch from client-side to server-side apply without conflicts,
+// by taking over the fields in the last-applied-configuration annotation.
 // Upstream: managedfields/internal/lastapplied{manager,updater}.go, and
 // client-go/util/csaupgrade, which kubectl calls. Same outcome, in one step.
 
@@ -14,11 +14,12 @@ import type { Owners } from './owners.ts';
 import type { Shape } from './shape.ts';
 
 const KUBECTL = 'kubectl';
-/** Who may have recorded what kubectl applied so. */
+/** The manager names under which a client-side apply may have been recorded. */
 const FORMER = [KUBECTL, 'kubectl-client-side-apply', 'before-first-apply'];
 
-/** The fields that kubectl applied and nobody has changed since; none for
- *  other managers. They leave those who had them on its behalf. */
+/** Returns the fields of kubectl's last client-side apply that are still
+ *  unchanged, and removes them from the FORMER managers. The set is empty
+ *  unless `manager` is kubectl. */
 export function adopted(
   manager: string,
   live: ApiObject | undefined,
@@ -43,7 +44,8 @@ export function adopted(
   return own;
 }
 
-/** The object with the configuration in kubectl's note, if it has one. */
+/** For an apply by kubectl, updates the last-applied-configuration annotation
+ *  if the object has one. */
 export function noted(
   manager: string,
   object: ApiObject,
@@ -66,7 +68,8 @@ export function noted(
   };
 }
 
-/** Anybody may have written it; what is no JSON says nothing. */
+/** Parses the annotation. Any client may have written it, so invalid JSON
+ *  yields null. */
 function parsed(text: string): unknown {
   try {
     return JSON.parse(text);

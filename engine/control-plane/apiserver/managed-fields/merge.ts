@@ -1,5 +1,5 @@
-// A configuration merged into an object, and fields taken out of one. What
-// neither touches is shared with the object.
+// Merges an apply configuration into an object, and removes fields from an
+// object. Untouched subtrees are shared, not copied.
 // Upstream: structured-merge-diff typed/{merge,remove}.go. Same results, the
 // order of list items included.
 
@@ -11,7 +11,7 @@ import { isEmptySet, isSelfIn } from './field-set.ts';
 import { isOne, isPlain, shapeBelow, stepTo } from './shape.ts';
 import type { Shape } from './shape.ts';
 
-/** `live` with all that `sent` names. Both fit the shape. */
+/** Returns `live` with `sent` merged into it. Both must conform to `shape`. */
 export function merge(live: unknown, sent: unknown, shape: Shape): unknown {
   if (sent === undefined || sent === live) return live;
   if (isPlain(live) || isOne(live, shape)) return sent;
@@ -30,8 +30,8 @@ export function merge(live: unknown, sent: unknown, shape: Shape): unknown {
   return changed ?? live;
 }
 
-/** Items that are sent stand in the order in which they are; those that are
- *  not stay where they were among them. */
+/** Merges two lists. Items in `sent` keep the order in which they were sent,
+ *  and the other live items keep their positions among them. */
 function mergeItems(
   live: readonly unknown[],
   sent: readonly unknown[],
@@ -51,7 +51,7 @@ function mergeItems(
     if (step !== undefined) {
       const isSent = after.includes(step);
       if (!isSent) result.push(live[l]);
-      // Its turn comes with the items that are sent.
+      // Skip this live item for now if it comes later in the order of `sent`.
       const isLater = s < after.length && step !== after[s]
         && shared.length > 0 && shared[0] !== step;
       if (!isSent || isLater || taken.has(step) || step === after[s]) l += 1;
@@ -59,7 +59,7 @@ function mergeItems(
     }
     const next = after[s];
     if (next === undefined) continue;
-    // Items that have the same keys are no longer one to merge with.
+    // If several live items have the same keys, merge with none of them.
     const at = before.indexOf(next);
     const known = at === before.lastIndexOf(next) ? live[at] : undefined;
     result.push(merge(known, sent[s], shapeBelow(shape, next)));
@@ -72,7 +72,8 @@ function mergeItems(
   return isSame ? live : result;
 }
 
-/** The value without the fields of the set; null if nothing is left. */
+/** Returns the value without the fields in `set`, or null if nothing is
+ *  left. */
 export function remove(value: unknown, set: FieldSet, shape: Shape): unknown {
   if (isEmptySet(set)) return value;
   if (isPlain(value) || isOne(value, shape)) return null;

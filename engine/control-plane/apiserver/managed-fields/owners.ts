@@ -1,7 +1,8 @@
-// Who owns which fields of an object, as metadata.managedFields has it.
-// Upstream: apimachinery/pkg/util/managedfields/internal/managedfields.go.
-// Same entries in the same order; different: what was recorded for another
-// version of the kind is forgotten.
+// Parses and serializes metadata.managedFields, which records the owners of
+// each field.
+// Upstream: apimachinery/pkg/util/managedfields/internal/managedfields.go. Same
+// entries in the same order, except that entries for another API version of the
+// kind are dropped.
 
 import type { ManagedFieldsEntry } from '../../../machinery/api/meta.ts';
 import { isEmptySet, readSet, writtenSet } from './field-set.ts';
@@ -14,7 +15,7 @@ export interface Owner extends ManagedFieldsEntry {
   readonly set: FieldSet;
 }
 
-/** By what tells them apart. */
+/** Owners keyed by idOf(): their manager, operation and subresource. */
 export type Owners = Map<string, Owner>;
 
 export function idOf(
@@ -23,7 +24,8 @@ export function idOf(
   return JSON.stringify([manager, operation, subresource]);
 }
 
-/** undefined if an entry makes no sense. */
+/** Parses managedFields entries. Returns undefined if any entry is
+ *  malformed. */
 export function readOwners(
   entries: readonly ManagedFieldsEntry[],
   apiVersion: string,
@@ -57,7 +59,8 @@ export function writtenOwners(owners: Owners): readonly ManagedFieldsEntry[] {
     }));
 }
 
-/** Appliers first, then by time, name and subresource. */
+/** Returns an entry's sort key: Apply before Update, then by time, manager and
+ *  subresource. */
 function placeOf(owner: Owner): string {
   const { operation, time = '', manager, subresource = '' } = owner;
   return [operation, time, manager, subresource].join('\0');

@@ -1,8 +1,8 @@
-// How values of each type merge when a configuration is applied: field by
-// field, item by item, or as a whole.
+// Describes how server-side apply merges each type: field by field, item by
+// item, or atomically.
 // Upstream: x-kubernetes-list-type, -list-map-keys and -map-type in the
-// published API. Most lists merge as strategic patches merge them, which the
-// schema knows; the exceptions stand here.
+// published API. Most lists merge as they do in a strategic merge patch, which
+// the schema already describes. This file lists the exceptions.
 
 import { customTypeOf, rootOf, structOf } from '../schema/index.ts';
 import type { Struct, Type } from '../schema/index.ts';
@@ -11,23 +11,24 @@ import { isRecord } from '../validation/decode.ts';
 import { customShape } from './custom-shape.ts';
 import type { FieldSet, Step } from './field-set.ts';
 
-/** undefined: nobody knows the type, so its maps merge and its lists do
- *  not. */
+/** The merge rules for a value. Undefined means an unknown type, whose maps are
+ *  merged and whose lists are replaced. */
 export type Shape = Known | undefined;
 
 interface Known {
   readonly type: Type;
   readonly struct?: Struct | undefined;
-  /** It has one owner, and is replaced as a whole. */
+  /** Whether the value is owned and replaced as a whole. */
   readonly isAtomic: boolean;
-  /** The fields that tell a list's items apart; none in a set of values. */
+  /** The fields that identify a list's items. Empty for a set of scalar
+   *  values. */
   readonly keys?: readonly string[] | undefined;
-  /** The shapes within a custom resource: of a field, or of any item; null if
-   *  it has none of that name. */
+  /** For a custom resource, returns the shape of a field or list item, or null
+   *  if there is no such field. */
   readonly below?: (name: string) => Shape | null;
 }
 
-/** Structs, and fields that are maps or lists. */
+/** The structs, and the map or list fields, that are replaced as a whole. */
 const ATOMIC = new Set(('ConfigMapKeySelector EndpointAddress EndpointPort '
   + 'FileKeySelector JobStatus.conditions LabelSelector LocalObjectReference '
   + 'NodeSelector NodeSelectorTerm ObjectFieldSelector ObjectReference '
@@ -37,10 +38,10 @@ const ATOMIC = new Set(('ConfigMapKeySelector EndpointAddress EndpointPort '
   + 'PodStatus.hostIPs ReplicationControllerSpec.selector '
   + 'Scheduling.nodeSelector ServiceSpec.selector')
   .split(' '));
-/** Fields that merge though their type says that it has one owner. */
+/** Fields that are merged even though their type is atomic. */
 const GRANULAR = new Set(['PersistentVolumeSpec.claimRef']);
 
-/** Keys by the struct of the items, or by the field. */
+/** List map keys, by the item's struct name or by the list's `Struct.field`. */
 const KEYS: Readonly<Record<string, readonly string[]>> = {
   ContainerPort: ['containerPort', 'protocol'],
   ResourceClaim: ['name'],
@@ -55,7 +56,7 @@ const KEYS: Readonly<Record<string, readonly string[]>> = {
   'UncountedTerminatedPods.succeeded': [],
 };
 
-/** What a key is where an item does not say it. */
+/** The default value of each list map key that an item may omit. */
 const KEY_DEFAULTS: Readonly<Record<string, unknown>> = { protocol: 'TCP' };
 
 export function shapeOfRoot(resource: Resource): Shape {
@@ -73,8 +74,8 @@ export function shapeOfRoot(resource: Resource): Shape {
   };
 }
 
-/** The shape of a map's value or a struct's field; null if it has none of
- *  that name. */
+/** Returns the shape of a map value or struct field, or null if the struct has
+ *  no such field. */
 export function shapeAt(shape: Shape, name: string): Shape | null {
   if (shape === undefined) return undefined;
   const { struct, type, below } = shape;
@@ -111,25 +112,27 @@ function shapeOf(
   return { type, keys, isAtomic: keys === undefined };
 }
 
-/** Whether the value has one owner, and is replaced as a whole. */
+/** Whether the value is atomic, that is, owned and replaced as a whole. */
 export function isOne(value: unknown, shape: Shape): boolean {
   return shape === undefined ? Array.isArray(value) : shape.isAtomic;
 }
 
-/** Whether there is nothing in it that could have an owner of its own. */
+/** Whether the value is a scalar, null or empty, and so has no parts that could
+ *  be owned separately. */
 export function isPlain(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return true;
   for (const _ in value) return false;
   return true;
 }
 
-/** The shape at the end of a step. */
+/** Returns the shape of the field or list item that `step` selects. */
 export function shapeBelow(shape: Shape, step: Step): Shape {
   if (!step.startsWith('f:')) return shapeOfItems(shape);
   return shapeAt(shape, step.slice(2)) ?? undefined;
 }
 
-/** The step to an item; undefined if it lacks its keys. */
+/** Returns the path step that identifies a list item, or undefined if the item
+ *  lacks its keys. */
 export function stepTo(
   { keys = [] }: Pick<Known, 'keys'>,
   item: unknown,
@@ -145,8 +148,8 @@ export function stepTo(
     ? undefined : `k:${JSON.stringify(Object.fromEntries(found))}`;
 }
 
-/** The set with the fields of structs that have some below them in it. Maps'
- *  keys and lists' items are in it only by themselves. */
+/** Adds every struct field that has a descendant in the set. Map keys and list
+ *  items are not added this way. */
 export function withNamed(set: FieldSet, shape: Shape): FieldSet {
   const result: FieldSet = {};
   for (const step in set) {

@@ -1,8 +1,9 @@
-// Field manager of a cluster that real kubectls talk to. After a server-side
-// apply, kubectl takes over all fields of whoever owns its note of the last
-// client-side apply, and removes those that its manifest lacks. Here that would
-// be "before-first-apply", which stands for all earlier writers. So nobody owns
-// the note, and last-applied.ts hands over just the fields that it names.
+// The field manager for clusters that a real kubectl connects to. After a
+// server-side apply, kubectl takes over all fields of the manager that owns the
+// last-applied-configuration annotation, and removes those missing from its
+// manifest. Here that manager would be "before-first-apply", which represents
+// all earlier writers. So the annotation is left unowned, and last-applied.ts
+// transfers only the fields that it lists.
 // Upstream: migrateToSSAIfNecessary in kubectl/pkg/cmd/apply.
 
 import { apiVersionOf } from '../../../machinery/api/resource.ts';

@@ -1,4 +1,4 @@
-// Who writes, and which fields can be a writer's.
+// Describes the client behind a write, and determines which fields it can own.
 // Upstream: managedfields/internal/{skipnonapplied,stripmeta}.go, and the
 // GetResetFields of each kind's strategy.
 
@@ -20,8 +20,9 @@ export interface Writer {
   readonly date: Time;
 }
 
-/** Who owns what of the object. One that nobody has applied to yet gets two
- *  owners, who stand for all that wrote it and its status. */
+/** Returns the field owners of an object. Before its first apply, two
+ *  "before-first-apply" entries represent all earlier writers: one for the
+ *  object and one for its status. */
 export function ownersOf(writer: Writer, live: ApiObject): Owners {
   const { resource, date } = writer;
   const entries = live.metadata.managedFields ?? [];
@@ -60,7 +61,7 @@ export function ownerOf(
 const f = (...names: string[]): FieldSet =>
   Object.fromEntries(names.map((name) => [`f:${name}`, { '.': {} }]));
 
-/** What an object is and what the server notes about it. */
+/** Identity fields and server-maintained metadata, which no manager can own. */
 const NOBODYS: FieldSet = {
   ...f('apiVersion', 'kind'),
   'f:metadata': {
@@ -70,7 +71,8 @@ const NOBODYS: FieldSet = {
   },
 };
 
-/** Without what a write of this subresource cannot change. */
+/** Removes from `set` the fields that a write to this subresource cannot
+ *  change. */
 export function ownable(
   { resource, subresource }: Writer,
   set: FieldSet,

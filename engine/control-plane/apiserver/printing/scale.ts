@@ -1,5 +1,5 @@
-// A Scale in a Table. Upstream: pkg/printers/internalversion printScale. Same
-// columns.
+// Table output for the Scale subresource.
+// Upstream: pkg/printers/internalversion printScale. Same columns.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { age, columns } from './column.ts';

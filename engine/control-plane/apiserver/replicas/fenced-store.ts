@@ -1,8 +1,9 @@
-// Store of a server that is one of several: no two Services get one address or
-// node port, though each server picks them by its own cache.
-// Upstream: IPAddress objects and the key ranges/servicenodeports. Different:
-// one key is a fence for both, and a server that has drawn what another has
-// just given away refuses the request, where upstream draws again.
+// The store for an API server that has replicas. It prevents two Services from
+// getting the same cluster IP or node port, even though each replica allocates
+// them from its own cache.
+// Upstream: IPAddress objects and the key ranges/servicenodeports. Here, one
+// fence key guards both. If a replica picks a value that another has just
+// allocated, it rejects the request, whereas upstream picks again.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Random } from '../../../kernel/random.ts';
@@ -21,7 +22,8 @@ import { invalidValue } from '../validation/cause.ts';
 import type { Cause } from '../validation/cause.ts';
 
 const FENCE = '/registry/ranges/services';
-/** Longest wait after the first lost race, which doubles up to the second. */
+/** The maximum backoff after the first lost race. It doubles on each retry, up
+ *  to RETRY_MAX_MS. */
 const RETRY_MS: Millis = 20;
 const RETRY_MAX_MS: Millis = 2_000;
 
@@ -53,9 +55,9 @@ export class FencedStore extends PatientStore {
     ));
   }
 
-  /** Moves the fence, looks at all Services that were stored before, and writes
-   *  only if nobody has moved the fence since. Of two writers, one thus sees
-   *  the other's Service. */
+  /** Bumps the fence key, checks all Services stored before that, and writes
+   *  only if the fence has not changed since. Of two concurrent writers, one is
+   *  therefore certain to see the other's Service. */
   *#behindFence(
     wanted: v1.Service,
     write: (fence: Compare) => Process<TxnResult>,
