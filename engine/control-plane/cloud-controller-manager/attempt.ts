@@ -1,11 +1,13 @@
-// Step of a loop that may fail without harm, because the next round repeats it.
+// Runs a controller step whose failure is harmless, because the next iteration
+// repeats it.
 // Upstream: each `klog.Errorf` that is followed by `continue`.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
 import type { ComponentContext } from '../../machinery/contract/component.ts';
 
-/** Logs a failed request as "error DOING: …", and goes on. */
+/** Runs `step`. If it throws an ApiError, logs "error <doing>: <message>" and
+ *  continues. */
 export function* attempt(
   { log }: Pick<ComponentContext, 'log'>,
   doing: string,

@@ -1,6 +1,8 @@
-// Contract between the loops of the cloud-controller-manager and a provider.
+// The interface between the cloud-controller-manager's controllers and a cloud
+// provider.
 // Upstream: InstancesV2, LoadBalancer and Routes of cloud-provider/cloud.go.
-// Different: a provider is not compiled in; it answers on the wire `cloud`.
+// Here the provider is not compiled in, but is called over the simulated
+// network at the address `cloud`.
 
 import type { Call } from '../../kernel/call.ts';
 import { keyOf } from '../../machinery/api/key.ts';
@@ -9,7 +11,7 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import type { ComponentContext, Network }
   from '../../machinery/contract/component.ts';
 
-/** Names of the loops, as `--controllers` has them upstream. */
+/** The controller names, as in upstream's `--controllers` flag. */
 export const CLOUD_LOOPS = [
   'cloud-node-controller', 'cloud-node-lifecycle-controller',
   'node-route-controller', 'service-lb-controller',
@@ -26,21 +28,22 @@ export interface InstanceMetadata {
 export interface Route {
   readonly targetNode: NodeName;
   readonly destinationCIDR: string;
-  /** True if its machine is gone, so that it leads nowhere. */
+  /** True if the target machine no longer exists, so the route leads
+   *  nowhere. */
   readonly blackhole?: true;
 }
 
 // #region contract
-/** Questions to a provider, and orders. Each fails with an ApiError if the
- *  provider is away, refuses, or is asked too often. */
+/** The cloud provider's API. Each call fails with an ApiError if the provider
+ *  is unreachable, rejects it, or throttles it. */
 export interface Cloud {
-  /** Answers true for a stopped machine, too. */
+  /** Whether the node's machine exists. A stopped machine still exists. */
   instanceExists(node: v1.Node): Call<boolean>;
   instanceShutdown(node: v1.Node): Call<boolean>;
   instanceMetadata(node: v1.Node): Call<InstanceMetadata>;
-  /** Tells whether the Service has a balancer. */
+  /** Whether the Service has a load balancer. */
   getLoadBalancer(service: v1.Service): Call<boolean>;
-  /** Makes the balancer, or brings it up to date. */
+  /** Creates the Service's load balancer, or updates it. */
   ensureLoadBalancer(
     service: v1.Service, nodes: readonly NodeName[],
   ): Call<v1.LoadBalancerStatus>;
@@ -64,7 +67,7 @@ export interface CloudContext extends ComponentContext {
   readonly cloud: Cloud;
 }
 
-/** Message on the wire. `target` names the node or the Service. */
+/** A request sent to the cloud provider. `target` names the node or Service. */
 export interface CloudRequest {
   readonly cloud: keyof Cloud;
   readonly target: string;
@@ -74,8 +77,8 @@ export interface CloudRequest {
   readonly route?: Route;
 }
 
-/** Upstream sets no time-outs; these stand for those of a provider's library.
- *  Building takes a provider far longer than answering. */
+/** Timeouts for reads and for writes, which take a provider far longer.
+ *  Upstream sets none, so these model the timeouts of a provider's SDK. */
 const QUESTION_MS: Millis = 10_000;
 const ORDER_MS: Millis = 120_000;
 

@@ -1,3 +1,4 @@
-// Door of the cloud-controller-manager, whose loops ask a provider.
+// The entry point of the cloud-controller-manager, whose controllers call a
+// cloud provider.
 
 export { cloudLoops } from './loops.ts';

@@ -1,4 +1,4 @@
-// Loops of the cloud-controller-manager, by their names.
+// The cloud-controller-manager's controllers, by name.
 // Upstream: DefaultInitFuncConstructors of cloud-provider/app.
 
 import type { CLOUD_LOOPS, CloudContext } from './cloud.ts';

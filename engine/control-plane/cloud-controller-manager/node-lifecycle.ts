@@ -1,8 +1,8 @@
-// Cloud node lifecycle controller: asks the provider about each node that is
-// not ready. It deletes the Node of a machine that is gone, and taints that of
-// one which is stopped.
-// Upstream: cloud-provider/controllers/nodelifecycle. Same; different: a taint
-// whose write meets a conflict waits for the next round.
+// The cloud node lifecycle controller. For each node that is not ready, it asks
+// the provider about the machine, then deletes the Node if the machine is gone
+// or taints it if the machine is stopped.
+// Upstream: cloud-provider/controllers/nodelifecycle. Same, except that a taint
+// update that hits a conflict waits for the next iteration.
 
 import type { Process } from '../../kernel/process.ts';
 import { readyStatus } from '../../machinery/api/conditions.ts';
@@ -30,8 +30,8 @@ export function cloudNodeLifecycleController(ctx: CloudContext): void {
 }
 
 // #region instance-gone
-/** Asks only about a node that is not ready. If the provider gives no answer,
- *  the call fails and the Node stays. */
+/** Checks one node, calling the provider only if the node is not ready. If the
+ *  provider does not respond, the call fails and the Node is kept. */
 function* monitor(ctx: CloudContext, node: v1.Node): Process {
   if (readyStatus(node) === 'True') {
     return yield* setShutdownTaint(ctx, node, false);
@@ -57,7 +57,8 @@ function* deleteNode({ client }: CloudContext, node: v1.Node): Process {
   }
 }
 
-/** Reads the Node anew before it writes, since a patch replaces all taints. */
+/** Adds or removes the shutdown taint. Rereads the Node first, because the
+ *  patch replaces the whole taint list. */
 function* setShutdownTaint(
   { client }: CloudContext,
   seen: v1.Node,

@@ -1,7 +1,7 @@
-// Cloud node controller: tells a new Node what only its provider knows, and
-// then lets Pods come.
+// The cloud node controller. It initializes a new Node with metadata from the
+// provider, then removes the taint that keeps Pods off it.
 // Upstream: cloud-provider/controllers/node/node_controller.go. Same writes and
-// Event. Different: after a conflict the provider is asked again.
+// Event. Here, the provider is called again after a conflict.
 
 import type { Process } from '../../kernel/process.ts';
 import { isEqual } from '../../machinery/api/equal.ts';
@@ -19,8 +19,8 @@ const WORKERS = 1;
 /** Default of upstream's --node-status-update-frequency. */
 const ADDRESSES_MS: Millis = 300_000;
 
-/** Labels by what the provider says. Each has an old name, and a stable one
- *  that is kept equal to it. */
+/** For each field of the instance metadata, its deprecated beta label and the
+ *  stable label that mirrors it. */
 const LABELS = [
   ['instanceType', 'beta.kubernetes.io/instance-type',
     'node.kubernetes.io/instance-type'],
@@ -65,13 +65,14 @@ class NodeInitializer {
   }
 
   // #region initialize
-  /** Writes the labels and takes the taint off in one update, so that no Pod is
-   *  placed before the node's zone is known. */
+  /** Sets the labels and removes the taint in one update, so that no Pod is
+   *  scheduled before the node's zone is known. */
   *#initialize(seen: v1.Node): Process {
     const { cloud, client } = this.#ctx;
     const { name } = seen.metadata;
     const instance = yield* cloud.instanceMetadata(seen);
-    // Controllers write to a new Node while the provider is answering.
+    // Reread the Node, because other controllers may have updated it during the
+    // call.
     const latest = this.#nodes.get(name);
     if (latest === undefined) return;
     const node = yield* client.nodes.update(initialized(latest, instance));
@@ -113,7 +114,8 @@ function isUninitialized({ spec }: v1.Node): boolean {
   return spec.taints?.some(({ key }) => key === UNINITIALIZED) ?? false;
 }
 
-/** Lists the stable labels that differ from the old ones, as they should be. */
+/** Returns the stable labels that differ from their beta labels, with the
+ *  values that they should have. */
 function strayLabels({ metadata }: v1.Node): (readonly [string, string])[] {
   const { labels = {} } = metadata;
   return LABELS.flatMap(([, old, stable]) => {

@@ -1,8 +1,9 @@
-// Route controller: tells the provider's network which machine has which range
-// of Pods, and says in each Node whether that has worked.
+// The route controller. It creates a cloud route to each node's Pod CIDR, and
+// reports the outcome in the Node's NetworkUnavailable condition.
 // Upstream: cloud-provider/controllers/route/route_controller.go, without the
-// gate that makes it follow a watch. Different: routes are deleted before
-// others are created, and all routes of the provider are this cluster's.
+// feature gate for watch-based reconciliation. Here, stale routes are deleted
+// before new ones are created, and all of the provider's routes belong to this
+// cluster.
 
 import type { Process } from '../../kernel/process.ts';
 import { conditionOf } from '../../machinery/api/conditions.ts';
@@ -76,7 +77,7 @@ function* connect(ctx: CloudContext, node: v1.Node, isThere: boolean): Process {
   }, { subresource: 'status' });
 }
 
-/** Tells whether the provider has made the node's route. */
+/** Creates the node's route and returns whether that succeeded. */
 function* create(ctx: CloudContext, node: v1.Node): Process<boolean> {
   const { metadata: { name, uid }, spec: { podCIDR = '' } } = node;
   const began = ctx.clock.now();

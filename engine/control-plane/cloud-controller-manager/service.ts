@@ -1,8 +1,8 @@
-// Service controller: has the provider build a balancer for each Service of
-// type LoadBalancer, keeps its nodes up to date, and has it taken down.
+// The service controller. It has the cloud provider create a load balancer for
+// each Service of type LoadBalancer, update its nodes, and delete it.
 // Upstream: cloud-provider/controllers/service/controller.go. Same writes,
-// Events and waits. Different: informers do not resync, so a cleanup that has
-// failed is tried again by its back-off alone.
+// Events and delays. Informers do not resync here, so only the backoff retries
+// a failed cleanup.
 
 import { all } from '../../kernel/call.ts';
 import type { Call } from '../../kernel/call.ts';
@@ -24,14 +24,15 @@ import {
   wantsLoadBalancer,
 } from './service-changes.ts';
 
-/** Default of upstream's --concurrent-service-syncs: one balancer at a time. */
+/** The default of upstream's --concurrent-service-syncs: one load balancer at a
+ *  time. */
 const WORKERS = 1;
 const RETRY_MS: Millis = 5_000;
 const RETRY_MAX_MS: Millis = 300_000;
 const NO_NODES = 'There are no available nodes for LoadBalancer';
 
-/** Service as it was last worked on, and the nodes that its balancer was told,
- *  each with its providerID. */
+/** A Service as of its last sync, and the nodes last sent to its load balancer
+ *  as [name, providerID] pairs. */
 interface Known {
   readonly service: v1.Service;
   targets?: readonly (readonly [string, string | undefined])[];
@@ -77,7 +78,8 @@ class ServiceController {
     this.#ctx.reconcile(nodeQueue, 1, () => this.#syncNodes());
   }
 
-  /** Waits 5 s after a failure, and twice as long after each further one. */
+  /** Syncs a Service. Retries 5 s after a failure, and doubles the delay after
+   *  each further one. */
   *#work(key: Key): Process<ReconcileResult | void> {
     yield* all([this.#services.synced, this.#nodes.synced]);
     try {
@@ -115,7 +117,8 @@ class ServiceController {
   }
 
   // #region ensure
-  /** Adds the finalizer first, so that no balancer outlives its Service. */
+  /** Creates or updates the load balancer. The finalizer is added first, so
+   *  that no load balancer outlives its Service. */
   *#ensure(known: Known): Process {
     const { service } = known;
     const { cloud } = this.#ctx;
@@ -151,7 +154,8 @@ class ServiceController {
     yield* this.#writeStatus(service, {});
   }
 
-  /** Deletes the balancer of a Service that went without waiting for that. */
+  /** Deletes the load balancer of a Service that was removed before its cleanup
+   *  ran. */
   *#deleteForgotten(service: v1.Service): Process {
     if (!wantsLoadBalancer(service)) return;
     try {
@@ -182,7 +186,8 @@ class ServiceController {
     }
   }
 
-  /** Writes finalizers by the subresource, too, as upstream's PatchService. */
+  /** Patches a Service through the status subresource, even for finalizers, as
+   *  upstream's PatchService does. */
   *#patch(service: v1.Service, strategic: object): Process {
     yield* this.#ctx.client.services.patch(keyOf(service), { strategic }, {
       subresource: 'status',
@@ -202,7 +207,8 @@ class ServiceController {
     }
   }
 
-  /** Tells whether all is well: a balancer that is not there needs no nodes. */
+  /** Updates a load balancer's nodes. Returns true on success, or if the load
+   *  balancer does not exist. */
   *#update(service: v1.Service, names: readonly string[]): Process<boolean> {
     try {
       yield* this.#ctx.cloud.updateLoadBalancer(service, names);
@@ -247,7 +253,8 @@ class ServiceController {
   }
 }
 
-/** Begins the message of a step's failure with "failed to DO". */
+/** Runs `step` and prefixes the message of any ApiError with "failed to
+ *  <doing>". */
 function* failing<T>(doing: string, step: Process<T> | Call<T>): Process<T> {
   try {
     return yield* step;

@@ -1,4 +1,5 @@
-// Reads the flag --controllers: '*' turns all on, 'foo' one on, '-foo' one off.
+// Parses the --controllers flag: '*' enables all controllers, 'foo' enables
+// one, and '-foo' disables one.
 // Upstream: controller-manager/app/helper.go (IsControllerEnabled), where the
 // first item that names a controller decides.
 
@@ -28,7 +29,7 @@ export function isChosen(controller: string, flag: string): boolean {
   return own === undefined ? items.includes('*') : !own.startsWith('-');
 }
 
-/** Throws an Error with a sentence if the flag names no known controller. */
+/** Throws if the flag names an unknown controller. */
 export function checkChoice(flag: string, known: readonly string[]): void {
   const stranger = flag.split(',').find((item) =>
     item !== '*' && !known.includes(nameIn(item)));

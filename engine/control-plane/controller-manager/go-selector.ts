@@ -1,5 +1,6 @@
-// Label selectors as Go prints them, which is how some Events and conditions
-// show one. Upstream: the generated String of metav1.LabelSelector.
+// Formats label selectors as Go prints them, which is how they appear in some
+// Events and conditions.
+// Upstream: the generated String of metav1.LabelSelector.
 
 import type { LabelSelector } from '../../machinery/api/meta.ts';
 

@@ -1,8 +1,8 @@
-// Writes of a controller that its caches do not show yet. A pass in that time
-// would see old and new objects side by side: a Job that has not counted its
-// Pods, and Pods that were let go because it has.
-// Upstream: pkg/controller/util/consistency, which 1.36 turned on. Different:
-// versions are held against each other object by object.
+// Tracks a controller's writes until its informer caches show them. A sync
+// before then would mix old and new objects, such as a Job that has not counted
+// its Pods and Pods whose finalizers were removed because it has.
+// Upstream: pkg/controller/util/consistency, enabled in 1.36. Here,
+// resourceVersions are compared per object.
 
 import { keyOf } from '../../machinery/api/key.ts';
 import type { ApiObject, Key } from '../../machinery/api/meta.ts';
@@ -12,7 +12,8 @@ type Cache = Pick<Lister<ApiObject>, 'get'>;
 type Write = readonly [written: ApiObject, cache: Cache];
 
 export class OwnWrites {
-  /** Writes by the owner for which they were done. */
+  /** Writes that the caches may not show yet, keyed by the owner whose sync
+   *  made them. */
   readonly #unseen = new Map<Key, readonly Write[]>();
 
   /** Remembers a write until `cache` shows it. */
@@ -21,8 +22,9 @@ export class OwnWrites {
     this.#unseen.set(owner, [...others, [written, cache]]);
   }
 
-  /** Tells whether a pass over the owner may begin. If not, no other call for
-   *  one is needed: the change that is still to come wakes the controller. */
+  /** Whether the caches show all writes for `owner`, so that it may be synced.
+   *  If not, there is no need to requeue, because the pending watch event will
+   *  do so. */
   areSeen(owner: Key): boolean {
     const unseen = (this.#unseen.get(owner) ?? []).filter(isUnseen);
     if (unseen.length > 0) this.#unseen.set(owner, unseen);

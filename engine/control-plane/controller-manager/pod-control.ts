@@ -1,5 +1,6 @@
-// Pods that a controller makes and deletes for somebody, with the Events that
-// say so. Upstream: pkg/controller/controller_utils.go RealPodControl and
+// Creates and deletes Pods on behalf of an owner, such as a ReplicaSet, and
+// records the Events.
+// Upstream: pkg/controller/controller_utils.go RealPodControl and
 // slowStartBatch. Same.
 
 import { deepFreeze } from '../../kernel/freeze.ts';
@@ -28,7 +29,8 @@ export class PodControl {
     this.#expectations = expectations;
   }
 
-  /** Makes so many Pods and expects to see them. Throws the first error. */
+  /** Creates `count` Pods and records the expectation to observe them. Throws
+   *  the first error. */
   *create(
     owner: ApiObject,
     count: number,
@@ -41,7 +43,8 @@ export class PodControl {
       missed);
   }
 
-  /** Deletes all at once and expects to see them go. Throws the first error. */
+  /** Deletes the Pods in parallel and records the expectation to observe that.
+   *  Throws the first error. */
   *delete(owner: ApiObject, leaving: readonly v1.Pod[]): Process {
     const key = keyOf(owner);
     this.#expectations.expectDeletions(key, leaving.map(keyOf));
@@ -52,9 +55,9 @@ export class PodControl {
     if (error !== undefined) throw error;
   }
 
-  /** `failed` is called if no Pod will ever be seen. A namespace on its way out
-   *  refuses for ever: what was expected stays expected, so that nothing more
-   *  is tried. */
+  /** Creates one Pod, and calls `failed` if it will never be observed. A
+   *  terminating namespace rejects every create, so in that case the
+   *  expectation is left pending to prevent retries. */
   #createOne(
     owner: ApiObject,
     body: New<v1.Pod>,
@@ -75,7 +78,8 @@ export class PodControl {
     }) as Outcome;
   }
 
-  /** `failed` is called if its end will not be seen. */
+  /** Deletes one Pod, and calls `failed` if the deletion will not be
+   *  observed. */
   #deleteOne(owner: ApiObject, pod: v1.Pod, failed: () => void): Outcome {
     const { pods, events } = this.#client;
     const { name } = pod.metadata;
@@ -93,8 +97,8 @@ export class PodControl {
   }
 }
 
-/** A Pod of the owner's template, to be created. Frozen, so that all that are
- *  made of it share its parts. */
+/** Builds a new Pod from the owner's template. It is frozen, so that all Pods
+ *  created from it can share its parts. */
 export function podFrom(
   owner: ApiObject,
   template: Partial<v1.PodTemplateSpec> | undefined,
@@ -114,9 +118,9 @@ export function podFrom(
 }
 
 // #region slow-start
-/** Sends 1, 2, 4 … requests at a time, so that what is refused is refused few
- *  times. Throws the first error; `untried` is called for each request that was
- *  not even sent. */
+/** Slow start: sends requests in batches of 1, 2, 4 and so on, so that a
+ *  request that always fails is sent only a few times. Throws the first error,
+ *  after calling `untried` for each unsent request. */
 function* slowly(
   count: number,
   send: (index: number) => Outcome,

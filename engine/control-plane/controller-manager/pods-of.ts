@@ -1,5 +1,5 @@
-// The Pods that owners of one kind control. Nobody watches all Pods for a kind
-// that a cluster has no object of: the first owner makes this.
+// Indexes and watches the Pods controlled by owners of one kind. A controller
+// creates this when its first owner appears, so unused kinds cost no Pod watch.
 // Upstream: the informer's index by controller, and each controller's handlers.
 
 import type { Process } from '../../kernel/process.ts';
@@ -16,7 +16,7 @@ import type { ComponentContext, PodClient }
   from '../../machinery/contract/component.ts';
 import type { Informer } from '../../machinery/cache/informer.ts';
 
-/** Callbacks for changes of Pods; each gets the key of the Pod's owner. */
+/** Handlers for Pod changes. Each receives the key of the Pod's owner. */
 export interface PodNews {
   added(owner: Key, pod: v1.Pod): void;
   updated(owner: Key, before: v1.Pod, pod: v1.Pod): void;
@@ -70,9 +70,9 @@ export class PodsOf {
       controllerOf(pod)?.uid === uid);
   }
 
-  /** Lets go the Pods that the owner's selector no longer takes, as somebody
-   *  has changed their labels. Returns whether there were any: the owner's next
-   *  pass comes when this is seen. */
+  /** Releases the Pods whose labels no longer match the owner's selector.
+   *  Returns true if there were any, in which case their updates trigger the
+   *  owner's next sync. */
   *release(owner: Selecting): Process<boolean> {
     const { metadata: { uid: ownerUid }, spec: { selector } } = owner;
     const strays = this.of(owner).filter((pod) => !matches(selector, pod));
@@ -89,7 +89,7 @@ export class PodsOf {
   }
 }
 
-/** Owner that finds its Pods by their labels. */
+/** An owner that selects its Pods by label. */
 interface Selecting extends ApiObject {
   readonly spec: { readonly selector: LabelSelector };
 }

@@ -1,7 +1,7 @@
-// The history of a template: a ControllerRevision for each version that a
-// DaemonSet or StatefulSet has had.
+// Manages the revision history of a DaemonSet or StatefulSet: one
+// ControllerRevision for each version of its Pod template.
 // Upstream: pkg/controller/history and each controller's constructHistory.
-// Same; different: two templates of one hash are not told apart.
+// Same, except that hash collisions between templates are not handled.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as appsv1 from '../../machinery/api/appsv1.ts';
@@ -14,7 +14,7 @@ import { controllerrevisions } from '../../machinery/api/resource.ts';
 import type { ComponentContext } from '../../machinery/contract/component.ts';
 import type { Informer } from '../../machinery/cache/informer.ts';
 
-/** The label by which a Pod says of which revision it is. */
+/** The label that identifies a Pod's revision. */
 export const POD_HASH = 'controller-revision-hash';
 
 type Owner = appsv1.DaemonSet | appsv1.StatefulSet;
@@ -24,11 +24,11 @@ export class Revisions {
   readonly #ctx: ComponentContext;
   readonly #informer: Informer<Revision>;
   readonly #label: string;
-  /** Revisions by their owner that this controller has created. The informer
-   *  may not have seen them yet. */
+  /** The last revision written for each owner, by UID. The informer may not
+   *  have seen it yet. */
   readonly #made = new Map<string, Revision>();
 
-  /** `label` is where a revision has its hash. */
+  /** `label` is the label that holds a revision's hash. */
   constructor(ctx: ComponentContext, label: string) {
     this.#ctx = ctx;
     this.#informer = ctx.informer(controllerrevisions);
@@ -39,8 +39,8 @@ export class Revisions {
     return labels![this.#label]!;
   }
 
-  /** The revision of the owner's current template. Creates it, or gives an old
-   *  one that equals it the highest number. */
+  /** Returns the revision of the owner's current template. Creates it if
+   *  needed, or gives a matching older revision the highest number. */
   *latest(owner: Owner): Process<Revision> {
     yield* this.#informer.synced;
     const client = this.#ctx.client.resource(controllerrevisions);
@@ -56,7 +56,7 @@ export class Revisions {
     return made;
   }
 
-  /** The oldest first. */
+  /** Returns the owner's revisions, oldest first. */
   of({ metadata: { uid, namespace = '' } }: Owner): readonly Revision[] {
     const made = this.#made.get(uid);
     const seen = this.#informer.list({ namespace }).filter((revision) =>
@@ -69,8 +69,8 @@ export class Revisions {
     return [...all].sort((a, b) => a.revision - b.revision);
   }
 
-  /** Deletes the oldest revisions beyond the owner's limit. `live` names
-   *  revisions that Pods still have. */
+  /** Deletes the oldest revisions beyond revisionHistoryLimit. `live` names the
+   *  revisions that Pods still use, which are kept. */
   *truncate(owner: Owner, live: ReadonlySet<string>): Process {
     const { revisionHistoryLimit: limit = 10 } = owner.spec;
     const old = this.of(owner).slice(0, -1).filter(({ metadata }) =>

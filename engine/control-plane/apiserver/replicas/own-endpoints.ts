@@ -1,7 +1,7 @@
-// Keeps the endpoints of the Service kubernetes like the API servers that live.
-// Each holds a key in the store that ends 15 s after its last renewal, and each
-// writes down whose keys it finds.
-// Upstream: pkg/controlplane/reconcilers/lease.go, with the same times.
+// Keeps the endpoints of the `kubernetes` Service in sync with the live API
+// servers. Each server renews an etcd key that has a 15 s TTL, and publishes
+// the addresses of all keys that it finds.
+// Upstream: pkg/controlplane/reconcilers/lease.go, with the same intervals.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
@@ -28,19 +28,19 @@ export function* announceForever(registry: Registry, ip: string): Process {
       yield* reconcile(registry);
       yield* clock.sleep(PERIOD_MS, { idle: true });
     } catch {
-      // Waiting a whole period would outlast the key of a server that lives.
+      // Retry soon. Waiting a full period would let this server's key expire.
       yield* clock.sleep(RETRY_MS, { idle: true });
     }
   }
 }
 
-/** Takes a server that is asked to stop out of the endpoints. */
+/** Removes a server that is shutting down from the `kubernetes` endpoints. */
 export function* withdraw(registry: Registry, ip: string): Process {
   try {
     yield* registry.store.txn([], [{ op: 'delete', key: PREFIX + ip }], []);
     yield* reconcile(registry);
   } catch {
-    // Expiry of its key does the same, a little later.
+    // Safe to ignore: the key's TTL removes the server a little later.
   }
 }
 

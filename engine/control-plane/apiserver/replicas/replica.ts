@@ -1,5 +1,5 @@
-// Duties of an API server that is one of several. It is a guest of the server,
-// so that a single one has none of them.
+// The extra duties of an API server in a highly available control plane. They
+// are passed in as a plugin, so a lone API server runs none of them.
 
 import type { ServerContext } from '../../../machinery/contract/component.ts';
 import { SAID } from '../../../machinery/contract/replica-names.ts';
@@ -9,7 +9,8 @@ import { FencedStore } from './fenced-store.ts';
 import { announceForever, withdraw } from './own-endpoints.ts';
 import { StoreHealth } from './store-health.ts';
 
-/** `ip` is the address of the server's machine. */
+/** Creates the duties of one API server replica. `ip` is the address of its
+ *  machine. */
 export function replicaOf(
   ctx: ServerContext & { readonly store: Storage },
   ip: string,

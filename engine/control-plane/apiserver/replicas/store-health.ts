@@ -1,8 +1,8 @@
-// Finds out whether the store can still answer with a majority behind it, and
-// says what the server answers while it cannot.
+// Checks whether etcd still has a quorum, and fails health checks and cached
+// reads while it does not.
 // Upstream: the etcd checks of storagebackend/factory, and the cacher, whose
-// watch requires a leader. Different: this server probes etcd every second,
-// and upstream's only when a client asks about its health.
+// watch requires a leader. This server probes etcd every second, while upstream
+// probes only when a client calls a health endpoint.
 
 import type { Millis } from '../../../kernel/time.ts';
 import { tooManyRequests } from '../../../machinery/api/errors.ts';
@@ -16,7 +16,8 @@ const KEY = '/registry/health';
 const PERIOD_MS: Millis = 1_000;
 /** Upstream's --etcd-healthcheck-timeout, after the next check has begun. */
 const UNWELL_MS: Millis = PERIOD_MS + 2_000;
-/** Time after which the recorded servers gave up their caches. */
+/** How long real API servers kept their caches without etcd in our
+ *  recordings. */
 const STALE_MS: Millis = 33_000;
 
 export class StoreHealth {
@@ -35,7 +36,8 @@ export class StoreHealth {
     };
     clock.every(PERIOD_MS, () => {
       void store.range(KEY).then(answered, () => {});
-      // Checks are counted, so that a server which was frozen keeps its caches.
+      // Count probes instead of elapsed time, so that a server that was paused
+      // keeps its caches.
       checks += 1;
       if (this.#isStale || checks * PERIOD_MS <= STALE_MS) return;
       this.#isStale = true;
@@ -43,7 +45,8 @@ export class StoreHealth {
     });
   }
 
-  /** Gives the answer to /readyz, /livez or /healthz if that is a failure. */
+  /** Returns the error response for /readyz, /livez or /healthz while etcd is
+   *  unavailable, and undefined otherwise. */
   failureAt(path: string): HttpResponse | undefined {
     const [, name] = /^\/(healthz|livez|readyz)(\?|$)/.exec(path) ?? [];
     if (name === undefined) return undefined;
@@ -57,7 +60,7 @@ export class StoreHealth {
     };
   }
 
-  /** Throws for a request that needs a cache which has been given up. */
+  /** Rejects list and watch requests with 429 while the caches are stale. */
   admit({ verb }: ApiRequest): void {
     if (!this.#isStale || (verb !== 'list' && verb !== 'watch')) return;
     throw tooManyRequests('storage is (re)initializing', 1);

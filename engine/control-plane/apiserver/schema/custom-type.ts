@@ -1,5 +1,6 @@
-// What stands in the place of structs for a custom resource: its schema, as
-// the few questions that decoding and defaulting have.
+// The type information of a custom resource. Built-in kinds have struct
+// definitions, while a custom resource is decoded and defaulted from its
+// schema.
 // Upstream: apiextensions-apiserver's schemaCoercingDecoder and
 // unstructuredDefaulter.
 
@@ -10,14 +11,14 @@ import type { Resource } from '../../../machinery/api/resource.ts';
 
 export interface CustomType {
   readonly schema: JSONSchemaProps;
-  /** The object without fields that its schema lacks, whose paths go into
-   *  `unknown`. Its metadata is left as it is. */
+  /** Returns the object without the fields that its schema does not declare,
+   *  and appends their paths to `unknown`. Metadata is left untouched. */
   pruned(object: object, unknown: string[]): object;
-  /** The object with the schema's defaults for what it lacks. */
+  /** Returns the object with the schema's defaults applied. */
   filled(object: ApiObject): ApiObject;
 }
 
-/** A resource that a CustomResourceDefinition has defined. */
+/** A resource that is defined by a CustomResourceDefinition. */
 export interface CustomResource extends Resource {
   readonly isCustom: true;
   readonly type: CustomType;

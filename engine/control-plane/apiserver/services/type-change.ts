@@ -1,7 +1,7 @@
-// Fields that a Service loses with its type, so that a patch of `type` alone is
-// valid. Upstream: dropTypeDependentFields of
-// pkg/registry/core/service/strategy.go. Same; addresses and node ports are
-// dropped in service-addresses.ts.
+// Clears the fields that no longer apply when a Service changes type, so that
+// patching only `type` is valid.
+// Upstream: dropTypeDependentFields of pkg/registry/core/service/strategy.go.
+// Same. Cluster IPs and node ports are dropped in service-addresses.ts.
 
 import { isExternallyAccessible, needsHealthCheck }
   from '../../../machinery/api/service-types.ts';
@@ -12,7 +12,8 @@ type Spec = v1.ServiceSpec;
 
 const isBalanced = ({ type }: Spec): boolean => type === 'LoadBalancer';
 
-/** Fields, each with the test for a Service that has a use for it. */
+/** The type-dependent fields, each with a predicate for whether it applies to a
+ *  spec. */
 const DEPENDENT: readonly (readonly [keyof Spec, (spec: Spec) => boolean])[] = [
   ['healthCheckNodePort', needsHealthCheck],
   ['allocateLoadBalancerNodePorts', isBalanced],
@@ -21,8 +22,8 @@ const DEPENDENT: readonly (readonly [keyof Spec, (spec: Spec) => boolean])[] = [
   ['internalTrafficPolicy', ({ type }) => type !== 'ExternalName'],
 ];
 
-/** Drops what only `old` has a use for. A value that the same update has
- *  changed stays, and validation judges it. */
+/** Drops the fields that applied to `old` but no longer apply. A field that
+ *  this update also changed is kept, and left to validation. */
 export function withoutOutgrown(service: v1.Service, old: Spec): v1.Service {
   const { spec } = service;
   const dropped = DEPENDENT.filter(([field, hasUse]) =>

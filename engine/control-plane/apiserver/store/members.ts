@@ -1,6 +1,7 @@
-// Client of a store with several members: it stays with one until that one
-// fails. Upstream: etcd client/v3 (retry_interceptor.go). Different: it does
-// not spread requests over all members, and gives a silent one up after 8 s.
+// The client for a multi-member etcd cluster. It uses one member until that
+// member fails.
+// Upstream: etcd client/v3 (retry_interceptor.go). This client does not balance
+// requests across members, and gives up on an unresponsive member after 8 s.
 
 import type { Call } from '../../../kernel/call.ts';
 import type { Millis } from '../../../kernel/time.ts';
@@ -11,10 +12,12 @@ import type {
 import { storageOver } from './storage.ts';
 import type { Storage, StorageRequest } from './storage.ts';
 
-/** Members that live answer within 7 s, if only that they cannot. */
+/** The request timeout. A live member responds within 7 s, even if only with an
+ *  error. */
 const SILENCE_MS: Millis = 8_000;
 
-/** Begins with the first of the addresses. */
+/** Creates an etcd client that starts with the first address and fails over to
+ *  the others. */
 export function storageOverMembers(
   { network }: { readonly network: Network },
   addresses: readonly Address[],
@@ -26,7 +29,8 @@ class Members implements Pick<Network, 'call' | 'open'> {
   readonly #network: Network;
   readonly #addresses: readonly Address[];
   #current = 0;
-  /** Ends each watch at the current member. */
+  /** One callback per open watch on the current member, which terminates that
+   *  watch. */
   readonly #watches = new Set<(error: unknown) => void>();
 
   constructor(network: Network, addresses: readonly Address[]) {
@@ -60,7 +64,8 @@ class Members implements Pick<Network, 'call' | 'open'> {
     };
   }
 
-  /** Asks the next member only where that cannot do a thing twice. */
+  /** Sends a request, and retries it on the next member only if that cannot
+   *  apply a write twice. */
   #ask(request: StorageRequest, tries: number): Call<Message> {
     const at = this.#current;
     const options = { timeoutMs: SILENCE_MS };
@@ -74,7 +79,8 @@ class Members implements Pick<Network, 'call' | 'open'> {
       }) as Call<Message>;
   }
 
-  /** Takes the watches along: a member that fails may tell them nothing. */
+  /** Fails over to the next member and closes all watches, because a failed
+   *  member may silently stop sending events. */
   #leave(at: number, error: unknown): void {
     if (at !== this.#current) return;
     this.#current = (at + 1) % this.#addresses.length;

@@ -1,6 +1,6 @@
-// Addresses and ports behind a Service.
-// Upstream: pkg/apis/core/validation and pkg/apis/discovery/validation.
-// Different: of IPv6 only that it looks like one.
+// Validates IP addresses, CIDR ranges and endpoint ports.
+// Upstream: pkg/apis/core/validation and pkg/apis/discovery/validation. Here,
+// IPv6 addresses get only a rough syntax check.
 
 import type { EndpointPort } from '../../../machinery/api/discoveryv1.ts';
 import { addressRange, isAddress, placeOf }
@@ -22,7 +22,8 @@ export function checkAddress(text: string, at: Place): void {
   else if (LEADING_ZERO.test(text)) at.invalid(text, NO_ZEROS);
 }
 
-/** Judges a range such as '10.0.0.0/8'; false if it cannot be read as one. */
+/** Validates a CIDR such as '10.0.0.0/8'. Returns false if it cannot be
+ *  parsed. */
 export function checkRange(text: string, at: Place): boolean {
   const [, address = '', bits] = /^(.*)\/(\d+)$/.exec(text) ?? [];
   const isRange = IPV6.test(address) ? Number(bits) <= 128

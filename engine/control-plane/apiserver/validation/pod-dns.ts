@@ -1,4 +1,4 @@
-// Field dnsConfig of a Pod.
+// Validates a Pod's dnsConfig.
 // Upstream: pkg/apis/core/validation validatePodDNSConfig. Same limits and
 // texts.
 
@@ -13,7 +13,8 @@ import type { Place } from './place.ts';
 const WHEN = 'when `dnsPolicy` is None';
 const SEARCH_LABEL = /^_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?$/;
 
-/** `at` is the place of dnsConfig. */
+/** Validates dnsConfig against dnsPolicy. `at` is the field path of
+ *  dnsConfig. */
 export function checkDnsConfig(
   { dnsPolicy, dnsConfig }: v1.PodSpec,
   at: Place,
@@ -53,7 +54,8 @@ function checkSearches(searches: readonly string[], at: Place): void {
     if (search === '.') return;
     const name = withoutDot(search);
     const isFormed = name.split('.').every((label) => SEARCH_LABEL.test(label));
-    // Upstream's refusal shows the example and the pattern of a plain name.
+    // Upstream's error message shows the example and pattern for a name without
+    // underscores.
     place.name(name, () => dnsSubdomain(isFormed ? name.replaceAll('_', 'x')
       : name).map((text) => text.replace("'-' or", "'_', '-' or")));
   });

@@ -1,6 +1,7 @@
-// What may change in a running Pod by its subresources.
+// Validates updates to a Pod through its ephemeralcontainers and resize
+// subresources.
 // Upstream: pkg/apis/core/validation ValidatePodEphemeralContainersUpdate and
-// ValidatePodResize. Same refusals; without the diff of Go structs.
+// ValidatePodResize. Same errors, without the diff of Go structs.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import { dnsLabel } from '../../../machinery/api/names.ts';
@@ -8,7 +9,7 @@ import type * as v1 from '../../../machinery/api/v1.ts';
 import { isSet } from './checks.ts';
 import type { Place } from './place.ts';
 
-/** Fields that a container for debugging must not have. */
+/** Fields that an ephemeral container must not set. */
 const NOT_EPHEMERAL = [
   'ports', 'livenessProbe', 'readinessProbe', 'startupProbe', 'lifecycle',
 ] as const;

@@ -1,7 +1,7 @@
-// Fields of a Service that say how it is reached: external addresses, traffic
-// policies, and its balancer.
+// Validates the fields that control how a Service is reached: external IPs,
+// traffic policies and load balancer settings.
 // Upstream: validateService and ValidateLoadBalancerStatus of
-// pkg/apis/core/validation. Same words.
+// pkg/apis/core/validation. Same messages.
 
 import { isExternallyAccessible, needsHealthCheck }
   from '../../../machinery/api/service-types.ts';
@@ -13,7 +13,8 @@ import type { Place } from './place.ts';
 
 const ONLY_BALANCED = "may only be used when `type` is 'LoadBalancer'";
 
-/** Ranges in which no external address may be, each with the objection. */
+/** The ranges that may not contain an external IP, each with its error
+ *  message. */
 const SPECIAL = [
   ['0.0.0.0/32', 'may not be unspecified (0.0.0.0)'],
   ['127.0.0.0/8', 'may not be in the loopback range (127.0.0.0/8, ::1/128)'],
@@ -52,7 +53,8 @@ export function checkAccess(spec: v1.ServiceSpec, at: Place): void {
   checkDistribution(spec.trafficDistribution, at.at('trafficDistribution'));
 }
 
-/** Judges what a Service keeps for as long as it has a balancer. */
+/** Rejects changes to the fields that are immutable while a Service has a load
+ *  balancer. */
 export function checkBalancerKept(
   now: v1.ServiceSpec,
   before: v1.ServiceSpec,
@@ -71,7 +73,7 @@ export function checkBalancerKept(
 
 function refuseBalancerFields(spec: v1.ServiceSpec, at: Place): void {
   if (spec.loadBalancerSourceRanges?.length) {
-    // Upstream spells the field so here.
+    // Upstream capitalizes the field name in this error.
     at.at('LoadBalancerSourceRanges').forbidden(ONLY_BALANCED);
   }
   for (const field of [

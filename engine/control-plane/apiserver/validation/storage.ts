@@ -1,5 +1,6 @@
-// What claims and volumes have in common: access modes, sizes, classes, and how
-// they are printed. Upstream: pkg/apis/core/validation and pkg/printers. Same.
+// Validation and printing shared by PVCs and PersistentVolumes: access modes,
+// sizes and StorageClass names.
+// Upstream: pkg/apis/core/validation and pkg/printers. Same.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { dnsSubdomain } from '../../../machinery/api/names.ts';
@@ -13,7 +14,7 @@ const SHORT: Readonly<Record<string, string>> = {
   ReadWriteOncePod: 'RWOP',
 };
 
-/** 'RWO,RWX' */
+/** Abbreviates access modes for tables, such as 'RWO,RWX'. */
 export function modesText(modes: readonly string[] = []): string {
   return Object.keys(SHORT).filter((mode) => modes.includes(mode))
     .map((mode) => SHORT[mode]).join(',');

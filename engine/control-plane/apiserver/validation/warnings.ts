@@ -1,6 +1,6 @@
-// What the server warns of in an object that it takes all the same.
-// Upstream: pkg/api/pod/warnings.go and pkg/api/node/util.go. Same words and
-// order; fewer: nothing about annotations and volumes that are long gone.
+// Warnings that the API server returns for objects that it still accepts.
+// Upstream: pkg/api/pod/warnings.go and pkg/api/node/util.go. Same messages and
+// order, without those for long-removed annotations and volume types.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { dnsLabel } from '../../../machinery/api/names.ts';
@@ -9,10 +9,11 @@ import { canonicalQuantity, milliValue }
 import type * as v1 from '../../../machinery/api/v1.ts';
 import { isRecord } from './decode.ts';
 
-/** Kinds whose names begin those of their Pods. */
+/** Kinds whose name becomes the prefix of their Pods' names. */
 const NAMING = /^(CronJob|Deployment|Job|ReplicaSet|ReplicationController)$/;
 
-/** Warns of a new object's name if its Pods' hosts could not have it. */
+/** Warns if a new workload's name is not a DNS label, because it ends up in Pod
+ *  hostnames. */
 export function warningsOfName(
   { kind, metadata: { name } }: ApiObject,
 ): readonly string[] {
@@ -22,7 +23,8 @@ export function warningsOfName(
     + `recommended: [${wrong.join(' ')}]`];
 }
 
-/** Texts, each of which begins with the field's path. */
+/** Returns the warnings for an object's Pod spec. Each starts with a field
+ *  path. */
 export function warningsOf(object: ApiObject): readonly string[] {
   const found: string[] = [];
   const [path, spec] = podSpecIn(object);
@@ -46,7 +48,8 @@ export function warningsOf(object: ApiObject): readonly string[] {
 
 type Warn = (at: string, text: string) => void;
 
-/** The Pod's own, or that of the template, with its path. */
+/** Finds the Pod spec of a Pod or of a workload's template, and returns it with
+ *  its field path. */
 function podSpecIn(
   object: ApiObject,
 ): readonly [string, v1.PodSpec | undefined] {
@@ -122,7 +125,7 @@ function warnOfContainer(
   });
 }
 
-/** Ports that two containers, or one, listen on twice. */
+/** Warns about duplicate or overlapping container ports within a Pod. */
 function warnOfPorts(
   { initContainers = [], containers }: v1.PodSpec,
   path: string,

@@ -1,4 +1,4 @@
-// What holds for every kind that makes Pods of a template.
+// Validation shared by the workload kinds, which create Pods from a template.
 // Upstream: pkg/apis/apps/validation. Same.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
@@ -21,7 +21,8 @@ export function checkSelectorKept(
   immutable(spec.selector, old.spec.selector, at.at('spec').at('selector'));
 }
 
-/** A body may lack a selector, whatever the type says. */
+/** Validates a workload's selector and Pod template. A request may omit the
+ *  selector even though the TypeScript type requires it. */
 export function checkSelectorAndTemplate(
   spec: WorkloadSpec,
   at: Place,
@@ -61,7 +62,8 @@ export function checkReplicaTemplate(
 
 type Counts = Readonly<Record<string, number | undefined>>;
 
-/** `limited` counts replicas of a kind, as ready and available ones do. */
+/** Checks that the status counts in `all` are not negative, and that the ready,
+ *  available and `limited` counts do not exceed `replicas`. */
 export function checkCounts(
   status: appsv1.DeploymentStatus | appsv1.ReplicaSetStatus,
   at: Place,

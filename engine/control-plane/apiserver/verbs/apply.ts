@@ -1,4 +1,5 @@
-// Server-side apply: a patch that makes the object where there is none.
+// The server-side apply verb: a patch that creates the object if it does not
+// exist.
 // Upstream: apiserver/pkg/endpoints/handlers/patch.go. Same steps and errors.
 
 import type { Process } from '../../../kernel/process.ts';
@@ -9,8 +10,8 @@ import { conflict } from '../refusals.ts';
 import type { Registry, Target } from './registry.ts';
 import { checkName, createNamed, patch } from './update.ts';
 
-/** PATCH with a configuration. Who comes second with a new object finds that
- *  of the first. */
+/** Handles an apply patch. If two clients race to create the object, the loser
+ *  retries and patches the winner's object. */
 export function* apply(
   registry: Registry,
   target: Target,
@@ -45,6 +46,6 @@ function newObject(
       + `specified uid ${uid}, and no existing object was found`);
   }
   checkName(target, object);
-  // Here a version asks for nothing; upstream passes over it, too.
+  // As upstream, ignore a resourceVersion when the apply creates the object.
   return { ...object, metadata: { ...object.metadata, resourceVersion: '' } };
 }

@@ -1,26 +1,29 @@
-// The chance that makes the uids and the generated names of new objects.
-// Upstream: none; both are drawn from one source there. Here objects draw
-// from one they share with few, so that one more Event names no Pod anew.
+// Random number generators for the UIDs and generated names of new objects.
+// Upstream: none; it draws both from one global source. Here each group of
+// objects has its own generator, so that an extra Event does not change the
+// names of later Pods.
 
 import type { Random } from '../../../kernel/random.ts';
 import type { ObjectMeta } from '../../../machinery/api/meta.ts';
 import type { Resource } from '../../../machinery/api/resource.ts';
 
-/** Sources that are kept. Each Job has one, so a cluster that runs for weeks
- *  would gather them without end. */
+/** The maximum number of cached generators. Each Job gets one, so a
+ *  long-running cluster would otherwise accumulate them without bound. */
 const SOURCES_MAX = 20_000;
 
 export class Births {
   #random: Random;
-  /** By the name that is to be completed, or by kind. */
+  /** Generators keyed by resource and, for generated names, by namespace and
+   *  generateName. */
   readonly #sources = new Map<string, Random>();
 
   constructor(random: Random) {
     this.#random = random;
   }
 
-  /** Objects whose names begin alike, such as a ReplicaSet's Pods, share one
-   *  source; so do objects of one kind that come with their names. */
+  /** Returns the generator for a new object. Objects with the same
+   *  generateName, such as a ReplicaSet's Pods, share one, as do all explicitly
+   *  named objects of a kind. */
   of(
     { resource }: Resource,
     { name, generateName, namespace }: ObjectMeta,
@@ -36,7 +39,8 @@ export class Births {
     return source;
   }
 
-  /** Forks the chance too, or a source that comes again would repeat uids. */
+  /** Clears the cache. The parent generator is forked too, or a recreated
+   *  generator would repeat its UIDs. */
   #beginAnew(): void {
     this.#sources.clear();
     this.#random = this.#random.fork('anew');

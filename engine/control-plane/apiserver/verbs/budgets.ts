@@ -1,5 +1,5 @@
-// Whether a PodDisruptionBudget lets a Pod be evicted; if so, the budget has
-// one disruption less from then on.
+// Checks an eviction against the Pod's PodDisruptionBudget and, if it is
+// allowed, decrements disruptionsAllowed.
 // Upstream: pkg/registry/core/pod/storage/eviction.go. Same rules and texts.
 
 import type { Process } from '../../../kernel/process.ts';
@@ -52,7 +52,7 @@ export function* askBudget(
   }
 }
 
-/** Whether a Pod that is not ready may go without being counted. */
+/** Whether an unready Pod may be evicted without using up the budget. */
 function isSpared({ spec, status }: PodDisruptionBudget): boolean {
   const { currentHealthy = 0, desiredHealthy = 0 } = status;
   return spec.unhealthyPodEvictionPolicy === 'AlwaysAllow'

@@ -1,5 +1,5 @@
-// Which of its names a CustomResourceDefinition gets: those that no other one
-// of its group has.
+// Decides which of a CustomResourceDefinition's names are accepted: those that
+// no other CRD in its group uses.
 // Upstream: apiextensions-apiserver/pkg/controller/status/naming_controller.go.
 // Same order, conditions and texts.
 
@@ -12,8 +12,8 @@ import { withCondition } from '../kinds/custom-resource-definition.ts';
 type Names = CustomResourceDefinitionNames;
 type Mutable = { -readonly [K in keyof Names]: Names[K] };
 
-/** The definition with its names accepted, or with the reason why they are not;
- *  itself if nothing has changed. `all` has the others, too. */
+/** Returns the CRD with updated acceptedNames and conditions, or the same
+ *  object if nothing changed. `all` lists every CRD in the cluster. */
 export function withAcceptedNames(
   definition: CustomResourceDefinition,
   all: readonly CustomResourceDefinition[],
@@ -50,7 +50,8 @@ export function withAcceptedNames(
     });
 }
 
-/** The last conflict is the one that is told. */
+/** Accepts each name that is free. If several names conflict, the last conflict
+ *  is reported. */
 function accept(names: Names, accepted: Names, others: readonly Names[]): {
   readonly next: Names;
   readonly reason?: string;

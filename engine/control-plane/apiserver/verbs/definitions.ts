@@ -1,9 +1,8 @@
-// From stored CustomResourceDefinitions to kinds that are served: which there
-// are, whose names are accepted, and what becomes of a definition's objects
-// when it goes.
+// Manages the lifecycle of CustomResourceDefinitions: accepts their names,
+// serves their kinds, and deletes their custom resources when a CRD is deleted.
 // Upstream: the naming, establishing and finalizing controllers of
 // apiextensions-apiserver, and customresource_handler.go. Same conditions and
-// order; different: one process does the work of all three.
+// order, but one process does the work of all three.
 
 import type { Process, Wait } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
@@ -25,13 +24,13 @@ import type { Registry, Target } from './registry.ts';
 
 type Definition = CustomResourceDefinition;
 
-/** How often objects are looked for that a finalizer holds. */
+/** How often to recheck custom resources whose deletion is blocked by a
+ *  finalizer. */
 const LOOK_MS: Millis = 5_000;
 const RETRY_MS: Millis = 1_000;
 
-/** Keeps what the server serves as the stored definitions say, from the first
- *  step on, and brings each of them on its way. While there are none, it only
- *  waits. */
+/** Keeps the served kinds in sync with the stored CRDs from startup on, and
+ *  moves each CRD through its lifecycle. Idle while there are no CRDs. */
 export function* serveDefinitions(registry: Registry): Process {
   const definitions = new Definitions(registry);
   for (;;) {
@@ -52,7 +51,7 @@ class Definitions {
   readonly registry: Registry;
   isChanged = false;
   readonly change: Wait = { subscribe: (wake) => { this.#wake = wake; } };
-  /** The kinds that do not come from definitions. */
+  /** The built-in kinds, which do not come from CRDs. */
   readonly #own: Kinds;
   #wake = (): void => {};
   #kinds = new Map<Definition, readonly Kind[]>();
@@ -78,8 +77,8 @@ class Definitions {
     this.#wake();
   }
 
-  /** As a client's watch would, but at once: who comes after a change is served
-   *  by it. */
+  /** Watches CRDs like a client, but synchronously, so that any request after a
+   *  change already sees it. */
   #follow(): void {
     const changed = (): void => {
       this.#serve();
@@ -91,7 +90,7 @@ class Definitions {
       sees: undefined, indexValue: undefined, show: undefined,
       stream: {
         push: changed,
-        // After a load of the caches everybody has to begin anew.
+        // Reloading the caches terminates all watches, so start a new one.
         end: () => {
           this.#follow();
           changed();
@@ -111,7 +110,8 @@ class Definitions {
       [definition, before.get(definition) ?? kindsOf(definition)]));
     const now = [...this.#kinds.values()].flat();
     this.registry.kinds = this.#own.with(now);
-    // Who watches a kind that is served otherwise from now on asks again.
+    // Close the watches on kinds that are no longer served, so that their
+    // clients have to reconnect.
     for (const kind of [...before.values()].flat()) {
       if (now.some((each) => isSameKind(each, kind))) continue;
       for (const watcher of [...this.registry.caches.watchersOf(kind)]) {
@@ -127,7 +127,7 @@ function isSameKind(a: Kind, b: Kind): boolean {
   return a.prefix === b.prefix && a.resource.version === b.resource.version;
 }
 
-/** One for each version that is served. */
+/** Returns one Kind for each served version of a CRD. */
 function kindsOf(definition: Definition): readonly Kind[] {
   const isServed = hasCondition(definition, 'NamesAccepted')
     || hasCondition(definition, 'Established');
@@ -158,8 +158,8 @@ function* bringOn(
   });
 }
 
-/** Deletes the objects of a definition that is to go, and lets go of it when
- *  there are none. */
+/** Deletes the custom resources of a terminating CRD, and removes its cleanup
+ *  finalizer once none are left. */
 function* clean(definitions: Definitions, definition: Definition): Process {
   const { registry } = definitions;
   const now = registry.clock.date();
@@ -195,7 +195,8 @@ function* clean(definitions: Definitions, definition: Definition): Process {
   });
 }
 
-/** Deletes all there are; how many a finalizer still holds. */
+/** Deletes all of a CRD's custom resources and returns how many are still held
+ *  by finalizers. */
 function* remaining(
   registry: Registry,
   definition: Definition,
@@ -216,7 +217,8 @@ function targetOf(registry: Registry, kind: Kind, name: string): Target {
   };
 }
 
-/** Writes what `change` makes of the latest state, if that is another one. */
+/** Applies `change` to the latest version of a CRD and stores the result if it
+ *  differs. Retries on conflicts. */
 function* write(
   registry: Registry,
   { metadata: { name, uid } }: Definition,

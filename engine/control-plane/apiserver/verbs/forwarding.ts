@@ -1,6 +1,7 @@
-// Hands requests for some kinds on to the server that answers them.
-// Upstream: kube-aggregator, with an APIService for each such group. Different:
-// the kinds are known, and only reads are handed on.
+// Proxies requests for aggregated kinds, such as metrics, to the component that
+// serves them.
+// Upstream: kube-aggregator, with an APIService for each such group. Here the
+// kinds are built in, and only reads are proxied.
 
 import type { Process } from '../../../kernel/process.ts';
 import { ApiError, isApiError } from '../../../machinery/api/errors.ts';

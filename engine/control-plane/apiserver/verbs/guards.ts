@@ -1,7 +1,8 @@
-// Steps at which the API server may refuse a create, and what each tells
-// somebody who follows the request. Upstream: DefaultBuildHandlerChain of
-// apiserver/pkg/server/config.go, then endpoints/handlers/create.go. Same
-// order; different: no priority and fairness, and upstream tells nobody.
+// The pipeline stages at which the API server may reject a create, and what
+// each reports when a request is traced.
+// Upstream: DefaultBuildHandlerChain of apiserver/pkg/server/config.go, then
+// endpoints/handlers/create.go. Same order, without API Priority and Fairness.
+// Upstream has no such reports.
 
 import type { UserInfo } from '../../../machinery/api/authenticationv1.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';
@@ -11,20 +12,22 @@ export type Guard =
   | 'authentication' | 'authorization' | 'defaulting' | 'mutating admission'
   | 'validation' | 'validating admission' | 'store';
 
-/** Report of a guard that has let a request through. */
+/** Records that a request passed one stage of the pipeline. */
 export interface Passage {
   readonly guard: Guard;
-  /** User that authentication has found. */
+  /** The user that authentication identified. */
   readonly user?: UserInfo;
-  /** Object as the guard hands it on; absent until the body is read. */
+  /** The object as it left this stage. Absent until the body has been
+   *  decoded. */
   readonly object?: ApiObject;
 }
 
-/** Hears of each guard that a request has passed, in their order. */
+/** A callback that is called, in order, for each stage that a request
+ *  passes. */
 export type Follower = (passage: Passage) => void;
 
-/** Answer to a followed request. If it is a refusal, it comes from the guard
- *  after the last passage. */
+/** The result of a traced request. An error response comes from the stage after
+ *  the last one in `passages`. */
 export interface Followed {
   readonly passages: readonly Passage[];
   readonly response: HttpResponse;

@@ -1,6 +1,7 @@
-// pods/log: what a container has written, as the node's kubelet tells it.
+// The pods/log subresource, which fetches a container's log from the node's
+// kubelet.
 // Upstream: pkg/registry/core/pod/rest/log.go and strategy.go LogLocation.
-// Different: one request and one reply; who follows a log asks again.
+// There is no streaming here: a client follows a log by polling.
 
 import type { Process } from '../../../kernel/process.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
@@ -10,9 +11,10 @@ import { badRequest } from '../refusals.ts';
 import { askKubelet, podOf } from './exec.ts';
 import type { Registry, Target } from './registry.ts';
 
-/** Added to the time that the request itself may wait for new lines. */
+/** The timeout for the kubelet's reply, on top of the time that the request may
+ *  wait for new lines. */
 const TIMEOUT_MS = 20_000;
-/** The answer for a Pod that is bound to no node. */
+/** The empty log returned for an unscheduled Pod. */
 const NOTHING: LogOutcome = { text: '', next: 0, isOver: true };
 
 export function* readLog(

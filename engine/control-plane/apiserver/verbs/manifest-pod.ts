@@ -1,7 +1,7 @@
-// A Pod whose manifest a kubelet reads by itself: it gets the defaults of one
-// that goes through the server, and is refused for the same reasons.
-// Upstream: tryDecodeSinglePod in pkg/kubelet/config/common.go, which takes the
-// server's scheme and validation as well.
+// Decodes the manifest of a static Pod for the kubelet, with the same
+// defaulting and validation as the API server.
+// Upstream: tryDecodeSinglePod in pkg/kubelet/config/common.go, which also uses
+// the API server's scheme and validation.
 
 import { pods } from '../../../machinery/api/resource.ts';
 import { applyDefaults } from '../defaulting/index.ts';
@@ -10,8 +10,9 @@ import { invalid } from '../refusals.ts';
 import { decode } from '../validation/decode.ts';
 import { validateCreate } from '../validation/index.ts';
 
-/** Fills in and checks a Pod as a create through the server would. Throws an
- *  ApiError; returns a value that is no Pod unchanged. */
+/** Defaults and validates a Pod as a create request would, and throws an
+ *  ApiError if it is invalid. A value that is not a Pod is returned
+ *  unchanged. */
 export function podOfManifest(value: unknown): unknown {
   const { kind } = (value ?? {}) as { readonly kind?: unknown };
   if (kind !== 'Pod') return value;

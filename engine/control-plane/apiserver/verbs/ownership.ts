@@ -1,5 +1,5 @@
-// What a write does to the record of who owns which field. Only objects that
-// somebody has applied to have one, so all others cost no more than the look.
+// Updates managedFields on writes. Only objects that have been server-side
+// applied have managedFields, so all other writes cost just one check.
 // Upstream: managerOrUserAgent in apiserver/pkg/endpoints/handlers/create.go,
 // fieldmanager/equality.go.
 
@@ -8,7 +8,8 @@ import type { Writer } from '../managed-fields/writer.ts';
 import { applyPatch } from '../patch/index.ts';
 import type { Registry, Target } from './registry.ts';
 
-/** The configuration applied to `live`, or a new object made of it. */
+/** Applies a configuration to `live`, or builds a new object from it if `live`
+ *  is undefined. */
 export function applied(
   registry: Registry,
   target: Target,
@@ -23,7 +24,8 @@ export function applied(
   return fieldManager.apply(writerOf(registry, target), live, config, force);
 }
 
-/** `next` with its writer as the owner of what it changes. */
+/** Returns `next` with the client recorded as the owner of the changed fields,
+ *  if the object tracks managedFields. */
 export function recorded(
   registry: Registry,
   target: Target,
@@ -40,7 +42,8 @@ export function hasRecord({ metadata }: ApiObject): boolean {
   return metadata.managedFields !== undefined;
 }
 
-/** A client that does not say who it is goes by its name up to a slash. */
+/** Describes the client behind a write. Without a fieldManager option, its
+ *  manager name is its user name up to the first slash. */
 function writerOf(
   { clock }: Registry,
   { kind: { resource }, subresource, options, user }: Target,

@@ -1,6 +1,7 @@
-// pods/portforward: a connection to a port inside a Pod, handed on to the
-// node's kubelet. Upstream: pkg/registry/core/pod/rest/subresources.go.
-// Different: one request and one reply instead of streams.
+// The pods/portforward subresource, which relays a connection to a Pod's port
+// through the node's kubelet.
+// Upstream: pkg/registry/core/pod/rest/subresources.go. Here it is one request
+// and one reply instead of streams.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { PortForwardOptions }

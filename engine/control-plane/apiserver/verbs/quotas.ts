@@ -1,7 +1,7 @@
-// Counts a new object in the quotas of its namespace before it is stored: all
-// of them have to have room, then each is written.
+// Charges a new object to its namespace's ResourceQuotas before it is stored.
+// All quotas are checked first, and then each one's usage is updated.
 // Upstream: apiserver/pkg/admission/plugin/resourcequota/controller.go. Same
-// writes; different: requests are not gathered into one.
+// writes, but requests are not batched.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isTerminating } from '../../../machinery/api/pods.ts';

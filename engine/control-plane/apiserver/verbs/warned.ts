@@ -1,4 +1,4 @@
-// Warns a client of what is odd about an object that the server takes.
+// Sends a client the warnings for an object that the API server accepts.
 // Upstream: the warnings of rest.BeforeCreate and BeforeUpdate.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
@@ -18,7 +18,7 @@ export function tellWarnings(
   ];
   told.forEach(warn);
   for (const text of effectless(kind.resource, sent)) {
-    // Fields that a warning names already need no second one.
+    // Skip a field that an earlier warning already mentions.
     const [path = ''] = text.toLowerCase().split(': ');
     if (!told.some((each) => each.toLowerCase().startsWith(path))) warn(text);
   }

@@ -1,6 +1,7 @@
-// Fields that are kept as a real server keeps them and change nothing in this
-// cluster. Whoever writes one by kubectl is told so, and docs/manifests.md has
-// the same list. Upstream: none; each of them has an effect there.
+// Fields that are stored as on a real API server but have no effect in the
+// simulated cluster. Setting one through kubectl produces a warning.
+// docs/manifests.md has the same list.
+// Upstream: none; all of these fields work there.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';
@@ -9,8 +10,8 @@ import { DEFAULTS } from '../defaulting/defaults.ts';
 import { rootOf, structOf } from '../schema/index.ts';
 import type { Struct, Type } from '../schema/index.ts';
 
-/** Reasons, and the fields that have no effect for them, by their struct's
- *  name. After `=` stands a value that asks for nothing more than there is. */
+/** Each reason, with the `Struct.field` names that it applies to. A value after
+ *  `=` is what the simulation does anyway, and causes no warning. */
 const LIST: readonly (readonly [reason: string, fields: string])[] = [
   ['an empty folder of the node takes its place', `PersistentVolumeSpec.nfs
     PersistentVolumeSpec.csi
@@ -61,11 +62,12 @@ const LIST: readonly (readonly [reason: string, fields: string])[] = [
 
 interface Entry {
   readonly reason: string;
-  /** Value that asks for nothing more than there is. */
+  /** A value that causes no warning, because the simulation behaves that way
+   *  anyway. */
   readonly neutral: string | undefined;
 }
 
-/** Fields without effect, by 'Struct.field'. */
+/** The fields that have no effect, keyed by 'Struct.field'. */
 export const WITHOUT_EFFECT: ReadonlyMap<string, Entry> = new Map(
   LIST.flatMap(([reason, fields]) => fields.trim().split(/\s+/).map((text) => {
     const [field = '', neutral] = text.split('=');
@@ -73,8 +75,8 @@ export const WITHOUT_EFFECT: ReadonlyMap<string, Entry> = new Map(
   })),
 );
 
-/** Writes a sentence for each field without effect that the object sets to more
- *  than its default. */
+/** Returns a warning for each field that has no effect and that the object sets
+ *  to a non-default value. */
 export function effectless(
   resource: Resource,
   object: ApiObject,
@@ -111,7 +113,7 @@ function walk(
   }
 }
 
-/** Types that have all fields of another one. */
+/** Maps a struct to another struct whose fields it shares. */
 const OTHER_NAMES: Readonly<Record<string, string>> = {
   EphemeralContainer: 'Container',
 };
@@ -125,7 +127,7 @@ function descend(type: Type, value: unknown, path: string, tell: Tell): void {
   }
 }
 
-/** Tells whether a field has its default, or a value that asks for no more. */
+/** Whether a field is empty, has its default, or has its neutral value. */
 function isNeutral(
   struct: string,
   field: string,

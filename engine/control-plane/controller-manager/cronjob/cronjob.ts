@@ -1,4 +1,4 @@
-// CronJobs: makes a Job when the clock says so, and tidies up after it.
+// The CronJob controller: creates Jobs on schedule and deletes old ones.
 // Upstream: pkg/controller/cronjob/cronjob_controllerv2.go. Same writes and
 // Events.
 
@@ -68,8 +68,9 @@ class CronJobController {
     return parseTime(this.#ctx.clock.date());
   }
 
-  /** Lets a CronJob with a new schedule wait for its next time, so that no past
-   *  time of that schedule is made up for. */
+  /** Returns how long to delay the sync after an update. A changed schedule
+   *  waits for its next run, so that its past times are not treated as
+   *  missed. */
   #pauseAfter(before: batchv1.CronJob, after: batchv1.CronJob): Millis {
     const isSame = before.spec.schedule === after.spec.schedule
       && before.spec.timeZone === after.spec.timeZone;
@@ -109,8 +110,9 @@ class CronJobController {
     this.#ctx.client.events.event(cronJob, type, reason, message);
   }
 
-  /** Tells once of each Job that it has ended or is gone. Those in `old` were
-   *  deleted just now, which was told. */
+  /** Updates status.active and lastSuccessfulTime, with one Event for each Job
+   *  that finished or disappeared. The Jobs in `old` were just deleted and
+   *  already have their Event. */
   *#lookAtJobs(
     cronJob: batchv1.CronJob,
     own: readonly batchv1.Job[],
@@ -148,8 +150,9 @@ class CronJobController {
     } as batchv1.CronJobStatus;
   }
 
-  /** Tells of a Job that somebody else has made, as with `kubectl create job
-   *  --from`. The server knows the CronJob's status of this moment. */
+  /** Warns about a Job that this controller did not create, such as one from
+   *  `kubectl create job --from`. Checks the CronJob's live status first,
+   *  because the cache may be stale. */
   *#meet(cronJob: batchv1.CronJob, job: batchv1.Job): Process {
     const client = this.#ctx.client.resource(cronjobs);
     const { status } = yield* client.get(keyOf(cronJob));
@@ -159,8 +162,8 @@ class CronJobController {
       + `not create or forgot: ${name}`, 'Warning');
   }
 
-  /** Asks the server for a Job that the informer does not have: it may be too
-   *  new. */
+  /** Asks the API server whether a Job exists, because it may be too new for
+   *  the informer's cache. */
   *#isThere(
     cronJob: batchv1.CronJob,
     { namespace, name = '' }: ObjectReference,
@@ -175,7 +178,8 @@ class CronJobController {
     }
   }
 
-  /** Returns the Jobs that it has deleted. */
+  /** Deletes the finished Jobs that exceed the history limits, and returns
+   *  them. */
   *#forgetOld(
     cronJob: batchv1.CronJob,
     own: readonly batchv1.Job[],
@@ -202,7 +206,7 @@ class CronJobController {
     this.#tell(cronJob, 'SuccessfulDelete', `Deleted job ${job.metadata.name}`);
   }
 
-  /** The latest time that has come and had no Job yet. */
+  /** Returns the most recent scheduled time that has passed without a Job. */
   #dueTime(
     cronJob: batchv1.CronJob,
     timetable: Timetable,
@@ -247,7 +251,7 @@ class CronJobController {
         lastScheduleTime: formatTime(due),
       };
     } catch (error) {
-      // An earlier pass made the Job, and could not write the status.
+      // An earlier sync created the Job but failed to update the status.
       if (!isAlreadyExists(error)) throw error;
       return { ...status, lastScheduleTime: formatTime(due) };
     }
@@ -264,7 +268,8 @@ class CronJobController {
   }
 }
 
-/** Undefined if schedule or time zone cannot be read. */
+/** Parses a CronJob's schedule and time zone. Returns undefined if either is
+ *  invalid. */
 function timetableOf({ spec }: batchv1.CronJob): Timetable | undefined {
   const schedule = parseSchedule(spec.schedule);
   const zone = spec.timeZone === undefined ? UTC : timeZoneNamed(spec.timeZone);
@@ -276,8 +281,8 @@ function startOf({ metadata, status }: batchv1.Job): string {
   return `${status.startTime ?? ''} ${metadata.name}`;
 }
 
-/** The Job for one due time. Its name holds the minute, so that a second Job
- *  for the same time is refused. */
+/** Builds the Job for a scheduled time. Its name includes the minute, so the
+ *  API server rejects a duplicate for the same time. */
 function jobOf(cronJob: batchv1.CronJob, due: Millis) {
   const { metadata: { name, namespace }, spec } = cronJob;
   const { jobTemplate, timeZone = 'UTC' } = spec;

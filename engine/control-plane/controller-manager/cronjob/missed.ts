@@ -1,6 +1,7 @@
-// Finds the times of a CronJob that have come, and the one that comes next.
-// Upstream: pkg/controller/cronjob/utils.go. Same; so times that lie unevenly
-// may be passed over after a long pause, since only their number is estimated.
+// Computes a CronJob's missed and upcoming schedule times.
+// Upstream: pkg/controller/cronjob/utils.go. Same. As upstream, the number of
+// missed times is only estimated, so an irregular schedule may skip a run after
+// a long pause.
 
 import type { Millis } from '../../../kernel/time.ts';
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';
@@ -9,23 +10,23 @@ import { nextTime } from '../../../machinery/formats/cron.ts';
 import type { Schedule } from '../../../machinery/formats/cron.ts';
 import type { TimeZone } from '../../../machinery/formats/time-zone.ts';
 
-/** Added to each wait, so that a clock that is a little slow has reached the
- *  minute. */
+/** Added to each delay, so that a slightly slow clock has still reached the
+ *  scheduled minute. */
 const LATER_MS: Millis = 100;
-/** Number of missed times above which there is a warning. */
+/** More missed schedule times than this cause a warning. */
 const MANY = 100;
 
-/** Schedule of a CronJob, and the time zone by whose clock it goes. */
+/** A CronJob's parsed schedule and time zone. */
 export interface Timetable {
   readonly schedule: Schedule;
   readonly zone: TimeZone;
 }
 
 export interface Missed {
-  /** Time that came last and has had no Job yet. */
+  /** The most recent scheduled time that has passed without a Job. */
   readonly latest: Millis | undefined;
   readonly isMany: boolean;
-  /** Time after which the next one is looked for. */
+  /** The time from which to search for the next scheduled time. */
   readonly last: Millis;
 }
 
@@ -51,7 +52,8 @@ export function missedTimes(
   return { latest, isMany: count > MANY, last: latest ?? now };
 }
 
-/** Gives the wait until the next time; undefined if there is none. */
+/** Returns the delay until the next scheduled time, or undefined if there is
+ *  none. */
 export function untilNext(
   cronJob: batchv1.CronJob,
   timetable: Timetable,

@@ -1,7 +1,8 @@
-// DaemonSets: one Pod on each node that fits, renewed node after node.
+// The DaemonSet controller: runs one Pod on each eligible node and updates them
+// node by node.
 // Upstream: pkg/controller/daemon/{daemon_controller,update}.go. Same writes
-// and Events; different: Pods are watched once there is a set, and none that
-// are nobody's are taken in.
+// and Events. Here, Pods are watched only once a DaemonSet exists, and orphaned
+// Pods are not adopted.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
@@ -27,8 +28,8 @@ import { statusOf } from './status.ts';
 const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation';
 const WORKERS = 2;
 const BURST = 250;
-/** Wait before the second failed Pod of a node is replaced; the first one is at
- *  once. It doubles each time. */
+/** The initial backoff for replacing failed Pods on a node. The first failure
+ *  is replaced immediately, and the delay doubles with each later one. */
 const FAILED_MS: Millis = 1_000;
 const FAILED_MS_MAX: Millis = 15 * 60_000;
 
@@ -38,11 +39,12 @@ export const daemonSetController: Component = (ctx) => {
 
 type PodsByNode = ReadonlyMap<string, readonly v1.Pod[]>;
 
-/** Time of a failed Pod's replacement, and the wait before the next one. */
+/** When a failed Pod was last replaced, and the backoff before the next
+ *  replacement. */
 interface Failure {
   readonly at: Millis;
   readonly wait: Millis;
-  /** Another generation of the set begins anew. */
+  /** The DaemonSet's generation. A new generation resets the backoff. */
   readonly generation: number;
 }
 
@@ -53,7 +55,7 @@ class DaemonSetController {
   readonly #nodes: Informer<v1.Node>;
   readonly #expectations: Expectations;
   readonly #control: PodControl;
-  /** Last failures by the set's key, and then by the node's name. */
+  /** The latest failure, by DaemonSet key and then by node name. */
   readonly #failures = new Map<Key, Map<string, Failure>>();
   /** Set when the first DaemonSet appears. */
   #pods: PodsOf | undefined;
@@ -141,8 +143,8 @@ class DaemonSetController {
     return groups;
   }
 
-  /** A Pod where one is missing, and none where it must not be. Returns how
-   *  long one that failed still has to wait for the next. */
+  /** Creates missing Pods and deletes those that should not run. Returns the
+   *  longest remaining backoff of a failed Pod. */
   *#fill(set: appsv1.DaemonSet, hash: string): Process<Millis> {
     const byNode = this.#byNode(set);
     const hasSurge = allowsSurge(set);
@@ -174,8 +176,8 @@ class DaemonSetController {
     return wait;
   }
 
-  /** Gives the time for which a Pod that has ended still has to stay; 0 if it
-   *  may be replaced. */
+  /** Returns the remaining backoff of a finished Pod, or 0 if it may be
+   *  replaced now. */
   #failed(set: appsv1.DaemonSet, pod: v1.Pod): Millis {
     const node = nodeNameOf(pod);
     const where = `daemon pod ${keyOf(pod)} on node ${node}, will try to`;

@@ -1,4 +1,5 @@
-// On which nodes a DaemonSet's Pods belong, and how each is bound to its own.
+// Decides which nodes should run a DaemonSet's Pods, and pins each Pod to its
+// node.
 // Upstream: NodeShouldRunDaemonPod and pkg/controller/daemon/util. Same.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
@@ -7,8 +8,8 @@ import { fitsNode } from '../../../machinery/api/node-affinity.ts';
 import { findUntolerated } from '../../../machinery/api/tolerations.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 
-/** Taints that the Pods of every DaemonSet tolerate, since they often look
- *  after the node. */
+/** Tolerations added to every DaemonSet Pod, because such Pods often manage the
+ *  node itself. */
 const TOLERATIONS: readonly v1.Toleration[] = [
   toleration('not-ready', 'NoExecute'),
   toleration('unreachable', 'NoExecute'),
@@ -24,9 +25,9 @@ function toleration(name: string, effect: v1.TaintEffect): v1.Toleration {
 }
 
 export interface Place {
-  /** Whether a new Pod belongs there. */
+  /** Whether a new Pod should be created on the node. */
   readonly mayCome: boolean;
-  /** Whether one that is there may go on. */
+  /** Whether a Pod that is already on the node may keep running. */
   readonly mayStay: boolean;
 }
 
@@ -55,7 +56,8 @@ function tolerationsOf(spec: v1.PodSpec): readonly v1.Toleration[] {
   return [...spec.tolerations ?? [], ...own];
 }
 
-/** The scheduler binds it, and can do so nowhere else. */
+/** Pins a Pod to a node with node affinity, so that the scheduler can bind it
+ *  only there. */
 export function forNode(pod: New<v1.Pod>, name: string): New<v1.Pod> {
   const { spec } = pod;
   return {

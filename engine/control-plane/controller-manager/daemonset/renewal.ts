@@ -1,5 +1,5 @@
-// Plans how a DaemonSet renews its Pods: within which bounds, which go, and
-// where one comes beside the old one.
+// Plans a step of a DaemonSet's rolling update: which old Pods to delete, and
+// where to start a new Pod alongside the old one.
 // Upstream: rollingUpdate of pkg/controller/daemon/update.go. Same.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
@@ -8,13 +8,15 @@ import { isTerminating } from '../../../machinery/api/pods.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import { POD_HASH } from '../revisions.ts';
 
-/** Numbers of nodes that may have one Pod more, or none that is available. */
+/** How many nodes may run an extra Pod, and how many may lack an available
+ *  Pod. */
 export interface Bounds {
   readonly maxSurge: number;
   readonly maxUnavailable: number;
 }
 
-/** `count` is the number of nodes that should have a Pod. */
+/** Resolves maxSurge and maxUnavailable to node counts. `count` is the number
+ *  of nodes that should run a Pod. */
 export function boundsOf({ spec }: appsv1.DaemonSet, count: number): Bounds {
   const { maxSurge = 0, maxUnavailable = 1 }
     = spec.updateStrategy?.rollingUpdate ?? {};
@@ -33,7 +35,7 @@ export function allowsSurge(set: appsv1.DaemonSet): boolean {
   return type === 'RollingUpdate' && boundsOf(set, 1).maxSurge > 0;
 }
 
-/** Node with the Pods that a DaemonSet has there. */
+/** A node and the DaemonSet's Pods on it. */
 export interface Place {
   readonly node: string;
   /** True if the DaemonSet wants a Pod on the node. */
@@ -41,23 +43,23 @@ export interface Place {
   readonly pods: readonly v1.Pod[];
 }
 
-/** Tells whether a Pod has been ready for long enough. */
+/** A predicate on a Pod, such as whether it is available. */
 type Test = (pod: v1.Pod) => boolean;
 
 export interface Plan {
   readonly leaving: readonly v1.Pod[];
-  /** Nodes on which a Pod is to come beside the old one. */
+  /** The nodes on which to start a new Pod alongside the old one. */
   readonly coming: readonly string[];
 }
 
-/** Pods of a node: `fresh` has the newest template, `old` an earlier one. Nodes
- *  with two of a kind have no Pair. */
+/** A node's Pods: `fresh` has the current template and `old` an earlier one. A
+ *  node with more than one of either has no Pair. */
 interface Pair {
   readonly fresh: v1.Pod | undefined;
   readonly old: v1.Pod | undefined;
 }
 
-/** Makes the test for Pods of the newest template. */
+/** Returns a predicate that matches Pods with the given template hash. */
 function freshBy(hash: string): Test {
   return ({ metadata: { labels } }) => labels?.[POD_HASH] === hash;
 }
@@ -82,8 +84,8 @@ export function renewalPlan(
 }
 
 // #region renew
-/** Old Pods go as long as few enough nodes are without one that is available.
- *  What does not work goes first. */
+/** Deletes old Pods while fewer than `most` nodes lack an available Pod.
+ *  Unavailable old Pods are deleted first. */
 function insteadOfOld(
   most: number,
   places: readonly Place[],
@@ -107,8 +109,9 @@ function insteadOfOld(
 }
 // #endregion renew
 
-/** Lets an old Pod go once the new one beside it is available. Pods that do not
- *  work get their successor at once, whatever the bound is. */
+/** Plans a surge update: an old Pod is deleted once its replacement is
+ *  available. Unavailable Pods get a replacement immediately, regardless of
+ *  maxSurge. */
 function besideOld(
   most: number,
   places: readonly Place[],
@@ -143,8 +146,8 @@ function besideOld(
   };
 }
 
-/** Running Pods of a node that are too many, `running` having the oldest first.
- *  With a surge the old and the new one stay while only the old one works. */
+/** Returns a node's surplus Pods. `running` is sorted oldest first. With surge,
+ *  an old and a new Pod both stay while only the old one works. */
 export function excessOf(
   running: readonly v1.Pod[],
   hash: string,

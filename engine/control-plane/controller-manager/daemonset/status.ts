@@ -1,4 +1,4 @@
-// What a DaemonSet says of its Pods.
+// Computes a DaemonSet's status.
 // Upstream: updateDaemonSetStatus of pkg/controller/daemon. Same.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
@@ -6,13 +6,13 @@ import { isPodReady } from '../../../machinery/api/conditions.ts';
 import { defined } from '../../../machinery/api/defined.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 
-/** A node as the set sees it. */
+/** The state of a DaemonSet on one node. */
 export interface Seen {
   readonly isWanted: boolean;
-  /** The oldest that is there. */
+  /** The DaemonSet's oldest Pod on the node, if any. */
   readonly pod: v1.Pod | undefined;
   readonly isAvailable: boolean;
-  /** Whether it is of today's template. */
+  /** Whether that Pod has the current template. */
   readonly isFresh: boolean;
 }
 

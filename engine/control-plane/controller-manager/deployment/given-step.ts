@@ -1,19 +1,20 @@
-// Rolling updates whose steps somebody else decides, as exercises do.
-// Upstream: nothing.
+// Adapts a custom rolling update step, such as a learner's exercise solution,
+// to the Deployment controller.
+// Upstream: no equivalent.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import type { RollingStep, SetNow } from './rolling.ts';
 
-/** Says which size each set shall have. */
+/** Returns the desired replica count of the new ReplicaSet and of each old
+ *  one. */
 export type GivenStep = (
   deployment: appsv1.Deployment, newSet: SetNow, oldSets: readonly SetNow[],
 ) => { readonly newSet: number; readonly oldSets: readonly number[] };
 
-/**
- * Asks `step` about Pods that will stay. The status of a set follows its size
- * by some milliseconds, and until then counts Pods that are on their way out. A
- * new set begins without Pods, as old ones may have to go first.
- */
+/** Wraps `step` so that it sees only Pods that will stay. A ReplicaSet's status
+ *  lags its spec by a few milliseconds, and still counts Pods that are being
+ *  removed. A new ReplicaSet starts at 0, because old Pods may have to be
+ *  removed first. */
 export function givenStep(step: GivenStep): RollingStep {
   const staying = ({ replicas, available }: SetNow): SetNow =>
     ({ replicas, available: Math.min(replicas, available) });

@@ -1,28 +1,30 @@
-// One step of a rolling update: how many Pods each set shall have now.
+// Computes one step of a rolling update: the replica count that each ReplicaSet
+// should have now.
 // Upstream: pkg/controller/deployment/rolling.go. Same.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { boundsOf } from './sets.ts';
 
-/** Numbers of a ReplicaSet in the middle of an update. */
+/** The replica counts of a ReplicaSet during an update. */
 export interface SetNow {
-  /** Pods that it is to have. */
+  /** The desired number of Pods (spec.replicas). */
   readonly replicas: number;
-  /** Pods that can serve, as its status counts them. */
+  /** The number of available Pods (status.availableReplicas). */
   readonly available: number;
 }
 
-/** Sizes of the old sets, the oldest first. */
+/** The replica counts of the old ReplicaSets, oldest first. */
 type Sizes = readonly number[];
 
 export interface Sized {
   readonly newSet: number;
-  /** Several answers are written one after the other. */
+  /** Successive replica counts for the old ReplicaSets, written one after the
+   *  other. */
   readonly oldSets: readonly Sizes[];
 }
 
-/** Decides a step. Without a new set it says how many Pods that shall have from
- *  the beginning. Old sets stand in the order of their age. */
+/** Decides one step. If the new ReplicaSet does not exist yet, returns its
+ *  initial size. `oldSets` is sorted oldest first. */
 export type RollingStep = (
   deployment: appsv1.Deployment,
   newSet: SetNow | undefined,
@@ -31,9 +33,10 @@ export type RollingStep = (
 
 const NONE: SetNow = { replicas: 0, available: 0 };
 
-/** Scales up or down, never past the bounds. Of the old sets first those Pods
- *  go that are not available, as they serve nobody, and then those that may be
- *  missing. So a set with Pods of both kinds is written twice. */
+/** Scales up or down within maxSurge and maxUnavailable. Old ReplicaSets first
+ *  lose their unavailable Pods, which costs no capacity, and then the available
+ *  Pods that can be spared. A ReplicaSet with both is therefore updated
+ *  twice. */
 export const rollingStep: RollingStep = (
   deployment, newSet = NONE, oldSets,
 ) => {
@@ -57,8 +60,8 @@ function sum(numbers: readonly number[]): number {
   return numbers.reduce((all, each) => all + each, 0);
 }
 
-/** Takes `count` replicas from the sets, the oldest first, and of each no more
- *  than `most` says. */
+/** Removes `count` replicas, starting with the oldest ReplicaSet and taking at
+ *  most `most(i)` from each. */
 function shrunk(
   sizes: Sizes, count: number, most: (index: number) => number,
 ): Sizes {

@@ -1,7 +1,8 @@
-// PodDisruptionBudgets: counts which of their Pods are healthy, and says how
-// many may be evicted now. Upstream: pkg/controller/disruption/disruption.go.
-// Same writes and Events; different: Pods are watched once there is a budget,
-// and stale conditions of Pods that were not deleted are left to their authors.
+// The disruption controller: counts the healthy Pods of each
+// PodDisruptionBudget and computes how many may be evicted.
+// Upstream: pkg/controller/disruption/disruption.go. Same writes and Events.
+// Here, Pods are watched only once a PDB exists, and stale disruption
+// conditions on Pods that were not deleted are not cleaned up.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isPodReady, setCondition } from '../../../machinery/api/conditions.ts';
@@ -21,7 +22,8 @@ import type { Informer } from '../../../machinery/cache/informer.ts';
 import { goSelector } from '../go-selector.ts';
 import { PodScales } from './pod-scales.ts';
 
-/** An evicted Pod whose deletion nobody has seen by then is counted again. */
+/** An evicted Pod that has not been seen terminating after this long counts as
+ *  healthy again. */
 const DELETION_MS = 120_000;
 
 const UNMANAGED = 'As a result, the status of the PDB cannot be calculated '
@@ -42,7 +44,7 @@ class DisruptionController {
   readonly #ctx: ComponentContext;
   readonly #queue;
   readonly #budgets: Informer<PodDisruptionBudget>;
-  /** Undefined until there is a budget. */
+  /** Created when the first PodDisruptionBudget appears. */
   #scales: PodScales | undefined;
 
   constructor(ctx: ComponentContext) {
@@ -98,7 +100,8 @@ class DisruptionController {
     return { requeueAfterMs: Math.min(...times) + DELETION_MS - now };
   }
 
-  /** Evicted Pods that are still to be marked as ending. */
+  /** Returns the entries of status.disruptedPods whose Pods are not terminating
+   *  yet, without those that have timed out. */
   #disrupted(
     { metadata: { namespace }, status }: PodDisruptionBudget,
     pods: readonly v1.Pod[],
@@ -112,7 +115,7 @@ class DisruptionController {
       if (parseTime(since) + DELETION_MS > now) left[name] = since;
       else {
         this.#ctx.client.events.event(pod, 'Warning', 'NotDeleted',
-          // Upstream says the namespace in the place of the name, too.
+          // Upstream also prints the namespace where the PDB's name belongs.
           `Pod was expected by PDB ${namespace}/${namespace} to be deleted but `
           + 'it wasn\'t');
       }
@@ -182,13 +185,14 @@ class DisruptionController {
     try {
       yield* client.updateStatus({ ...budget, status });
     } catch (error) {
-      // The change that was faster wakes this key again.
+      // On a conflict, the competing update requeues this key anyway.
       if (!isConflict(error)) throw error;
     }
   }
 }
 
-/** Makes the status of a budget whose Pods cannot be counted. None may go. */
+/** Builds the status for a PDB whose expected Pod count is unknown. It allows
+ *  no disruptions. */
 function failed(
   { status }: PodDisruptionBudget,
   message: string,
@@ -204,12 +208,13 @@ function failed(
   };
 }
 
-/** A budget without a selector is about no Pod. */
+/** Whether the PDB selects the Pod. A PDB without a selector selects no
+ *  Pods. */
 function isAbout({ spec }: PodDisruptionBudget, pod: v1.Pod): boolean {
   return spec.selector !== undefined && matches(spec.selector, pod);
 }
 
-/** '50%' of so many, rounded up. */
+/** Resolves a count, or a percentage of `of` such as '50%', rounding up. */
 function share(value: number | string, of: number): number {
   if (typeof value === 'number') return value;
   return Math.ceil(Number(value.slice(0, -1)) * of / 100);

@@ -1,7 +1,8 @@
-// How many Pods there should be, by the controllers of those that are there.
+// Computes the expected number of Pods for a PDB from the replica counts of the
+// Pods' controllers.
 // Upstream: the podControllerFinders of pkg/controller/disruption. Same for the
-// kinds that have `spec.replicas`; different: no other controller is asked for
-// its scale, whatever a custom resource's definition says.
+// kinds that have `spec.replicas`. Other controllers are not queried, even if
+// their CRD has a scale subresource.
 
 import type { Process } from '../../../kernel/process.ts';
 import { all } from '../../../kernel/call.ts';
@@ -27,10 +28,11 @@ type Scaled = ApiObject & { readonly spec: { readonly replicas?: number } };
 
 export class PodScales {
   readonly pods: Informer<v1.Pod>;
-  /** Objects that may decide how many Pods there are, by their kind. */
+  /** An informer for each workload kind that has a replica count, keyed by
+   *  kind. */
   readonly #deciders: ReadonlyMap<string, Informer<Scaled>>;
 
-  /** `wake` is told of each Pod that has changed. */
+  /** `wake` is called with each Pod that is added, updated or deleted. */
   constructor(ctx: ComponentContext, wake: (pod: v1.Pod) => void) {
     this.#deciders = new Map(WORKLOADS
       .filter(({ workload }) => workload.isScaled)
@@ -47,7 +49,8 @@ export class PodScales {
       .map(({ synced }) => synced));
   }
 
-  /** Counts the Pods that there should be, or says why nobody can. */
+  /** Sums the replica counts of the Pods' controllers, or returns an error
+   *  message if one is unknown. */
   of(list: readonly v1.Pod[]): Expected | string {
     const scales = new Map<string, number>();
     const unmanaged: v1.Pod[] = [];
@@ -65,8 +68,8 @@ export class PodScales {
     return { expected, unmanaged };
   }
 
-  /** Gives the uid of who decides how many Pods there are, and that number. A
-   *  Deployment decides for its ReplicaSets. */
+  /** Returns the UID and replica count of the workload that scales a Pod. For a
+   *  Deployment's ReplicaSet, that is the Deployment. */
   #scaleOf(
     pod: v1.Pod, controller: OwnerReference,
   ): [string, number] | undefined {

@@ -1,6 +1,7 @@
-// Hints: they tell kube-proxy for which zone or node an endpoint is meant.
-// Upstream: staging/src/k8s.io/endpointslice/trafficdist. Same; the older
-// annotation service.kubernetes.io/topology-mode makes no hints here.
+// EndpointSlice hints, which tell kube-proxy which zone or node an endpoint
+// should serve.
+// Upstream: staging/src/k8s.io/endpointslice/trafficdist. Same, but the older
+// service.kubernetes.io/topology-mode annotation produces no hints here.
 
 import { defined } from '../../../machinery/api/defined.ts';
 import type * as discoveryv1 from '../../../machinery/api/discoveryv1.ts';

@@ -1,4 +1,4 @@
-// Computes how long a Job waits after failures before it makes the next Pod.
+// Computes how long a Job waits after failures before it creates the next Pod.
 // Upstream: pkg/controller/job/backoff_utils.go. Same.
 
 import type { Millis } from '../../../kernel/time.ts';
@@ -10,14 +10,14 @@ import { doubled } from '../../../machinery/base/backoff.ts';
 const BACKOFF_FIRST_MS: Millis = 10_000;
 const BACKOFF_MAX_MS: Millis = 600_000;
 
-/** Failures in a row, and when the last one was. */
+/** The number of consecutive failures, and the time of the last one. */
 export interface Backoff {
   readonly failures: number;
   readonly since: Millis;
 }
 
-/** Counts on from `before` with the Pods that have ended since. A success
- *  clears what failed before it. */
+/** Updates the backoff with the Pods that have finished since `before`. A
+ *  success resets all earlier failures. */
 export function backoffAfter(
   before: Backoff | undefined,
   newlySucceeded: readonly v1.Pod[],
@@ -32,12 +32,13 @@ export function backoffAfter(
   };
 }
 
-/** Finds the time at which a Pod ended, as far as its status tells. */
+/** Returns the time at which a Pod finished, as far as its status shows. */
 export function endOf(pod: v1.Pod): Millis {
   const { metadata, status: { containerStatuses = [] } } = pod;
   const ends = containerStatuses.map(({ state }) =>
     state?.terminated?.finishedAt);
-  // Containers that still run are sorted behind all times.
+  // Undefined sorts last, so `last` is undefined if any container is still
+  // running.
   const [last] = ends.toSorted().reverse();
   if (last !== undefined) return parseTime(last);
   const ready = conditionOf(pod, 'Ready');
@@ -51,7 +52,7 @@ export function endOf(pod: v1.Pod): Millis {
     : parseTime(deletionTimestamp) - deletionGracePeriodSeconds * 1_000;
 }
 
-/** Gives the time that is left until the Job may make its next Pod. */
+/** Returns the remaining delay before the Job may create its next Pod. */
 export function waitAfter(backoff: Backoff | undefined, now: Millis): Millis {
   if (backoff === undefined) return 0;
   const pause = doubled(

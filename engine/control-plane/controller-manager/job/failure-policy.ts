@@ -1,14 +1,14 @@
-// Finds what a Job's podFailurePolicy says of a Pod that has failed.
+// Matches a failed Pod against its Job's podFailurePolicy.
 // Upstream: pkg/controller/job/pod_failure_policy.go. Same.
 
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 
-/** Action of the first rule that fits a Pod, and the reason. */
+/** The first podFailurePolicy rule that matches a Pod. */
 export interface FailureMatch {
-  /** 'Ignore', 'Count', 'FailIndex' or 'FailJob'. */
+  /** The rule's action: 'Ignore', 'Count', 'FailIndex' or 'FailJob'. */
   readonly action: string;
-  /** Says which rule fits, and why. */
+  /** A message that says which rule matched and why. */
   readonly message: string;
 }
 
@@ -26,7 +26,8 @@ export function failureMatch(
   return undefined;
 }
 
-/** Says why the rule fits the Pod; undefined if it does not. */
+/** Returns a message that says why the rule matches the Pod, or undefined if it
+ *  does not. */
 function reasonFor(
   { onExitCodes, onPodConditions = [] }: batchv1.PodFailurePolicyRule,
   { metadata, status }: v1.Pod,

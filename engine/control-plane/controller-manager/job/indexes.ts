@@ -1,16 +1,19 @@
-// Indexes of an indexed Job's Pods, and lists of them as text: '0-2,5'.
-// Upstream: pkg/controller/job/indexed_job_utils.go. Same texts.
+// Completion indexes of an indexed Job, and their string format, such as
+// '0-2,5'.
+// Upstream: pkg/controller/job/indexed_job_utils.go. Same format.
 
 import type * as v1 from '../../../machinery/api/v1.ts';
 
 export const INDEX = 'batch.kubernetes.io/job-completion-index';
 
-/** Reads the index in a Pod's annotations; NaN if it has none. */
+/** Returns the completion index from a Pod's annotations, or NaN if it has
+ *  none. */
 export function indexOf({ metadata: { annotations } }: v1.Pod): number {
   return Number(annotations?.[INDEX]);
 }
 
-/** Reads a list of indexes; those from `completions` on are left out. */
+/** Parses an index list such as '0-2,5', dropping indexes at or above
+ *  `completions`. */
 export function indexesIn(text = '', completions = Infinity): Set<number> {
   const indexes = new Set<number>();
   for (const part of text.split(',').filter((each) => each !== '')) {
@@ -21,7 +24,7 @@ export function indexesIn(text = '', completions = Infinity): Set<number> {
   return indexes;
 }
 
-/** Writes a list of indexes. Only three or more in a row become a range. */
+/** Formats an index list. Only runs of three or more indexes become a range. */
 export function indexesText(indexes: ReadonlySet<number>): string {
   const parts: string[] = [];
   const sorted = [...indexes].sort((a, b) => a - b);

@@ -1,6 +1,7 @@
-// Jobs: makes Pods until enough have come to a good end, and counts each once.
-// Upstream: pkg/controller/job/job_controller.go. Same writes and Events;
-// different: Pods are watched once there is a Job, and none are taken in.
+// The Job controller: creates Pods until enough have succeeded, and counts each
+// Pod exactly once.
+// Upstream: pkg/controller/job/job_controller.go. Same writes and Events. Here,
+// Pods are watched only once a Job exists, and none are adopted.
 
 import type { Call } from '../../../kernel/call.ts';
 import { all } from '../../../kernel/call.ts';
@@ -39,13 +40,12 @@ import type { Verdict } from './verdict.ts';
 
 const WORKERS = 5;
 const BURST = 500;
-/** The controller looks at a Job at most once in this time, so that changes of
- *  many Pods are counted together. */
+/** Delay before a sync, so that many Pod changes are handled in one batch. */
 const BATCH_MS: Millis = 1_000;
-/** Value of `spec.managedBy` for Jobs that this controller looks after. */
+/** The `spec.managedBy` value of Jobs that this controller manages. */
 const OURS = 'kubernetes.io/job-controller';
 
-/** Pods that one pass has made and deleted. */
+/** The Pods that one sync created and deleted. */
 interface Change {
   readonly created: number;
   readonly deleted: readonly v1.Pod[];
@@ -113,7 +113,7 @@ class JobController {
     if (!this.#writes.areSeen(key)) return;
     const job = this.#jobs.get(key);
     if (job === undefined || outcomeOf(job) !== undefined) {
-      // The Job is gone, and nothing counts its Pods any more.
+      // The Job is deleted or finished, so its Pods need no more tracking.
       this.#expectations.forget(key);
       this.#backoffs.delete(key);
       yield* this.#release(key, this.#pods!.underKey(key).filter(isTracked));
@@ -128,7 +128,7 @@ class JobController {
     if (backoff === undefined) this.#backoffs.delete(key);
     else this.#backoffs.set(key, backoff);
     const areMet = this.#expectations.areMet(key);
-    // Jobs are judged only once the informer has seen all Pods made for them.
+    // Decide the outcome only once the informer has seen all created Pods.
     const verdict = areMet
       ? verdictOn(job, pods, tally, this.#now) : undefined;
     const isScaled = areMet && !isTerminating(job);
@@ -142,7 +142,7 @@ class JobController {
     return parseTime(this.#ctx.clock.date());
   }
 
-  /** When to look at the Job again if none of its objects changes. */
+  /** Returns when to sync the Job again even if nothing changes. */
   #next(
     job: batchv1.Job,
     tally: Tally,
@@ -161,7 +161,7 @@ class JobController {
     return due.length === 0 ? undefined : { requeueAfterMs: Math.min(...due) };
   }
 
-  /** Lists the waits of Pods that are to be made after a failure. */
+  /** Returns the remaining backoff delays for replacing failed Pods. */
   #waits(job: batchv1.Job, tally: Tally): Millis[] {
     if (job.spec.backoffLimitPerIndex === undefined) {
       return [waitAfter(this.#backoffs.get(keyOf(job)), this.#now)];
@@ -172,7 +172,7 @@ class JobController {
 
   // ---- Pods ----
 
-  /** Makes or deletes Pods until as many are active as should be. */
+  /** Creates or deletes Pods until the right number are active. */
   *#scale(
     job: batchv1.Job,
     tally: Tally,
@@ -184,7 +184,7 @@ class JobController {
     }
     const surplus = surplusOf(job, tally).slice(0, BURST);
     if (surplus.length > 0) {
-      // Pods that the Job itself ends have not failed: nobody counts them.
+      // Pods that the controller deletes must not count as failures.
       yield* this.#release(keyOf(job), surplus.filter(isTracked));
       yield* this.#control.delete(job, surplus);
       return { created: 0, deleted: surplus };
@@ -194,7 +194,7 @@ class JobController {
       : { created: yield* this.#create(job, tally, missing), deleted: [] };
   }
 
-  /** Makes up to `missing` Pods and returns how many. */
+  /** Creates up to `missing` Pods and returns how many it created. */
   *#create(job: batchv1.Job, tally: Tally, missing: number): Process<number> {
     const hasOwnWaits = job.spec.backoffLimitPerIndex !== undefined;
     if (!hasOwnWaits && this.#waits(job, tally)[0]! > 0) return 0;
@@ -210,7 +210,7 @@ class JobController {
     return indexes.length;
   }
 
-  /** Their end is counted, or matters to nobody. */
+  /** Removes the tracking finalizer, so that the Pods can be deleted. */
   *#release(job: Key, pods: readonly v1.Pod[]): Process {
     const { client } = this.#ctx;
     yield* all(pods.map((pod) => {
@@ -230,8 +230,8 @@ class JobController {
   // ---- the status ----
 
   // #region settle
-  /** First it is written which Pods have ended, then these are let go, and then
-   *  they are counted: so none is counted twice, or never. */
+  /** Records finished Pods in the status, removes their finalizers, and only
+   *  then counts them. This order counts each Pod exactly once. */
   *#settle(
     job: batchv1.Job,
     tally: Tally,
@@ -281,8 +281,8 @@ class JobController {
       : { startTime: status.startTime ?? this.#ctx.clock.date() };
   }
 
-  /** Status fields that change when a Job is suspended or resumed. The start
-   *  time, from which its deadline counts, is set anew when it goes on. */
+  /** Returns the status changes for suspending or resuming a Job. Resuming
+   *  resets startTime, from which activeDeadlineSeconds is measured. */
   #suspension(job: batchv1.Job): Partial<batchv1.JobStatus> {
     const { suspend = false } = job.spec;
     const was = conditionOf(job, 'Suspended')?.status === 'True';
@@ -314,7 +314,7 @@ class JobController {
     });
   }
 
-  /** The Job as it is then. */
+  /** Writes the status if it changed, and returns the resulting Job. */
   *#write(job: batchv1.Job, status: batchv1.JobStatus): Process<batchv1.Job> {
     const next = defined(status) as batchv1.JobStatus;
     if (isEqual(next, job.status)) return job;
@@ -325,8 +325,8 @@ class JobController {
   }
 }
 
-/** Pods whose end is written down in this pass, to be let go then. Once the Job
- *  has ended, these are all. */
+/** Returns the Pods that this sync records as finished and then releases. Once
+ *  the Job has an outcome or is being deleted, that is all of them. */
 function endedIn(
   job: batchv1.Job,
   { tracked, retried }: Tally,
@@ -338,8 +338,8 @@ function endedIn(
     || (hasFailed(job, pod) && !kept.has(pod)));
 }
 
-/** Finds the Pods that count as failed among those that have ended. Pods that
- *  still ran when the Job failed do, too. */
+/** Returns the Pods in `ended` that count as failed. That includes Pods that
+ *  were still running when the Job failed. */
 function failedAmong(
   job: batchv1.Job,
   ended: readonly v1.Pod[],
@@ -365,7 +365,7 @@ function progress(
     active: active.length + created - deleted.length || undefined,
     ready: active.filter((pod) => isPodReady(pod) && !gone.has(pod)).length,
     terminating: terminating.length + deleted.length,
-    // Pods that an earlier pass let go and could not count any more count now.
+    // Includes Pods that an earlier sync released but did not get to count.
     succeeded: tally.succeeded
       - (isIndexed(job) ? 0 : tally.newlySucceeded.length) || undefined,
     failed: tally.failedBefore || undefined,

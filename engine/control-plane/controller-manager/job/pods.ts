@@ -1,5 +1,5 @@
-// Finds the Pods that a Job lacks and those that are too many, and writes the
-// manifests of new ones.
+// Determines which Pods a Job is missing and which are surplus, and builds the
+// manifests of new Pods.
 // Upstream: manageJob of pkg/controller/job/job_controller.go, and
 // indexed_job_utils.go. Same.
 
@@ -17,7 +17,8 @@ import {
 import type { Tally } from './tally.ts';
 
 const INDEX_VARIABLE = 'JOB_COMPLETION_INDEX';
-/** Length that leaves room for five generated characters in a name of 63. */
+/** The longest generateName that leaves room for 5 random characters in a
+ *  63-character name. */
 const PREFIX_MAX = 58;
 
 /** Counts the Pods that should be active now. */
@@ -27,20 +28,20 @@ export function wantedActive(
 ): number {
   if (suspend === true) return 0;
   if (completions === undefined) {
-    // Jobs without `completions` get no Pod more after the first success.
+    // A Job without `completions` creates no more Pods after its first success.
     return succeeded > 0 ? active.length : parallelism;
   }
   return Math.max(0, Math.min(parallelism, completions - succeeded));
 }
 
-/** Counts the Pods that the Job lacks; 0 or less if it lacks none. */
+/** Returns how many Pods the Job is missing, or 0 or less if none. */
 export function missingCount(job: batchv1.Job, tally: Tally): number {
   const leaving = waitsForEnd(job) ? tally.terminating.length : 0;
   return wantedActive(job.spec, tally) - leaving - tally.active.length;
 }
 
-/** Active Pods that are to go: those of an index that is wrong or has another
- *  Pod, and then as many as are too many. */
+/** Returns the active Pods to delete: first those with an invalid or duplicate
+ *  index, then any others above the desired count. */
 export function surplusOf(job: batchv1.Job, tally: Tally): readonly v1.Pod[] {
   const { active } = tally;
   const sorted = leastUsefulFirst(active);
@@ -51,7 +52,8 @@ export function surplusOf(job: batchv1.Job, tally: Tally): readonly v1.Pod[] {
   return [...needless, ...others.slice(0, count - needless.length)];
 }
 
-/** `sorted` has the Pods that go first in front. */
+/** Returns the Pods whose index is out of range or duplicated. `sorted` lists
+ *  the least useful Pods first. */
 function needlessIn(
   { spec: { completions = 0 } }: batchv1.Job,
   sorted: readonly v1.Pod[],
@@ -80,8 +82,8 @@ export function missingIndexes(
   return missing;
 }
 
-/** Gives the time that an index still has to wait after its last failure, if it
- *  has a limit of its own. */
+/** Returns the remaining backoff of one index, for a Job with
+ *  backoffLimitPerIndex. */
 export function waitOfIndex(
   { retried }: Tally,
   index: number,
@@ -92,7 +94,7 @@ export function waitOfIndex(
     { failures: failuresBefore(last) + 1, since: endOf(last) }, now);
 }
 
-/** Makes a Pod of the Job's template, without an index. */
+/** Builds a Pod from the Job's template, without a completion index. */
 export function plainPod(job: batchv1.Job): New<v1.Pod> {
   const { template } = job.spec;
   const { metadata } = template;
@@ -103,7 +105,8 @@ export function plainPod(job: batchv1.Job): New<v1.Pod> {
   });
 }
 
-/** Writes the index into the Pod's names, metadata and environment. */
+/** Adds the completion index to a Pod's name, hostname, labels, annotations and
+ *  environment. */
 export function podWithIndex(
   job: batchv1.Job,
   pod: New<v1.Pod>,

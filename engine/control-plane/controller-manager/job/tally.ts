@@ -1,4 +1,4 @@
-// Counts what has become of a Job's Pods.
+// Classifies and counts a Job's Pods for one sync.
 // Upstream: pkg/controller/job/{job_controller,indexed_job_utils}.go. Same.
 
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';
@@ -9,31 +9,33 @@ import { endOf } from './backoff.ts';
 import { failureMatch } from './failure-policy.ts';
 import { indexesIn, indexOf } from './indexes.ts';
 
-/** Keeps a Pod until its end is counted. */
+/** The finalizer that keeps a Pod until the Job has counted its outcome. */
 export const TRACKING = 'batch.kubernetes.io/job-tracking';
-/** Annotation with the number of Pods of an index that had failed before. */
+/** The annotation that counts earlier failures of a Pod's index. */
 export const FAILURES = 'batch.kubernetes.io/job-index-failure-count';
-/** Annotation with the number of failures that the Job's policy ignores. */
+/** The annotation that counts earlier failures of the index that
+ *  podFailurePolicy ignored. */
 export const IGNORED = 'batch.kubernetes.io/job-index-ignored-failure-count';
 
 export interface Tally {
-  /** Pods that an earlier pass has not let go, whatever became of them. */
+  /** Pods that still have the tracking finalizer, in any phase. */
   readonly tracked: readonly v1.Pod[];
   readonly active: readonly v1.Pod[];
-  /** Being deleted, and not over yet. */
+  /** Pods that are being deleted but have not finished. */
   readonly terminating: readonly v1.Pod[];
-  /** Pods whose end nobody has counted. */
+  /** Succeeded Pods that have not been counted yet. */
   readonly newlySucceeded: readonly v1.Pod[];
   readonly newlyFailed: readonly v1.Pod[];
   readonly succeeded: number;
-  /** Failed Pods that earlier passes have counted. */
+  /** The number of failed Pods that earlier syncs counted. */
   readonly failedBefore: number;
-  /** Of an indexed Job: the indexes whose Pods have succeeded. */
+  /** For an indexed Job, the indexes that have succeeded. */
   readonly indexes: ReadonlySet<number>;
-  /** Indexes that are given up; undefined if the Job has no limit for each. */
+  /** The indexes that have failed for good. Undefined without
+   *  backoffLimitPerIndex. */
   readonly failedIndexes: ReadonlySet<number> | undefined;
-  /** Last failed Pod of each index that is to be tried again. It stays until
-   *  the next one is there, because it knows the number of failures. */
+  /** The last failed Pod of each index that will be retried. It is kept until
+   *  its replacement exists, because its annotations hold the failure count. */
   readonly retried: ReadonlyMap<number, v1.Pod>;
 }
 
@@ -74,13 +76,13 @@ export function isTracked({ metadata: { finalizers = [] } }: v1.Pod): boolean {
   return finalizers.includes(TRACKING);
 }
 
-/** Tells whether the Job makes a new Pod only once the old one has ended. */
+/** Whether the Job replaces a Pod only after it has fully terminated. */
 export function waitsForEnd({ spec }: batchv1.Job): boolean {
   return spec.podReplacementPolicy === 'Failed';
 }
 
-/** Tells whether a Pod counts as failed. One that somebody deletes does at
- *  once, unless the Job waits for its end. */
+/** Whether a Pod counts as failed. A deleted Pod does so immediately, unless
+ *  podReplacementPolicy is Failed. */
 export function hasFailed(job: batchv1.Job, pod: v1.Pod): boolean {
   const { phase } = pod.status;
   return phase === 'Failed'
@@ -128,12 +130,14 @@ function retriedOf(
   return retried;
 }
 
-/** Counts the Pods of its index that had failed before, in whatever way. */
+/** Returns how many earlier Pods with this Pod's index failed, including
+ *  ignored failures. */
 export function failuresBefore(pod: v1.Pod): number {
   return numberIn(pod, FAILURES) + numberIn(pod, IGNORED);
 }
 
-/** Annotations that tell a new Pod how many of its index have failed. */
+/** Returns the annotations that record on a new Pod how often its index has
+ *  failed. */
 export function failureCounts(
   job: batchv1.Job,
   replaced: v1.Pod | undefined,

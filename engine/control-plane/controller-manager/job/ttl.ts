@@ -1,4 +1,5 @@
-// Deletes Jobs that say how long they want to be remembered.
+// The TTL-after-finished controller: deletes finished Jobs after their
+// ttlSecondsAfterFinished.
 // Upstream: pkg/controller/ttlafterfinished. Same.
 
 import { conditionOf } from '../../../machinery/api/conditions.ts';

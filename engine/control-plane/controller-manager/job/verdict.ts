@@ -1,4 +1,4 @@
-// Decides whether a Job has ended, and why.
+// Decides whether a Job has completed or failed, and why.
 // Upstream: pkg/controller/job/{job_controller,success_policy}.go. Same rules,
 // reasons and order.
 
@@ -18,19 +18,20 @@ export interface Verdict {
   readonly message: string;
 }
 
-/** 'Complete' or 'Failed'; undefined while the Job goes on. */
+/** Returns 'Complete' or 'Failed', or undefined if the Job has not finished. */
 export function outcomeOf(job: batchv1.Job): Verdict['type'] | undefined {
   return (['Complete', 'Failed'] as const).find((type) =>
     conditionOf(job, type)?.status === 'True');
 }
 
-/** Conditions that announce each end while Pods still run. */
+/** The interim condition that announces each outcome while Pods are still
+ *  running. */
 export const INTERIM = {
   Complete: 'SuccessCriteriaMet', Failed: 'FailureTarget',
 } as const satisfies Record<Verdict['type'], string>;
 
-/** Decides whether a Job has ended, and why. Returns undefined while it goes
- *  on. `now` is the wall clock. */
+/** Returns the Job's outcome and its reason, or undefined if it should keep
+ *  running. `now` is wall-clock time. */
 export function verdictOn(
   job: batchv1.Job,
   pods: readonly v1.Pod[],
@@ -69,8 +70,8 @@ function byFailure(
       'Job has reached the specified backoff limit') : undefined;
 }
 
-/** Tells whether restarts of containers have reached the limit. They count
- *  under restartPolicy OnFailure, since no new Pods are made there. */
+/** Whether container restarts have reached backoffLimit. They count under
+ *  restartPolicy OnFailure, because failures create no new Pods there. */
 function hasRestartedTooOften(
   { spec: { template, backoffLimit = 6 } }: batchv1.Job,
   active: readonly v1.Pod[],
@@ -126,8 +127,8 @@ function bySuccess(job: batchv1.Job, tally: Tally): Verdict | undefined {
   } : undefined;
 }
 
-/** Tells whether enough of the indexes that a rule names have succeeded: all of
- *  them or, if it has a count, so many. */
+/** Whether a success policy rule is met: all of its indexes have succeeded or,
+ *  if it has succeededCount, at least that many. */
 function isMet(
   { succeededIndexes, succeededCount }: batchv1.SuccessPolicyRule,
   succeeded: ReadonlySet<number>,

@@ -1,6 +1,7 @@
-// Equal parts of a range of addresses, and which node has which.
-// Upstream: pkg/controller/nodeipam/ipam/cidrset. Same order: it goes on behind
-// the part that it gave last. Different: it knows each part's owner.
+// Splits the cluster CIDR into equal subnets and tracks which node owns each.
+// Upstream: pkg/controller/nodeipam/ipam/cidrset. As upstream, allocation
+// continues after the last subnet handed out. This version also records each
+// subnet's owner.
 
 import { addressAt, addressRange, isRange }
   from '../../../machinery/packets/address-range.ts';
@@ -9,9 +10,9 @@ import type { AddressRange } from '../../../machinery/packets/address-range.ts';
 export class CidrSet {
   readonly #whole: AddressRange;
   readonly #maskSize: number;
-  /** Range of each node. Somebody else may have written it, in any size. */
+  /** Each node's CIDR. One that another client assigned may have any size. */
   readonly #owned = new Map<string, AddressRange>();
-  /** Place in the whole range at which the next search begins. */
+  /** The offset into the cluster CIDR at which the next search starts. */
   #next = 0;
 
   constructor(cidr: string, maskSize: number) {
@@ -19,8 +20,8 @@ export class CidrSet {
     this.#maskSize = maskSize;
   }
 
-  /** Gives the node's range, or takes a free one for it; undefined if there is
-   *  none left. */
+  /** Returns the node's CIDR, allocating a free one if needed. Returns
+   *  undefined if none is left. */
   allocate(node: string): string | undefined {
     const owned = this.#owned.get(node);
     if (owned !== undefined) return owned.text;

@@ -1,8 +1,9 @@
-// Node IPAM: gives each Node a /24 of the cluster's range for its Pods.
+// The node IPAM controller: assigns each Node a /24 Pod CIDR from the cluster
+// CIDR.
 // Upstream: pkg/controller/nodeipam/ipam (range_allocator.go, cidrset). Same
-// order, write and Events. Different: the range and the mask are fixed, and a
-// node whose write has failed is offered the same range again, where upstream
-// gives it back or leaks it.
+// order, write and Events. Here the cluster CIDR and mask are fixed, and a node
+// whose patch failed is offered the same CIDR again, whereas upstream releases
+// or leaks it.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isApiError, isNotFound } from '../../../machinery/api/errors.ts';
@@ -26,7 +27,7 @@ export const nodeIpamController: Component = (ctx) => {
 class RangeAllocator {
   readonly #ctx: ComponentContext;
   readonly #nodes: Informer<v1.Node>;
-  /** Lives in memory alone: after a restart the Nodes say what is taken. */
+  /** Held only in memory, and rebuilt from the Nodes after a restart. */
   readonly #ranges = new CidrSet(CLUSTER_CIDR, MASK_SIZE);
 
   constructor(ctx: ComponentContext) {
@@ -34,7 +35,8 @@ class RangeAllocator {
     this.#nodes = ctx.informer(nodes);
   }
 
-  /** Workers begin after the first list, so they know all taken ranges. */
+  /** Starts the controller. Workers run only after the initial list, so they
+   *  know every CIDR in use. */
   start(): void {
     const queue = this.#ctx.queue('cidrallocator_node');
     const see = ({ metadata, spec }: v1.Node): void => {
@@ -49,7 +51,7 @@ class RangeAllocator {
   }
 
   // #region allocate
-  /** Writes the next free range into a Node that has none. */
+  /** Assigns the next free CIDR to a Node that has none. */
   *#allocate(name: Key): Process {
     const node = this.#nodes.get(name);
     if (node === undefined || node.spec.podCIDRs?.length) return;

@@ -1,7 +1,7 @@
-// HorizontalPodAutoscalers: looks every 15 s at what Pods use, and sets how
-// many there are.
+// The HorizontalPodAutoscaler controller: every 15 s, it reads Pod metrics and
+// sets the target's replica count.
 // Upstream: pkg/controller/podautoscaler/horizontal.go. Same writes, Events and
-// sentences; it starts with the first autoscaler.
+// messages. Here it starts when the first HPA appears.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { HorizontalPodAutoscaler }
@@ -25,7 +25,7 @@ import { ScaleHistory } from './scale-history.ts';
 import { StatusDraft } from './status-draft.ts';
 
 const WORKERS = 5;
-/** Wait before a write that came too late is tried again. */
+/** The delay before retrying a scale update that hit a conflict. */
 const CONFLICT_MS: Millis = 10;
 const FLAG = 'horizontal-pod-autoscaler-';
 
@@ -36,12 +36,13 @@ export const horizontalPodAutoscalerController: Component = (ctx) => {
 /** Outcome of a sync. */
 interface Decision {
   readonly replicas: number;
-  /** Reason for an Event; '' if nothing is to be written. */
+  /** The reason given in the rescale Event, or '' if there is nothing to
+   *  scale. */
   readonly reason: string;
   readonly metrics?: Parameters<StatusDraft['numbers']>[2];
 }
 
-/** One autoscaler at one sync. */
+/** The state of one sync of one HPA. */
 interface Sync {
   readonly autoscaler: HorizontalPodAutoscaler;
   readonly draft: StatusDraft;
@@ -56,7 +57,7 @@ class HorizontalController {
   readonly #autoscalers;
   readonly #pods;
   readonly #histories = new Map<Key, ScaleHistory>();
-  /** Selectors of the targets that autoscalers have, in words. */
+  /** The label selector string of each HPA's target, by HPA key. */
   readonly #selectors = new Map<Key, string>();
 
   constructor(ctx: ComponentContext) {
@@ -72,7 +73,8 @@ class HorizontalController {
     this.#ctx.reconcile(this.#queue, WORKERS, (key) => this.#reconcile(key));
   }
 
-  /** Gives each autoscaler its turn once in a period, whatever happens. */
+  /** Queues the HPA's next sync. Each HPA is synced once per period, regardless
+   *  of changes. */
   #lookLater(key: Key): void {
     this.#queue.addAfter(key, this.#time('sync-period'), { idle: true });
   }
@@ -131,7 +133,7 @@ class HorizontalController {
     yield* this.#store(autoscaler, draft);
   }
 
-  /** Undefined if nobody can say how many Pods there should be. */
+  /** Decides the replica count. Returns undefined if it cannot be computed. */
   *#decide(key: Key, sync: Sync): Process<Decision | undefined> {
     const { autoscaler: { spec }, draft, current } = sync;
     const { minReplicas: min = 1, maxReplicas: max } = spec;
@@ -159,8 +161,8 @@ class HorizontalController {
     return yield* this.#measure(sync, selector, chosen);
   }
 
-  /** Finds the Pods that this autoscaler alone looks after, or says what is
-   *  wrong with their selector. */
+  /** Returns the target's Pods, or an error message if the selector is missing
+   *  or overlaps with another HPA's. */
   #podsOf(
     key: Key,
     { autoscaler, draft }: Sync,
@@ -238,7 +240,8 @@ class HorizontalController {
     return { replicas, reason, metrics: statuses };
   }
 
-  /** Stores that nothing could be decided. */
+  /** Writes the status and a warning Event when no replica count could be
+   *  computed. */
   *#giveUp(
     { autoscaler, draft, current }: Sync,
     metrics: Decision['metrics'],
@@ -249,7 +252,7 @@ class HorizontalController {
     this.#warn(autoscaler, 'FailedComputeMetricsReplicas', why);
   }
 
-  /** Returns whether the target has taken the number. */
+  /** Updates the target's scale and returns whether that succeeded. */
   *#scale(
     { autoscaler, draft, found, current, history }: Sync,
     { replicas, reason, metrics }: Decision,

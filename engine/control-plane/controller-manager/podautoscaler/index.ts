@@ -1,4 +1,4 @@
-// Exports the controller, and the two parts that calculate.
+// Exports the HPA controller, its replica calculator and its scaling history.
 
 export { horizontalPodAutoscalerController } from './horizontal.ts';
 export { replicasFor } from './replica-calculator.ts';

@@ -1,8 +1,7 @@
-// Asks each metric of an autoscaler how many Pods there should be. The largest
-// number counts.
+// Computes a replica count for each metric of an HPA. The largest count wins.
 // Upstream: computeReplicasForMetrics and computeStatusFor… of
-// pkg/controller/podautoscaler/horizontal.go. Same sentences; without an
-// adapter for custom or external metrics, as in a new cluster.
+// pkg/controller/podautoscaler/horizontal.go. Same messages. As in a new
+// cluster, there is no adapter for custom or external metrics.
 
 import type { Process } from '../../../kernel/process.ts';
 import type * as autoscalingv2 from '../../../machinery/api/autoscalingv2.ts';
@@ -20,13 +19,13 @@ type Autoscaler = autoscalingv2.HorizontalPodAutoscaler;
 type MetricSpec = autoscalingv2.MetricSpec;
 type MetricStatus = autoscalingv2.MetricStatus;
 
-/** Things by which all metrics of an autoscaler are judged. */
+/** The inputs shared by all metrics of one HPA sync. */
 export interface Surroundings {
   readonly client: Client;
   readonly autoscaler: Autoscaler;
-  /** Number of Pods that the target asks for. */
+  /** The target's current spec.replicas. */
   readonly replicas: number;
-  /** Selector of the target's Pods, in words. */
+  /** The label selector of the target's Pods, as a string. */
   readonly selector: string;
   readonly pods: readonly v1.Pod[];
   readonly now: Millis;
@@ -35,36 +34,36 @@ export interface Surroundings {
   readonly readinessDelayMs: Millis;
 }
 
-/** Reason why a metric says nothing. */
+/** Why a metric could not be evaluated. */
 interface Failure {
-  /** 'FailedGetResourceMetric' */
+  /** The Event and condition reason, such as 'FailedGetResourceMetric'. */
   readonly reason: string;
   readonly message: string;
-  /** Message for the case that it is one of several metrics. */
+  /** The message with the metric identified, for the summary of all invalid
+   *  metrics. */
   readonly among: string;
 }
 
 interface Success {
   readonly replicas: number;
-  /** Name of the metric in Events. */
+  /** The metric's description in Events. */
   readonly name: string;
   readonly status: MetricStatus;
 }
 
 export interface Proposals {
-  /** Statuses in the order of the metrics; the type is '' where nothing is
-   *  known. */
+  /** One status per metric, in spec order. A failed metric has the type ''. */
   readonly statuses: readonly MetricStatus[];
   readonly failures: readonly Failure[];
-  /** Undefined if nothing may be scaled. */
+  /** The largest proposal, or undefined if the HPA must not scale. */
   readonly best: { readonly replicas: number; readonly name: string }
     | undefined;
 }
 
 const UNKNOWN: MetricStatus = { type: '' };
 
-/** Asks all metrics. Where some fail, the others may add Pods, and take none
- *  away. */
+/** Evaluates all metrics. If some fail, the others may scale up but not
+ *  down. */
 export function* proposalsOf(around: Surroundings): Process<Proposals> {
   const statuses: MetricStatus[] = [];
   const failures: Failure[] = [];
@@ -105,7 +104,7 @@ function* proposalOf(
   };
 }
 
-/** Answers, or says why nobody can. */
+/** Evaluates a resource metric. Returns an error message if that fails. */
 function* measured(
   around: Surroundings,
   { name: resource, target }: autoscalingv2.ResourceMetricSource,
@@ -148,7 +147,8 @@ function* measured(
   };
 }
 
-/** Whole bytes are written as such: '50Mi'. */
+/** Formats milli-units as a quantity. Whole bytes of memory get a suffix, as in
+ *  '50Mi'. */
 function amountOf(resource: string, milli: number): string {
   const isWhole = resource === 'memory' && milli % 1_000 === 0;
   return isWhole ? bytesText(milli / 1_000) : formatMilli(milli);
@@ -166,7 +166,8 @@ function tolerancesOf(
   };
 }
 
-/** Says which API would have to serve a metric of these types. */
+/** Returns the failure for a Pods, Object or External metric, whose API is not
+ *  served here. */
 function withoutAdapter(
   { metadata: { namespace } }: Autoscaler,
   { pods, object, external }: MetricSpec,

@@ -1,6 +1,6 @@
-// Reads from the metrics API what Pods use.
-// Upstream: pkg/controller/podautoscaler/metrics/client.go. Same; there are no
-// custom and no external metrics here, as in a cluster without an adapter.
+// Reads Pod resource usage from the metrics API.
+// Upstream: pkg/controller/podautoscaler/metrics/client.go. Same, but without
+// custom or external metrics, as in a cluster with no adapter.
 
 import type { Process } from '../../../kernel/process.ts';
 import { parseDuration } from '../../../machinery/api/duration.ts';
@@ -20,17 +20,17 @@ interface Item {
   }[];
 }
 
-/** Names the Pods whose metrics are asked for. */
+/** A query for the metrics of a set of Pods. */
 export interface Wanted {
   readonly namespace: string;
-  /** Selector in words: 'app=web'. */
+  /** A label selector string, such as 'app=web'. */
   readonly selector: string;
   readonly resource: string;
-  /** Container that counts; absent if all do. */
+  /** The container to measure. If absent, all containers are summed. */
   readonly container?: string | undefined;
 }
 
-/** Asks for the metrics of Pods; answers with a sentence if there are none. */
+/** Fetches Pod metrics. Returns an error message if there are none. */
 export function* readMetrics(
   client: Client,
   wanted: Wanted,
@@ -52,7 +52,8 @@ export function* readMetrics(
   }));
 }
 
-/** Undefined if a container does not say what it uses. */
+/** Sums a Pod's usage. Returns undefined if a container does not report the
+ *  resource. */
 function valueOf(
   { timestamp, window, containers }: Item,
   { resource, container }: Wanted,

@@ -1,7 +1,7 @@
-// Calculates how many Pods a metric asks for: as many as there are, times what
-// they use, by what they are meant to use.
+// Computes the replica count for one metric: the current count multiplied by
+// the ratio of actual to target usage.
 // Upstream: pkg/controller/podautoscaler/replica_calculator.go and
-// metrics/utilization.go. Same numbers and sentences.
+// metrics/utilization.go. Same results and messages.
 
 import { conditionOf } from '../../../machinery/api/conditions.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
@@ -11,64 +11,67 @@ import { milliValue } from '../../../machinery/api/quantity.ts';
 import { parseTime } from '../../../machinery/api/time.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 
-/** Amount of a resource that a Pod, or one of its containers, has used. */
+/** The measured usage of one resource by a Pod or one of its containers. */
 export interface PodMetric {
-  /** End of the window in which it was measured, in ms since 1970. */
+  /** The end of the measurement window, in ms since the Unix epoch. */
   readonly at: Millis;
   readonly windowMs: Millis;
-  /** Thousandths of the resource's unit. */
+  /** The usage in milli-units, such as millicores. */
   readonly value: number;
 }
 
-/** Metrics by the Pod's name. */
+/** Metrics keyed by Pod name. */
 export type PodMetrics = ReadonlyMap<string, PodMetric>;
 
-/** Shares by which usage may miss its target before anything is scaled. */
+/** The fractions by which usage may deviate from its target without causing
+ *  scaling. */
 export interface Tolerances {
   readonly scaleDown: number;
   readonly scaleUp: number;
 }
 
 export interface Question {
-  /** Pods that the target's selector finds. */
+  /** The Pods that match the target's selector. */
   readonly pods: readonly v1.Pod[];
   readonly metrics: PodMetrics;
-  /** 'cpu' or 'memory'. */
+  /** The resource name: 'cpu' or 'memory'. */
   readonly resource: string;
-  /** Container that counts; absent if all do. */
+  /** The container to measure. If absent, all containers are summed. */
   readonly container?: string | undefined;
-  /** Number of Pods that the target asks for now. */
+  /** The target's current spec.replicas. */
   readonly replicas: number;
-  /** Per cent of what is requested, or thousandths for each Pod. */
+  /** The target usage: a percentage of the request, or milli-units per Pod. */
   readonly target:
     | { readonly utilization: number } | { readonly value: number };
   readonly tolerances: Tolerances;
-  /** Date and time, in ms since 1970. */
+  /** The current time, in ms since the Unix epoch. */
   readonly now: Millis;
-  /** Time after a Pod's start in which its CPU counts only if it was measured
-   *  while the Pod was ready. */
+  /** For this long after a Pod starts, its CPU usage counts only if it was
+   *  measured while the Pod was ready. */
   readonly initializationMs: Millis;
-  /** Time after a Pod's start in which it may be unready for the first time. */
+  /** A Pod that became unready within this time of starting is treated as never
+   *  having been ready. */
   readonly readinessDelayMs: Millis;
 }
 
 export interface Proposal {
   readonly replicas: number;
-  /** Average for each Pod, in thousandths. */
+  /** The average usage per Pod, in milli-units. */
   readonly value: number;
-  /** Per cent of what is requested; absent if the target is a value. */
+  /** Usage as a percentage of the request. Absent if the target is an absolute
+   *  value. */
   readonly utilization?: number;
 }
 
-/** Thousandths by the Pod's name. */
+/** Amounts in milli-units, keyed by Pod name. */
 type Amounts = Map<string, number>;
 
 interface Usage extends Omit<Proposal, 'replicas'> {
-  /** Usage by target: above 1 there are too few Pods. */
+  /** Usage divided by target. A ratio above 1 means there are too few Pods. */
   readonly ratio: number;
 }
 
-/** Answers, or says why nobody can. */
+/** Computes the desired replica count, or returns an error message. */
 export function replicasFor(question: Question): Proposal | string {
   const { pods, metrics, replicas, tolerances, target } = question;
   if (pods.length === 0) {
@@ -102,7 +105,8 @@ export function replicasFor(question: Question): Proposal | string {
   const guessed = usageOf(amounts, requests, target);
   if (typeof guessed === 'string') return guessed;
   const wanted = Math.ceil(guessed.ratio * amounts.size);
-  // Guesses about Pods without metrics may damp a change, never turn it.
+  // Assumptions about Pods without metrics may dampen a change, but never
+  // reverse it.
   const isTurned = (guessed.ratio - 1) * (ratio - 1) < 0
     || (guessed.ratio - 1) * (wanted - replicas) < 0;
   return isTurned || isWithin(guessed.ratio, tolerances) ? stay
@@ -116,8 +120,8 @@ function isWithin(
   return 1 - scaleDown <= ratio && ratio <= 1 + scaleUp;
 }
 
-/** Guesses, before anything is scaled down, what a Pod without metrics
- *  uses. */
+/** Returns the conservative usage to assume for a Pod without metrics when
+ *  scaling down. */
 function fullUse(request: number, target: Question['target']): number {
   return 'value' in target ? target.value
     : Math.trunc(request * Math.max(100, target.utilization) / 100);
@@ -151,10 +155,10 @@ function sum(values: readonly number[]): number {
 interface Groups {
   /** Number of Pods whose metrics count. */
   readonly ready: number;
-  /** Pods that use what one does while it starts. */
+  /** Pods that are still starting, so their usage is not representative. */
   readonly unready: readonly string[];
   readonly missing: readonly string[];
-  /** Pods that are on their way out. */
+  /** Pods that are terminating or have failed. */
   readonly ignored: readonly string[];
 }
 
@@ -176,7 +180,7 @@ function groupsOf(question: Question): Groups {
   return groups;
 }
 
-/** Tells whether a Pod's CPU may be what its start cost. */
+/** Whether a Pod's CPU sample may reflect startup cost instead of load. */
 function isStarting(
   pod: v1.Pod,
   metric: PodMetric,
@@ -193,8 +197,8 @@ function isStarting(
     : isUnready && startedAt + readinessDelayMs > changedAt;
 }
 
-/** Thousandths that each Pod requests, or a sentence about one that does not
- *  say. */
+/** Returns each Pod's request in milli-units, or an error message if a Pod
+ *  lacks one. */
 function requestsOf(
   { pods, resource, container }: Question,
 ): Amounts | string {

@@ -1,5 +1,7 @@
-// Requests by their addresses: a scale and metrics have no client of their own.
-// Upstream: client-go/rest. Different: a refusal is an answer.
+// Sends raw HTTP requests for the scale subresource and the metrics API, which
+// have no typed client.
+// Upstream: client-go/rest. Here, an error response is returned instead of
+// thrown.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isApiError } from '../../../machinery/api/errors.ts';
@@ -9,7 +11,7 @@ import type { Client, HttpRequest }
 export interface Answer {
   readonly code: number;
   readonly body: unknown;
-  /** Sentence of a server that refused. */
+  /** The error message, if the request failed. */
   readonly problem?: string;
 }
 

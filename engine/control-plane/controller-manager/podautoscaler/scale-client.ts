@@ -1,6 +1,6 @@
-// Reads and writes how many Pods an object asks for, whatever its kind is.
-// Upstream: client-go/scale, with its RESTMapper. Different: kinds that a
-// definition adds are looked up whenever they are needed.
+// Reads and writes the scale subresource of an object of any kind.
+// Upstream: client-go/scale, with its RESTMapper. Here, custom resource kinds
+// are looked up through discovery on every use.
 
 import type { Process } from '../../../kernel/process.ts';
 import type * as autoscalingv2 from '../../../machinery/api/autoscalingv2.ts';
@@ -14,18 +14,18 @@ export interface Scale {
   readonly status: { readonly replicas: number; readonly selector?: string };
 }
 
-/** Scale of an object, and the address at which it was read. */
+/** An object's Scale, and the URL path that it was read from. */
 export interface Found {
   readonly path: string;
   readonly scale: Scale;
 }
 
-/** Number of times that a write is tried while others come first. */
+/** The maximum number of attempts for a write that hits conflicts. */
 const TRIES = 5;
 const CONFLICT = 409;
 
-/** Answers with a sentence if there is no such object, or if it has no
- *  scale. */
+/** Reads a target's Scale. Returns an error message if the object does not
+ *  exist or has no scale subresource. */
 export function* readScale(
   client: Client,
   namespace: string,
@@ -46,8 +46,8 @@ export function* readScale(
   return problem ?? { path, scale: body as Scale };
 }
 
-/** Asks for so many Pods, also if somebody else writes the object at the same
- *  time. Answers with a sentence if it fails. */
+/** Sets the replica count, retrying on conflicts. Returns an error message if
+ *  it fails. */
 export function* writeScale(
   client: Client,
   wait: () => Process,
@@ -66,7 +66,7 @@ export function* writeScale(
 }
 
 interface Place {
-  /** '/apis/apps/v1' */
+  /** The path of the group version, such as '/apis/apps/v1'. */
   readonly root: string;
   readonly plural: string;
 }
@@ -104,7 +104,7 @@ interface ApiResources {
   }[];
 }
 
-/** Reads a document of discovery; it is empty if there is none. */
+/** Fetches a discovery document. Returns an empty object if there is none. */
 function* read<T>(client: Client, path: string): Process<Partial<T>> {
   const { body, problem } = yield* send(client, { method: 'GET', path });
   return problem === undefined ? body as T : {};

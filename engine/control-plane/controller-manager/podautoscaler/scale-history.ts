@@ -1,8 +1,8 @@
-// Judges a wish for more or fewer Pods: recent wishes steady it, and policies
-// say how far one may go at once.
+// Applies an HPA's scaling behavior to a recommended replica count: recent
+// recommendations stabilize it, and policies limit the rate of change.
 // Upstream: stabilizeRecommendation…, convertDesiredReplicas… and
 // calculateScale…Limit… of pkg/controller/podautoscaler/horizontal.go. Same
-// numbers and sentences.
+// results and messages.
 
 import type * as autoscalingv2 from '../../../machinery/api/autoscalingv2.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
@@ -10,7 +10,8 @@ import type { Millis } from '../../../machinery/api/meta.ts';
 type Rules = autoscalingv2.HPAScalingRules;
 type Behavior = autoscalingv2.HorizontalPodAutoscalerBehavior;
 
-/** Number of Pods up to which a sync without a behavior may always go. */
+/** Without `behavior`, one sync may always scale up to at least this many
+ *  replicas. */
 const SCALE_UP_MIN = 4;
 
 interface Recommendation {
@@ -20,7 +21,8 @@ interface Recommendation {
 
 interface ScaleEvent {
   readonly at: Millis;
-  /** Number of Pods that came, or negative that went. */
+  /** The number of replicas added, or a negative number if they were
+   *  removed. */
   readonly change: number;
 }
 
@@ -31,7 +33,7 @@ export interface Wish {
   readonly min: number;
   readonly max: number;
   readonly behavior: Behavior | undefined;
-  /** Window for scaling down where the behavior has none. */
+  /** The scale-down stabilization window to use if `behavior` sets none. */
   readonly downWindowMs: Millis;
 }
 
@@ -48,7 +50,7 @@ export interface Verdict {
   readonly limited: Reason & { readonly isLimited: boolean };
 }
 
-/** Numbers of Pods between which one may go now, and why no further. */
+/** The replica counts allowed right now, with the reason for each bound. */
 interface Range {
   readonly from: number;
   readonly to: number;
@@ -92,17 +94,18 @@ const DOWN_LIMIT: Reason = {
     + 'scale rate',
 };
 
-/** Wishes and deeds of one autoscaler. */
+/** The recent recommendations and scale events of one HPA. */
 export class ScaleHistory {
   #recommendations: readonly Recommendation[];
   #events: readonly ScaleEvent[] = [];
 
-  /** `replicas`: the number of Pods that the target had at first. */
+  /** `replicas` is the target's initial replica count. */
   constructor(now: Millis, replicas: number) {
     this.#recommendations = [{ at: now, replicas }];
   }
 
-  /** Says what a wish comes to, and remembers it. */
+  /** Records a recommendation and returns the replica count after stabilization
+   *  and limits. */
   judge(wish: Wish): Verdict {
     const steady = wish.behavior === undefined
       ? this.#steadied(wish, 0, wish.downWindowMs)
@@ -120,7 +123,7 @@ export class ScaleHistory {
     };
   }
 
-  /** Remembers what has been done, for policies to count. */
+  /** Records a scale event, which counts against the policies' rate limits. */
   scaled(now: Millis, change: number, behavior: Behavior | undefined): void {
     if (behavior === undefined) return;
     const longest = Math.max(0, ...[behavior.scaleUp, behavior.scaleDown]
@@ -144,7 +147,7 @@ export class ScaleHistory {
         at > now - Math.max(upMs, downMs)),
       { at: now, replicas: desired },
     ];
-    // Ways up are steadied by a behavior alone.
+    // Without `behavior`, only scaling down is stabilized.
     return behavior === undefined ? most
       : Math.min(Math.max(current, least), most);
   }
@@ -170,8 +173,8 @@ export class ScaleHistory {
       : { ...range, to: current };
   }
 
-  /** Finds the number of Pods up to which policies let one go now; `way` is 1
-   *  for up and -1 for down. */
+  /** Returns the replica count that the policies allow scaling to now. `way` is
+   *  1 for up and -1 for down. */
   #limit(
     now: Millis,
     current: number,

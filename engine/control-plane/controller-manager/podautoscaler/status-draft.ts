@@ -1,4 +1,4 @@
-// Status of an autoscaler, while a sync fills it in.
+// Builds an HPA's status during a sync.
 // Upstream: setCondition and setStatus of
 // pkg/controller/podautoscaler/horizontal.go. Same.
 
@@ -38,8 +38,8 @@ export class StatusDraft {
     };
   }
 
-  /** Sets the numbers of Pods that there are and should be, and what was
-   *  measured. `isScaled`: the second number is new. */
+  /** Sets the current and desired replica counts and the measured metrics.
+   *  `isScaled` also updates lastScaleTime. */
   numbers(
     current: number,
     desired: number,
@@ -49,7 +49,7 @@ export class StatusDraft {
     const { lastScaleTime, conditions } = this.#status;
     this.#status = defined({
       lastScaleTime: isScaled ? this.#date : lastScaleTime,
-      // Zeros are left out by the server, too.
+      // Omit a zero, as the API server does.
       currentReplicas: current || undefined,
       desiredReplicas: desired,
       currentMetrics: metrics,

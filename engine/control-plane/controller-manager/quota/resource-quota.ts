@@ -1,7 +1,8 @@
-// ResourceQuotas: counts anew what a namespace uses. The API server charges
-// what is created; what goes, and what was there before, is counted here.
-// Upstream: pkg/controller/resourcequota. Same writes; different: other kinds
-// are watched once there is a quota, and all of them count.
+// The ResourceQuota controller: recalculates each namespace's usage. The API
+// server charges only for creates, so deletions and pre-existing objects are
+// counted here.
+// Upstream: pkg/controller/resourcequota. Same writes. Here, other kinds are
+// watched only once a quota exists, and all of them are counted.
 
 import type { Process } from '../../../kernel/process.ts';
 import { all } from '../../../kernel/call.ts';
@@ -21,10 +22,11 @@ import type { Component, ComponentContext, ReconcileResult }
 import type { Informer } from '../../../machinery/cache/informer.ts';
 
 const WORKERS = 5;
-/** So often everything is counted, whatever was noticed. */
+/** The interval between full recalculations, even if no change was observed. */
 const RESYNC_MS = 300_000;
 
-/** `served`: all kinds that there are. */
+/** Creates the controller. `served` lists all resources that the API server
+ *  serves. */
 export function resourceQuotaController(
   served: readonly Resource[],
 ): Component {

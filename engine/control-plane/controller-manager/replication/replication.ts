@@ -1,7 +1,7 @@
-// ReplicationControllers: the ReplicaSets' controller looks after them, and is
-// given them as ReplicaSets.
-// Upstream: pkg/controller/replication. Same; different: it starts, and watches
-// Pods, once there is a ReplicationController.
+// The ReplicationController controller. It presents ReplicationControllers as
+// ReplicaSets to the ReplicaSet controller.
+// Upstream: pkg/controller/replication. Same, except that it starts and watches
+// Pods only once a ReplicationController exists.
 
 import type { Call } from '../../../kernel/call.ts';
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
@@ -25,7 +25,7 @@ export const replicationController: Component = (ctx) => {
   });
 };
 
-/** Makes a context whose ReplicaSets are the cluster's
+/** Returns a context whose ReplicaSet informer and client operate on
  *  ReplicationControllers. */
 function adapted(ctx: ComponentContext): ComponentContext {
   const sets = setsOf(ctx);
@@ -44,7 +44,7 @@ function adapted(ctx: ComponentContext): ComponentContext {
 type Sets = Pick<Informer<appsv1.ReplicaSet>,
   'get' | 'list' | 'onAdd' | 'onUpdate' | 'onDelete'>;
 
-/** Makes as much of an informer as the controller uses. */
+/** Adapts the informer methods that the ReplicaSet controller uses. */
 function setsOf(ctx: ComponentContext): Sets {
   const informer = ctx.informer(replicationcontrollers);
   return {
@@ -60,7 +60,7 @@ function setsOf(ctx: ComponentContext): Sets {
   };
 }
 
-/** Makes as much of a client as the controller uses. */
+/** Adapts the client methods that the ReplicaSet controller uses. */
 function clientOf(ctx: ComponentContext): ResourceClient<appsv1.ReplicaSet> {
   const client = ctx.client.resource(replicationcontrollers);
   return {

@@ -1,5 +1,5 @@
-// Makes the claims that a StatefulSet's Pods lack, and gives all claims the
-// owners with which they are deleted.
+// Creates the PVCs that a StatefulSet's Pods need, and sets their
+// ownerReferences according to the retention policy.
 // Upstream: pkg/controller/statefulset/stateful_pod_control.go. Same writes.
 
 import type { Process } from '../../../kernel/process.ts';
@@ -23,14 +23,14 @@ type Claim = v1.PersistentVolumeClaim;
 
 export class Claims {
   readonly #ctx: ComponentContext;
-  /** Set when the first StatefulSet with claims appears. */
+  /** Set when the first StatefulSet with volumeClaimTemplates appears. */
   #informer: Informer<Claim> | undefined;
 
   constructor(ctx: ComponentContext) {
     this.#ctx = ctx;
   }
 
-  /** Waits until the set's claims are known. Callers do so before all else. */
+  /** Waits for the PVC informer to sync. Call this before any other method. */
   *synced({ spec }: StatefulSet): Process {
     if (spec.volumeClaimTemplates === undefined) return;
     this.#informer ??= this.#ctx.informer(persistentvolumeclaims);
@@ -43,8 +43,8 @@ export class Claims {
       this.#informer!.get(`${namespace}/${name}`) ?? []);
   }
 
-  /** Makes the claims that a Pod lacks. Throws while one is on its way out, so
-   *  that this is tried again. */
+  /** Creates a Pod's missing PVCs. Throws while one is being deleted, so that
+   *  the sync is retried. */
   *provide(set: StatefulSet, pod: string): Process {
     for (const claim of claimsFor(set, pod)) {
       const { name, namespace } = claim.metadata;
@@ -67,7 +67,7 @@ export class Claims {
     try {
       yield* this.#ctx.client.resource(persistentvolumeclaims).create(claim);
     } catch (error) {
-      // Informers lag behind: an earlier pass has made the claim already.
+      // An earlier sync created the PVC, and the informer has not seen it yet.
       if (isAlreadyExists(error)) return;
       if (isApiError(error)) {
         events.event(set, 'Warning', 'FailedCreate', `Create Claim ${name} for `
@@ -79,7 +79,8 @@ export class Claims {
       `Create Claim ${name} Pod ${pod} in ${where} success`);
   }
 
-  /** Tells whether a claim waits to go with an earlier Pod of the same name. */
+  /** Whether one of the Pod's PVCs is about to be garbage collected with an
+   *  earlier Pod of the same name. */
   isStale(set: StatefulSet, pod: string): boolean {
     const { whenScaled } = set.spec.persistentVolumeClaimRetentionPolicy ?? {};
     return whenScaled === 'Delete' && this.#of(set, pod).some((claim) =>
@@ -87,8 +88,8 @@ export class Claims {
         kind === 'Pod' && name === pod));
   }
 
-  /** Gives the Pod's claims the owner with which they are to go. Returns
-   *  whether any had another. */
+  /** Updates the ownerReferences of a Pod's PVCs to match the retention policy.
+   *  Returns whether any changed. */
   *keepOwners(set: StatefulSet, pod: v1.Pod): Process<boolean> {
     let hasChanged = false;
     for (const claim of this.#of(set, pod.metadata.name)) {
@@ -107,7 +108,7 @@ export class Claims {
   }
 }
 
-/** Gives the new owners of a claim; undefined if it keeps those that it has. */
+/** Returns a PVC's new ownerReferences, or undefined if they need no change. */
 function ownersOf(
   set: StatefulSet,
   pod: v1.Pod,
@@ -116,7 +117,7 @@ function ownersOf(
   const ours = [set, pod].map(ownerReferenceTo);
   const isNamed = (ref: OwnerReference): boolean => ours.some((own) =>
     own.kind === ref.kind && own.name === ref.name);
-  // Claims with an owner that is gone are about to be deleted.
+  // A PVC whose owner no longer exists is about to be garbage collected.
   const isStale = present.some((ref) => isNamed(ref)
     && !ours.some(({ uid }) => uid === ref.uid));
   if (isStale) return undefined;

@@ -1,4 +1,4 @@
-// The Pods and claims of a StatefulSet: who is who, and what each is made of.
+// Builds the Pods and PVCs of a StatefulSet, and parses their ordinals.
 // Upstream: pkg/controller/statefulset/stateful_set_utils.go. Same.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
@@ -7,12 +7,12 @@ import type * as v1 from '../../../machinery/api/v1.ts';
 import { podFrom } from '../pod-control.ts';
 import { POD_HASH } from '../revisions.ts';
 
-/** The number at the end of its name; -1 if it is none of the set's. */
+/** Returns the ordinal at the end of a Pod's name, or -1 if there is none. */
 export function ordinalOf({ metadata: { name } }: v1.Pod): number {
   return Number(/-(\d+)$/.exec(name)?.[1] ?? -1);
 }
 
-/** Gives the first ordinal of the set, and the one behind its last. */
+/** Returns the StatefulSet's ordinals as a half-open range [start, end). */
 export function rangeOf(
   { spec: { replicas = 1, ordinals } }: appsv1.StatefulSet,
 ): readonly [number, number] {
@@ -26,7 +26,7 @@ export function isInRange(set: appsv1.StatefulSet, pod: v1.Pod): boolean {
   return ordinal >= start && ordinal < end;
 }
 
-/** The Pod with this ordinal, made from a revision's template. */
+/** Builds the Pod with this ordinal from a revision's template. */
 export function podFor(
   set: appsv1.StatefulSet,
   ordinal: number,

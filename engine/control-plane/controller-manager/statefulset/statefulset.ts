@@ -1,7 +1,8 @@
-// StatefulSets: Pods with names that stay, made, renewed and taken away one
-// after the other.
+// The StatefulSet controller: creates, updates and deletes Pods with stable
+// names, in order.
 // Upstream: pkg/controller/statefulset/stateful_set_control.go. Same writes and
-// Events; different: Pods are watched once there is a set, none are taken in.
+// Events. Here, Pods are watched only once a StatefulSet exists, and none are
+// adopted.
 
 import type { Call } from '../../../kernel/call.ts';
 import { all } from '../../../kernel/call.ts';
@@ -27,7 +28,7 @@ import { Claims } from './claims.ts';
 import { isInRange, ordinalOf, podFor, rangeOf } from './pods.ts';
 
 const WORKERS = 5;
-/** Pods that one pass makes at most. */
+/** The maximum number of Pods that one sync creates. */
 const BURST = 500;
 
 export const statefulSetController: Component = (ctx) => {
@@ -36,11 +37,11 @@ export const statefulSetController: Component = (ctx) => {
 
 type Revision = appsv1.ControllerRevision;
 
-/** A set in one pass. */
+/** The state of one sync of one StatefulSet. */
 interface Pass {
   readonly set: appsv1.StatefulSet;
-  /** Revisions of the Pods that are not renewed yet, and of the current
-   *  template. */
+  /** `current` is the revision of Pods not yet updated, and `update` is that of
+   *  the latest template. */
   readonly current: Revision;
   readonly update: Revision;
   readonly pods: ReadonlyMap<number, v1.Pod>;
@@ -107,9 +108,9 @@ class StatefulSetController {
     return isAvailable(pod, spec.minReadySeconds ?? 0, this.#ctx.clock.date());
   }
 
-  /** Makes what is missing, then takes away what is too much, then renews. In
-   *  order, each waits for the one before it. Returns how many Pods it deleted
-   *  to renew them. */
+  /** Creates missing Pods, then deletes surplus Pods, then rolls out updates.
+   *  With OrderedReady, each Pod waits for the previous one. Returns how many
+   *  Pods were deleted for the update. */
   *#act(pass: Pass): Process<number> {
     const { set, pods, isOrdered } = pass;
     const [start, end] = rangeOf(set);
@@ -138,8 +139,8 @@ class StatefulSetController {
     return missing.length > 0 ? 0 : yield* this.#renew(pass);
   }
 
-  /** Tells whether the next Pod may follow: this one is done, as are its
-   *  claims. */
+  /** Reconciles a Pod's PVCs, and returns whether the sync may move on to the
+   *  next ordinal. */
   *#isSettled({ set, isOrdered }: Pass, pod: v1.Pod): Process<boolean> {
     const { name } = pod.metadata;
     if (pod.status.phase === 'Pending') yield* this.#claims.provide(set, name);
@@ -155,7 +156,8 @@ class StatefulSetController {
     return !isTerminating(pod) && this.#isAvailable(set, pod);
   }
 
-  /** The last one first, and none before all behind it are well. */
+  /** Rolling update: deletes the outdated Pod with the highest ordinal, once
+   *  all Pods above it are available. */
   *#renew({ set, update, pods }: Pass): Process<number> {
     const { type, rollingUpdate: { partition = 0 } = {} }
       = set.spec.updateStrategy ?? {};
@@ -201,7 +203,7 @@ class StatefulSetController {
     return pods.create(podFor(set, ordinal, isKept ? current : update))
       .then(() => events.event(set, 'Normal', 'SuccessfulCreate',
         told('successful')), (error: Error) => {
-        // An earlier pass created the Pod, and the informer has not seen it
+        // An earlier sync created the Pod, and the informer has not seen it
         // yet.
         if (isAlreadyExists(error)) return;
         events.event(set, 'Warning', 'FailedCreate',

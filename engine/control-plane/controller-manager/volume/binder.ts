@@ -1,8 +1,8 @@
-// The persistent volume controller: finds a volume for each claim, and says
-// what becomes of a volume whose claim is gone.
+// The PersistentVolume controller: binds each PVC to a volume, and reclaims
+// volumes whose PVC is gone.
 // Upstream: pkg/controller/volume/persistentvolume/pv_controller.go. Same
-// writes and Events; different: one worker looks at claims and volumes, so that
-// two never change the same one, and a recycled volume is empty at once.
+// writes and Events. Here, one worker handles both PVCs and volumes, so that
+// two workers never modify the same object, and recycling a volume is instant.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isNotFound, notFound } from '../../../machinery/api/errors.ts';
@@ -23,15 +23,16 @@ import {
 } from '../../../machinery/volumes/claim-matching.ts';
 import { BindingWriter } from './binding-writer.ts';
 
-/** So often all claims without a volume are looked at again, together. */
+/** The interval at which all unbound PVCs are retried together. */
 const RESYNC_MS = 15_000;
 const PROVISIONERS = [
   'volume.beta.kubernetes.io/storage-provisioner', ASKED_OF,
 ];
-/** Those were once a part of Kubernetes itself. */
+/** The name prefix of in-tree provisioners, which used to be built into
+ *  Kubernetes. */
 const IN_TREE = 'kubernetes.io/';
-/** Upstream asks its cache for a class, and the cache's error names the kind in
- *  the singular. */
+/** Upstream reads StorageClasses from its cache, whose NotFound error uses the
+ *  singular resource name. */
 const CLASS = { group: storageclasses.group, resource: 'storageclass' };
 const LOST = 'Data on the volume is lost!';
 
@@ -41,11 +42,13 @@ export const persistentVolumeBinder: Component = (ctx) => {
 
 class PersistentVolumeBinder {
   readonly #ctx: ComponentContext;
-  /** A volume's key is its name, a claim's has a namespace too. */
+  /** One queue for both kinds. A volume's key is its name, and a PVC's is
+   *  namespace/name. */
   readonly #queue;
   readonly #classes: Informer<StorageClass>;
   readonly #writer: BindingWriter;
-  /** Undefined until somebody has to be told for which Pod a claim waits. */
+  /** Created when an Event first needs to name the Pods that a PVC is waiting
+   *  for. */
   #pods: Informer<v1.Pod> | undefined;
 
   constructor(ctx: ComponentContext) {
@@ -132,7 +135,8 @@ class PersistentVolumeBinder {
     this.#warn(claim, reason, message);
   }
 
-  /** The volume that the claim names, if it can have it. */
+  /** Returns the volume named in the PVC's spec.volumeName, if the PVC can bind
+   *  to it. */
   #wanted(claim: v1.PersistentVolumeClaim): v1.PersistentVolume | undefined {
     const volume = this.#writer.volumes.get(claim.spec.volumeName!);
     if (volume === undefined || isFor(volume, claim)) return volume;
@@ -149,15 +153,17 @@ class PersistentVolumeBinder {
     return undefined;
   }
 
-  /** A claim that waits for its Pod gets only what is kept for it: the
-   *  scheduler keeps it once the Pod has a node. */
+  /** Finds a volume for a PVC. With WaitForFirstConsumer, only a pre-bound
+   *  volume qualifies, which the scheduler reserves once it has picked the
+   *  Pod's node. */
   #found(claim: v1.PersistentVolumeClaim): v1.PersistentVolume | undefined {
     const volumes = this.#writer.volumes.list();
     return waitsForConsumer(this.#classes.get(classNameOf(claim)))
       ? keptFor(claim, volumes) : bestVolume(claim, volumes);
   }
 
-  /** There is no volume: somebody may make one, or has to be told. */
+  /** Handles a PVC that no volume matches: requests provisioning, or records an
+   *  Event that says why it must wait. */
   *#goWithout(claim: v1.PersistentVolumeClaim): Process {
     const { metadata, spec } = claim;
     const standard = defaultClassOf(this.#classes.list());
@@ -236,8 +242,9 @@ class PersistentVolumeBinder {
     } else yield* this.#writer.unbind(volume);
   }
 
-  /** Undefined: the claim is gone. The server is asked, since the volume may
-   *  have been given to a claim that is not seen here yet. */
+  /** Returns the PVC that a volume is bound to, or undefined if it is gone.
+   *  Falls back to the API server, because the PVC may not be in the cache
+   *  yet. */
   *#ownerOf(
     { status }: v1.PersistentVolume,
     claimRef: v1.ObjectReference,
@@ -259,7 +266,7 @@ class PersistentVolumeBinder {
   *#release(volume: v1.PersistentVolume): Process {
     const { metadata: { name }, spec, status } = volume;
     if (!isOver(status.phase)) {
-      // The change wakes this key again.
+      // The status update requeues this volume.
       yield* this.#writer.setVolumePhase(volume, 'Released');
       return;
     }
@@ -276,7 +283,7 @@ class PersistentVolumeBinder {
       return;
     }
     const maker = volume.metadata.annotations?.[PROVISIONED_BY] ?? IN_TREE;
-    // Provisioners delete the volumes that they have made.
+    // An external provisioner deletes the volumes that it created.
     if (!maker.startsWith(IN_TREE)) return;
     const why = whyNotDeleted(volume);
     if (why === undefined) {
@@ -302,7 +309,8 @@ function isOver(phase: string | undefined): boolean {
   return phase === 'Released' || phase === 'Failed';
 }
 
-/** Kubernetes itself can delete no storage but a temporary folder. */
+/** Returns why a volume cannot be deleted, if so. Without a provisioner,
+ *  Kubernetes can delete only temporary hostPath directories. */
 function whyNotDeleted(
   { metadata: { name }, spec: { hostPath } }: v1.PersistentVolume,
 ): string | undefined {

@@ -1,7 +1,8 @@
-// What is written at volumes and claims while they are brought together or
-// parted. A change counts here as soon as the server has it.
-// Upstream: the update functions of pkg/controller/volume/persistentvolume/
-// pv_controller.go. Same writes, in the same order.
+// The API writes that bind and unbind PersistentVolumes and PVCs. Each
+// successful write is visible in the local cache immediately.
+// Upstream: the update functions of
+// pkg/controller/volume/persistentvolume/pv_controller.go. Same writes, in the
+// same order.
 
 import type { Process } from '../../../kernel/process.ts';
 import { AheadLister } from '../../../machinery/cache/assume-cache.ts';
@@ -32,8 +33,8 @@ export class BindingWriter {
   }
 
   // #region bind
-  /** Writes at both ends that they belong together. Somebody may end this
-   *  anywhere: the next pass goes on where it stopped. */
+  /** Binds a volume and a PVC to each other. It is safe to interrupt this at
+   *  any point, because the next sync resumes where it stopped. */
   *bind(
     volume: v1.PersistentVolume,
     claim: v1.PersistentVolumeClaim,
@@ -65,8 +66,8 @@ export class BindingWriter {
     });
   }
 
-  /** Takes back a binding that came to nothing. A volume that its owner keeps
-   *  for a claim stays kept for that name. */
+  /** Undoes a binding. A volume that a user pre-bound to a PVC stays reserved
+   *  for that name. */
   *unbind(volume: v1.PersistentVolume): Process {
     const { metadata, spec: { claimRef, ...spec } } = volume;
     const { [BOUND_BY_CONTROLLER]: isOurs, ...annotations }

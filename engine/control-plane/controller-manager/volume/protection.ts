@@ -1,6 +1,7 @@
-// Claims and volumes that are deleted while somebody uses them: they go once
-// nobody does. Upstream: pkg/controller/volume/{pvcprotection,pvprotection}.
-// Same; different: Pods are watched once there is a claim.
+// The PVC and PersistentVolume protection controllers, which delay deletion
+// until the object is no longer in use.
+// Upstream: pkg/controller/volume/{pvcprotection,pvprotection}. Same, except
+// that Pods are watched only once a PVC exists.
 
 import type { Process } from '../../../kernel/process.ts';
 import { keyOf } from '../../../machinery/api/key.ts';
@@ -36,7 +37,7 @@ class ClaimProtection {
   readonly #ctx: ComponentContext;
   readonly #queue;
   readonly #claims: Informer<v1.PersistentVolumeClaim>;
-  /** Undefined until there is a claim. */
+  /** Created when the first PVC appears. */
   #pods: Informer<v1.Pod> | undefined;
 
   constructor(ctx: ComponentContext) {
@@ -73,14 +74,16 @@ class ClaimProtection {
     yield* letGo(this.#ctx, persistentvolumeclaims, claim);
   }
 
-  /** A Pod without a node does not count: no kubelet will start it now. */
+  /** Whether a Pod uses the PVC. Unscheduled Pods do not count, because no
+   *  kubelet will start them now. */
   #isUsed({ metadata: { namespace = '', name } }: ApiObject): boolean {
     return this.#pods!.list({ namespace }).some((pod) =>
       Boolean(pod.spec.nodeName) && claimsOf(pod).includes(name));
   }
 }
 
-/** Whether it is to go, and this controller's finalizer is on it. */
+/** Whether the object is being deleted and still has the protection
+ *  finalizer. */
 function isHeld<T extends ApiObject>(
   object: T | undefined,
   { resource }: Resource,
