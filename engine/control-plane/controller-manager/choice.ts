@@ -3,7 +3,8 @@
 // Upstream: controller-manager/app/helper.go (IsControllerEnabled), where the
 // first item that names a controller decides.
 
-/** Upstream's names for the flag, where they are not those that write. */
+/** Upstream's names in --controllers, mapped to the component names used here
+ *  where the two differ. */
 const FLAG_NAMES: Readonly<Record<string, string>> = {
   'daemonset-controller': 'daemon-set-controller',
   'endpoints-controller': 'endpoint-controller',

@@ -1,7 +1,8 @@
-// Requests of an administrator to etcd: who the members are, one more or one
-// fewer, another leader. Upstream: etcd server/etcdserver/server.go (AddMember,
-// PromoteMember, RemoveMember, MoveLeader). Different: only the leader takes
-// these, and it does not refuse a change for the members' health.
+// etcd's admin requests: member status, adding, promoting and removing members,
+// and moving leadership.
+// Upstream: etcd server/etcdserver/server.go (AddMember, PromoteMember,
+// RemoveMember, MoveLeader). Here, only the leader accepts changes, and it does
+// not check member health first.
 
 import type { MemberId, Membership, Raft } from './raft/index.ts';
 
@@ -13,14 +14,17 @@ export type MemberChange =
 export type AdminRequest =
   | MemberChange
   | { readonly moveLeader: MemberId }
-  /** Asks one member how it sees things, without asking any other. */
+  /** Returns one member's local view of the cluster, without contacting the
+   *  others. */
   | { readonly memberStatus: true };
 
 const LEARNERS_MAX = 1;
-/** Share of the leader's log that a learner needs to be promoted. */
+/** The fraction of the leader's log that a learner must have before it can be
+ *  promoted. */
 const READY_SHARE = 0.9;
 
-/** Gives the members after a change, or etcd's words why it cannot be. */
+/** Returns the membership after a change, or etcd's error message if the change
+ *  is not allowed. */
 export function membersAfter(
   change: MemberChange, raft: Raft,
 ): Membership | string {
@@ -50,8 +54,9 @@ export function membersAfter(
     : { ...without, voters: [...voters, id] };
 }
 
-/** Gives the voter that has most of the leader's log, and so can take over
- *  soonest. Upstream takes the one that has been connected longest. */
+/** Returns the voter that has replicated the most of the leader's log, and so
+ *  can take over soonest. Upstream picks the one that has been connected
+ *  longest. */
 export function bestSuccessor(raft: Raft): MemberId | undefined {
   const { leader, membership } = raft.status;
   return membership.voters.filter((id) => id !== leader)

@@ -1,4 +1,5 @@
-// Requests that wait for Raft, each by its id and until its deadline.
+// Tracks the requests that are waiting for Raft, each with an ID and a
+// deadline.
 // Upstream: etcd pkg/wait.
 
 import type { Process } from '../../kernel/process.ts';
@@ -19,8 +20,8 @@ export class Awaited<T> {
     this.#clock = clock;
   }
 
-  /** Calls `begin`, which may settle it at once. Gives undefined if the
-   *  deadline comes first. */
+  /** Calls `begin`, then waits until `id` is settled, which `begin` may do
+   *  immediately. Returns undefined if the deadline passes first. */
   *wait(
     id: string, deadline: Millis, begin: () => void,
   ): Process<T | undefined> {
@@ -37,7 +38,7 @@ export class Awaited<T> {
     return waiting.outcome;
   }
 
-  /** Ignores an id that nobody here waits for. */
+  /** Completes the request waiting on `id`. Unknown IDs are ignored. */
   settle(id: string, outcome: T | undefined): void {
     const waiting = this.#waiting.get(id);
     if (waiting === undefined) return;

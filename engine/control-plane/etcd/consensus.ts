@@ -1,9 +1,10 @@
-// Lets a member's requests wait for Raft: until a write is agreed on and
-// applied, or until its own copy is up to date. Upstream: etcd
-// server/etcdserver v3_server.go (processInternalRaftRequestOnce,
-// linearizableReadLoop) and server.go (applyAll). Different: a lease's id is
-// its entry's index, and its keep-alives go through the log; a snapshot ends
-// watches; a change of leader has no messages of its own.
+// Connects an etcd member's requests to Raft. A write waits until it is
+// committed and applied, and a read waits until the local copy is up to date.
+// Upstream: etcd server/etcdserver v3_server.go
+// (processInternalRaftRequestOnce, linearizableReadLoop) and server.go
+// (applyAll). Here, a lease's ID is its log index, keep-alives go through the
+// log, restoring a snapshot closes watches, and a leader change has no error
+// messages of its own.
 
 import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../../kernel/time.ts';
@@ -29,19 +30,21 @@ export type Write =
   | { readonly keepAlive: LeaseId };
 
 interface Proposed {
-  /** Tells the member who was asked that this entry is its client's. */
+  /** The request ID, by which the proposing member matches the entry to its
+   *  waiting client. */
   readonly id: string;
   readonly write: Write;
 }
 
-/** Five seconds for queues and disks, and two for an election. */
+/** The request timeout: 5 s for queueing and disk I/O, plus two election
+ *  timeouts. */
 export const REQUEST_MS: Millis = 5_000 + 2 * ELECTION_MS;
 const READ_AGAIN_MS: Millis = 500;
-/** Time without a leader after which watches are ended, so that their clients
- *  look for a member that hears of changes. */
+/** After this long without a leader, watches are closed so that their clients
+ *  move to a member that still receives updates. */
 const WATCH_WITHOUT_LEADER_MS: Millis = 3 * ELECTION_MS;
 
-/** Refuses what was certainly not done. */
+/** Creates the error for a request that definitely had no effect. */
 export function declined(words: string): ApiError {
   return new ApiError('ServiceUnavailable', `etcdserver: ${words}`);
 }
@@ -55,12 +58,13 @@ export class Consensus implements Applier {
   replica: Replica;
   readonly #ctx: MemberContext;
   readonly #snapshotCount: number;
-  /** Begins each id, so that none is used again after a restart. */
+  /** A random per-process prefix for request IDs, so that none is reused after
+   *  a restart. */
   readonly #life: string;
   #ids = 0;
   readonly #answers: Awaited<StorageAnswer>;
   readonly #vouched: Awaited<Index>;
-  /** Requests that wait until something holds, with what that is. */
+  /** Requests blocked in until(). `#conditions` holds their predicates. */
   readonly #held: Awaited<true>;
   readonly #conditions = new Map<string, () => boolean>();
   readonly #watches = new Set<ServerStream>();
@@ -68,7 +72,7 @@ export class Consensus implements Applier {
   #snapshotAt: Index;
   #leader: MemberId | undefined;
   #leaderSeenAt: Millis;
-  /** Time before which the leader revokes no further lease. */
+  /** The earliest time at which the leader next checks for expired leases. */
   #revokesAt: Millis = -Infinity;
 
   constructor(ctx: MemberContext, first: Membership, snapshotCount: number) {
@@ -88,8 +92,8 @@ export class Consensus implements Applier {
 
   // ---- for requests ----
 
-  /** Throws an ApiError if nothing was proposed. After any other Error the
-   *  write may still happen. */
+  /** Proposes a write and waits for its result. An ApiError means that nothing
+   *  was proposed. After any other Error, the write may still be applied. */
   *write(write: Write): Process<StorageAnswer> {
     const deadline = this.#ctx.clock.now() + REQUEST_MS;
     yield* this.#needLeader(deadline);
@@ -104,7 +108,8 @@ export class Consensus implements Applier {
     throw new Error('etcdserver: request timed out');
   }
 
-  /** Returns once this member has every write that was answered before. */
+  /** Waits until this member has applied every write acknowledged before the
+   *  call, which makes a read linearizable. */
   *catchUp(): Process {
     const { clock } = this.#ctx;
     const deadline = clock.now() + REQUEST_MS;
@@ -122,7 +127,8 @@ export class Consensus implements Applier {
     throw declined('request timed out');
   }
 
-  /** Gives false if the deadline comes first. */
+  /** Waits until `holds` returns true. Returns false if the deadline passes
+   *  first. */
   *until(holds: () => boolean, deadline: Millis): Process<boolean> {
     if (holds()) return true;
     const id = this.#nextId();
@@ -173,7 +179,8 @@ export class Consensus implements Applier {
   look({ leader }: Status): void {
     const { clock, name } = this.#ctx;
     const now = clock.now();
-    // Clients of the old leader had nobody to renew their leases with.
+    // A new leader renews all leases, because clients could not renew them
+    // during the election.
     if (leader === name && this.#leader !== name) {
       this.replica.leases.renewAll(now);
     }
@@ -206,7 +213,8 @@ export class Consensus implements Applier {
     }
   }
 
-  /** Proposes the end of a lease. The leader's clock alone decides it. */
+  /** Proposes revoking the expired leases. Only the leader's clock decides
+   *  expiry. */
   #expireLease(now: Millis): void {
     if (now < this.#revokesAt) return;
     this.#revokesAt = now + READ_AGAIN_MS;

@@ -1,6 +1,7 @@
-// etcd with several members: one of them, as its clients and its peers see it.
-// Upstream: etcd server/etcdserver/v3_server.go. Different: clients and peers
-// use one address.
+// One member of a multi-member etcd cluster, which serves both clients and Raft
+// peers.
+// Upstream: etcd server/etcdserver/v3_server.go. Here, clients and peers use
+// the same address.
 
 import type { Process } from '../../kernel/process.ts';
 import type { Peer } from '../../machinery/contract/component.ts';
@@ -17,15 +18,18 @@ import { refusal } from './replica.ts';
 import { ENTRIES_BETWEEN_SNAPSHOTS } from './wal.ts';
 
 export interface MemberOptions {
-  /** Members that the cluster begins with; none for a member that joins. */
+  /** The initial members of the cluster. Empty for a member that joins
+   *  later. */
   readonly members: readonly MemberId[];
-  /** Entries between two snapshots. Half as many are kept for followers. */
+  /** The number of log entries between snapshots. Half that many are retained
+   *  for lagging followers. */
   readonly snapshotCount?: number;
 }
 
 type Request = StorageRequest | AdminRequest | { readonly raft: Message };
 
-/** Serves on the address that is its own name. */
+/** Creates an etcd member, which listens on an address equal to its component
+ *  name. */
 export function etcdMember(
   { members, snapshotCount = ENTRIES_BETWEEN_SNAPSHOTS }: MemberOptions,
 ): (ctx: MemberContext) => void {
@@ -64,7 +68,8 @@ class Member {
     }
   }
 
-  /** Spares the others an election's wait when this member is asked to stop. */
+  /** Transfers leadership on graceful shutdown, so that the others need not
+   *  wait for an election timeout. */
   *handOver(): Process {
     const { node } = this.#consensus;
     const successor = node.act(bestSuccessor);

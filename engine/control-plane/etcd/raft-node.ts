@@ -1,6 +1,6 @@
-// Runs Raft's state machine in a process: it gives it ticks and messages, and
-// does its Readies with a disk and a network. Upstream: etcd
-// server/etcdserver/raft.go and api/rafthttp.
+// Drives the Raft state machine: feeds it ticks and messages, and carries out
+// each Ready on the disk and the network.
+// Upstream: etcd server/etcdserver/raft.go and api/rafthttp.
 
 import { assert } from '../../kernel/assert.ts';
 import type { Process } from '../../kernel/process.ts';
@@ -19,18 +19,18 @@ export type MemberContext = ComponentContext & Recording & {
   readonly disk: Disk;
 };
 
-/** Flags --heartbeat-interval and --election-timeout. */
+/** The values of etcd's --heartbeat-interval and --election-timeout flags. */
 export const TICK_MS: Millis = 100;
 export const ELECTION_MS: Millis = 1_000;
 assert(ELECTION_MS >= 5 * TICK_MS, 'one late heartbeat starts no election');
 const ENTRIES_MAX = 512;
 
-/** Takes what Raft has agreed on. */
+/** The state machine that consumes what Raft has committed. */
 export interface Applier {
   restore(snapshot: Snapshot): void;
   apply(entry: Entry): void;
   mayRead(read: Read): void;
-  /** Called after each piece of work, and after each tick. */
+  /** Called after each batch of Raft work and after each tick. */
   look(status: Status): void;
 }
 
@@ -63,11 +63,13 @@ export class RaftNode {
       clock.after(TICK_MS, tick, { idle: true });
       this.act((raft) => raft.tick());
     };
-    // Members that start at one instant tick out of step, as real ones do.
+    // Use a random phase, so that members started together tick out of step, as
+    // real ones do.
     clock.after(TICK_MS * random.fork('phase').next(), tick, { idle: true });
   }
 
-  /** Acts on the state machine, and then does whatever follows from it. */
+  /** Runs `deed` on the Raft state machine, then schedules the work that
+   *  results. */
   act<T>(deed: (raft: Raft) => T): T {
     const result = deed(this.#raft);
     this.#hasWork = true;
@@ -83,7 +85,7 @@ export class RaftNode {
       if (ready === undefined) {
         this.#hasWork = false;
         this.#look();
-        // Appliers may propose something when they look.
+        // The applier may have proposed something during #look().
         if (!this.#hasWork) yield* this.#work.wait();
         continue;
       }

@@ -1,6 +1,7 @@
-// Keeps what a member of Raft must not forget, in one file of records.
-// Upstream: etcd server/storage/wal and storage.go. Different: a snapshot is
-// the file's first record, so that one replacement changes both.
+// Stores a Raft member's persistent state in a single write-ahead log.
+// Upstream: etcd server/storage/wal and storage.go. Here, the snapshot is the
+// file's first record, so one file replacement updates both the snapshot and
+// the log.
 
 import type { Call } from '../../kernel/call.ts';
 import type { Disk } from '../../machinery/contract/disk.ts';
@@ -15,8 +16,8 @@ export type RaftRecord =
 
 const LOG = 'wal';
 
-/** Orders the records so that any beginning of them is a state that the member
- *  could have had: a term before its entries, entries before their commit. */
+/** Orders a Ready's records so that every prefix is a valid state after a
+ *  crash: a term before its entries, and entries before their commit index. */
 export function recordsOf(ready: Ready): RaftRecord[] {
   const { snapshot, ballot, entries, commit } = ready;
   return [
@@ -27,7 +28,8 @@ export function recordsOf(ready: Ready): RaftRecord[] {
   ];
 }
 
-/** `membership` counts for a member that has no snapshot yet. */
+/** Rebuilds the persistent state from WAL records. `membership` applies if
+ *  there is no snapshot yet. */
 export function storedIn(
   records: readonly RaftRecord[], membership: Membership,
 ): Stored {
@@ -47,19 +49,20 @@ export function storedIn(
   return { snapshot, ballot, entries, commit };
 }
 
-/** Throws for a record that is corrupt. */
+/** Reads the persistent state from disk. Throws if a record is corrupt. */
 export function recover(
   disk: Disk, membership: Membership, say: (text: string) => void,
 ): Stored {
   const { records, cut } = readRecords(disk, LOG);
   if (cut !== undefined) say(cut);
-  // Syncs, since the member is about to vouch for all of it, also for what an
-  // earlier process left in the page cache.
+  // Sync the file, because the member is about to acknowledge all of it,
+  // including what an earlier process left in the page cache.
   void disk.replace(LOG, records.map(seal));
   return storedIn(records as readonly RaftRecord[], membership);
 }
 
-/** Gives what has to be waited for, if anything. */
+/** Writes a Ready to the WAL. Returns the disk sync to wait for, if one is
+ *  needed. */
 export function save(disk: Disk, ready: Ready): Call<void> | undefined {
   const records = recordsOf(ready).map(seal);
   if (ready.snapshot !== undefined) return disk.replace(LOG, records);

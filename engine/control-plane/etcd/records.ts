@@ -1,12 +1,14 @@
-// Records of etcd's files, each under a checksum, and what becomes of one that
-// is damaged. Upstream: etcd server/storage/wal (encoder.go, decoder.go,
-// repair.go). Same CRC-32C and the same two verdicts; different: a sum covers
-// its own record alone, and is worked out when the record becomes text.
+// Checksummed records for etcd's files, and recovery from torn or corrupt
+// records.
+// Upstream: etcd server/storage/wal (encoder.go, decoder.go, repair.go). Same
+// CRC-32C and the same two outcomes. Here, a checksum covers only its own
+// record, and is computed when the record is serialized.
 
 import type { Disk } from '../../machinery/contract/disk.ts';
 
-/** Record as its writer hands it to the disk. It stays a frozen value there,
- *  which nothing can damage, until a fault or a port makes text of it. */
+/** A record as it is handed to the simulated disk. It stays a frozen value
+ *  there, which cannot be corrupted, until a fault or a disk adapter serializes
+ *  it. */
 class Sealed {
   readonly data: unknown;
 
@@ -30,13 +32,13 @@ export function seal(data: unknown): unknown {
 
 export interface Recovered {
   readonly records: readonly unknown[];
-  /** Says what was cut off, if the last record was torn. */
+  /** A log message about the last record, if it was torn and dropped. */
   readonly cut?: string;
 }
 
-/** Reads a file. Only its last record can be torn, and nobody was answered for
- *  that, so it is left out. Any other damage has hit what somebody was told:
- *  this throws then, because going on would lose it silently. */
+/** Reads a file's records. A torn last record is dropped, because it was never
+ *  acknowledged. Any other damage affects acknowledged data, so this throws
+ *  instead of silently losing it. */
 export function readRecords(disk: Disk, file: string): Recovered {
   const all = disk.read(file);
   const records: unknown[] = [];
@@ -58,7 +60,7 @@ export function readRecords(disk: Disk, file: string): Recovered {
   return { records };
 }
 
-/** Gives undefined for text that ends before its record does. */
+/** Parses a serialized record. Returns undefined if it is truncated. */
 function parsed(record: unknown): Written | undefined {
   if (typeof record !== 'string') return record as Written;
   try {
@@ -72,11 +74,11 @@ function isIntact({ crc, data }: Written): boolean {
   return data !== undefined && crc === checksum(JSON.stringify(data));
 }
 
-/** Castagnoli's polynomial, with its bits reversed. */
+/** The Castagnoli polynomial in reversed bit order. */
 const POLYNOMIAL = 0x82f63b78;
 let table: Int32Array | undefined;
 
-/** Gives the CRC-32C of a text. Units above 255 count as two bytes. */
+/** Returns the CRC-32C of a string. Code units above 255 count as two bytes. */
 export function checksum(text: string): number {
   const steps = table ??= Int32Array.from({ length: 256 }, (_, byte) => {
     let sum = byte;

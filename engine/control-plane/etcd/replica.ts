@@ -1,7 +1,7 @@
 // One member's copy of etcd's data: the store, its leases and its watchers. It
-// applies proposals that are durable, in their order. Upstream: etcd
-// server/etcdserver/apply. Different: it stamps each object with the revision
-// that writes it (see storage.ts).
+// applies durable proposals in order.
+// Upstream: etcd server/etcdserver/apply. Here, each object is also stamped
+// with the revision that wrote it (see storage.ts).
 
 import { copyOf } from '../../kernel/copy.ts';
 import type { Mutable } from '../../kernel/copy.ts';
@@ -23,7 +23,7 @@ import type {
 } from './mvcc.ts';
 import { changesIn, WatcherGroup } from './watch.ts';
 
-/** Everything that changes a replica. */
+/** An operation that modifies a replica. */
 export type Proposal =
   | { readonly txn: TxnRequest }
   | { readonly compact: Revision }
@@ -39,13 +39,14 @@ export type MakeStore = (snapshot?: StoreSnapshot) => MvccStore;
 
 export class Replica {
   readonly leases = new LeaseTable();
-  /** True while it applies what an earlier life has told everybody of. */
+  /** True while replaying changes that were already published before a
+   *  restart. */
   isQuiet = false;
   readonly #ctx: ComponentContext & Recording;
   readonly #store: MvccStore;
   readonly #watchers = new WatcherGroup();
   #compactedRevision: Revision;
-  /** Last revision that everybody was told of. */
+  /** The last revision published to watchers and the run's journal. */
   #published: Revision;
 
   constructor(
@@ -73,7 +74,8 @@ export class Replica {
     const known = this.#store.revision;
     stream.push(revision > known
       ? [] : changesIn({ from, to }, this.#store.changesSince(revision)));
-    // Clients may have seen more at another member than this one has yet.
+    // Skip older revisions. The client may come from a member that is ahead of
+    // this one.
     const deliver = (batch: readonly Change[]): void => {
       if (batch[0]!.revision >= revision) stream.push(batch);
     };
@@ -86,7 +88,8 @@ export class Replica {
     this.#watchers.clear();
   }
 
-  /** Refusals are answers too, and the same at every member. */
+  /** Applies a proposal. A rejection is returned as a result, and is the same
+   *  on every member. */
   apply(proposal: Proposal): StorageAnswer {
     try {
       if ('txn' in proposal) return { ok: this.#txn(proposal.txn) };
@@ -106,7 +109,8 @@ export class Replica {
     }
   }
 
-  /** Gives undefined if the store cannot write itself down. */
+  /** Returns a snapshot, or undefined if the store does not support
+   *  snapshots. */
   snapshot(): ReplicaSnapshot | undefined {
     const store = this.#store;
     return isSnapshotStore(store)
@@ -139,8 +143,8 @@ export class Replica {
     if (!this.leases.has(op.lease)) throw new StoreError('lease-not-found');
   }
 
-  /** Ends a lease; its keys go at one revision. Of two who have asked, the
-   *  second finds nothing left to do. */
+  /** Revokes a lease and deletes its keys in one revision. Revoking it again
+   *  does nothing. */
   #revoke(id: LeaseId): void {
     if (!this.leases.has(id)) return;
     const keys = this.leases.revoke(id);
@@ -148,7 +152,7 @@ export class Replica {
     this.#publish(this.#store.txn([], ops, []).revision, undefined, keys);
   }
 
-  /** Tells the watchers and the journal what a revision changed. */
+  /** Reports a revision's changes to the watchers and the run's journal. */
   #publish(
     revision: Revision,
     origin: Origin | undefined,
@@ -180,7 +184,7 @@ export class Replica {
   }
 }
 
-/** Makes an answer of the store's refusal, and throws any other error on. */
+/** Converts a StoreError to an error response, and rethrows any other error. */
 export function refusal(error: unknown): StorageAnswer {
   if (!(error instanceof StoreError)) throw error;
   const { reason: refused, compactedRevision } = error;
@@ -190,7 +194,8 @@ export function refusal(error: unknown): StorageAnswer {
 
 type PutOp = Extract<Op, { readonly op: 'put' }>;
 
-/** Writes the revision that stores them into the metadata of objects. */
+/** Sets metadata.resourceVersion on each stored object to the revision of the
+ *  write. */
 function stamped(ops: readonly Op[], revision: Revision): readonly Op[] {
   let result: Op[] | undefined;
   for (let i = 0; i < ops.length; i += 1) {

@@ -1,6 +1,6 @@
-// Binds a Pod to its chosen node: what the Pod needs there is set aside, Permit
-// plugins have their say, and the choice is written down. All this runs beside
-// the scheduler's loop, so the next Pod does not wait for the answer.
+// The binding cycle: reserves what a Pod needs on its chosen node, runs the
+// Permit plugins, and writes the binding. It runs concurrently with the
+// scheduling loop, so the next Pod does not wait for it.
 // Upstream: pkg/scheduler/schedule_one.go (bindingCycle). Same.
 
 import type { Process } from '../../kernel/process.ts';
@@ -19,8 +19,8 @@ import type { QueuedPod } from './queue.ts';
 import type { Report } from './reports.ts';
 import { WaitingPod } from './waiting-pods.ts';
 
-/** Says why a Pod was not bound to its node. Nobody has refused it if something
- *  went wrong. */
+/** Why a Pod was not bound. `refusedBy` names the rejecting plugins, and is
+ *  empty after an error. */
 export interface Unbound extends Report {
   readonly refusedBy: ReadonlySet<string>;
 }
@@ -38,7 +38,7 @@ export class Binder {
   readonly #host: PluginHost;
   readonly #cache: Cache;
   readonly #failed: Failed;
-  /** Binds the Pods that no plugin of their profile takes. */
+  /** The fallback for Pods that no Bind plugin of their profile handles. */
   readonly #default: DefaultBinder;
 
   constructor(host: PluginHost, cache: Cache, failed: Failed) {
@@ -48,7 +48,8 @@ export class Binder {
     this.#default = new DefaultBinder(host);
   }
 
-  /** Counts the Pod on its node from now on. */
+  /** Assumes the Pod onto its node in the cache, and starts the binding
+   *  cycle. */
   begin(profile: Profile, queued: QueuedPod, node: NodeInfo): void {
     const { info } = queued;
     const { name: nodeName } = node;
@@ -121,14 +122,16 @@ export class Binder {
     }
   }
 
-  /** Says where the Pod will go, since it takes a while. */
+  /** Sets nominatedNodeName to show where the Pod is going, because binding
+   *  will take a while. */
   *#nominate({ key }: PodInfo, nominatedNodeName: string): Process {
     yield* this.#host.ctx.client.pods.patch(key, {
       strategic: { status: { nominatedNodeName } },
     }, { subresource: 'status' });
   }
 
-  /** Frees the Pod's room again, which may help others. */
+  /** Releases the Pod's reservations and assumed capacity, which may unblock
+   *  other Pods. */
   #undo(info: PodInfo, reserved: readonly Reservation[]): void {
     for (const each of reserved.toReversed()) each.unreserve();
     this.#cache.forget(info);
@@ -144,7 +147,7 @@ export class Binder {
   }
 }
 
-/** Says that something went wrong, and nobody has refused the Pod. */
+/** Builds the result for an error, as opposed to a rejection by a plugin. */
 export function schedulerError(said: string): Unbound {
   return {
     reason: 'SchedulerError', nominatedNodeName: null, message: said,
@@ -169,7 +172,8 @@ function reserve(
   return undefined;
 }
 
-/** Notes in `waits` who lets the Pod wait for how long. */
+/** Runs the Permit plugins, and records in `waits` how long each wants the Pod
+ *  to wait. */
 function permit(
   { permits = [] }: Profile,
   info: PodInfo,

@@ -1,7 +1,7 @@
-// Leaves a scheduler's decisions to somebody else, as exercises leave them to
-// learners: which nodes may take a Pod, which is best, who has to leave. Queue,
-// cache and binding are the engine's own.
-// Upstream: no such seam; a plugin of one's own comes closest.
+// A scheduler that delegates filtering, scoring and preemption to custom code,
+// such as a learner's exercise solution. The queue, cache and binding are the
+// engine's own.
+// Upstream: no equivalent; a custom plugin comes closest.
 
 import type { NodeName } from '../../machinery/api/meta.ts';
 import { isFinished } from '../../machinery/api/pods.ts';
@@ -25,32 +25,33 @@ import type { FindCandidate } from './preemption/default-preemption.ts';
 import type { Knowledge } from './profile.ts';
 import { schedulerWith } from './scheduler.ts';
 
-/** Node with everybody who was sent there, finished Pods too. */
+/** A node and all Pods assigned to it, including finished ones. */
 export interface GivenNode {
   readonly node: v1.Node;
   readonly pods: readonly v1.Pod[];
 }
 
-/** Decisions for which a given scheduler asks. */
+/** The scheduling decisions that the custom code supplies. */
 export interface GivenDecisions {
-  /** Says why the node may not take the Pod; undefined: it may. */
+  /** Returns a reason if the Pod may not run on the node, and undefined if it
+   *  may. */
   filter(pod: v1.Pod, on: GivenNode): string | undefined;
-  /** Says how good each node is. Absent: the first by name is the best, and
-   *  `filter` is not asked about those after it. */
+  /** Scores the feasible nodes. If absent, the first feasible node by name
+   *  wins, and `filter` is not called for the later ones. */
   score?(
     pod: v1.Pod,
     feasible: readonly GivenNode[],
   ): ReadonlyMap<NodeName, number>;
-  /** Says who has to leave which node for a Pod that fits nowhere; undefined:
-   *  nobody. Asked also for Pods whose policy is to send nobody away. On a node
-   *  are also those that are expected there and no less important than the Pod.
-   *  Absent: nobody ever has to. */
+  /** Picks the node and victims to preempt for a Pod that fits nowhere, or
+   *  returns undefined for none. It is also called for Pods with
+   *  preemptionPolicy Never. A node's Pods include nominated Pods of equal or
+   *  higher priority. If absent, nothing is preempted. */
   choose?(
     pod: v1.Pod,
     nodes: readonly GivenNode[],
     budgets: readonly PodDisruptionBudget[],
   ): Victims | undefined;
-  /** Tells whether a Pod is none of this scheduler's business. */
+  /** Returns true for a Pod that this scheduler should ignore. */
   leaves?(pod: v1.Pod): boolean;
 }
 export interface Victims {
@@ -58,7 +59,7 @@ export interface Victims {
   readonly victims: readonly v1.Pod[];
 }
 
-/** `begin` is called at each start of the component. */
+/** Creates the scheduler. `begin` is called each time the component starts. */
 export function schedulerBy(
   begin: (ctx: ComponentContext) => GivenDecisions,
 ): Component {
@@ -98,7 +99,7 @@ function filterBy(given: GivenDecisions, nodes: GivenNodes): FilterPlugin {
   const isFirstBest = given.score === undefined && given.choose === undefined;
   return {
     name: NAME,
-    // Remembers nothing, since nobody knows what the filter looks at.
+    // Disables result caching, because the custom filter's inputs are unknown.
     scope: 'cluster',
     filter({ pod }, snapshot) {
       const ask: NodeFilter = (info) => {
@@ -121,7 +122,7 @@ function filterBy(given: GivenDecisions, nodes: GivenNodes): FilterPlugin {
 const NOT_ASKED: Rejection =
   { plugin: NAME, reasons: ['another node will do'], isResolvable: false };
 
-/** Asks about the nodes by name, and about no more once one will do. */
+/** Filters nodes in name order and stops at the first that fits. */
 function upToFirst(all: readonly NodeInfo[], ask: NodeFilter): NodeFilter {
   const said = new Map<NodeInfo, Rejection | undefined>();
   const askAll = (): void => {
@@ -132,7 +133,8 @@ function upToFirst(all: readonly NodeInfo[], ask: NodeFilter): NodeFilter {
     }
   };
   return (info) => {
-    // Plugins that make room ask about nodes as they would be.
+    // Preemption passes modified copies of nodes, which must be filtered
+    // directly.
     if (!all.includes(info)) return ask(info);
     if (said.size === 0) askAll();
     return said.has(info) ? said.get(info) : NOT_ASKED;
@@ -173,8 +175,8 @@ function findBy(
   };
 }
 
-/** Adds the Pods for which others are leaving the node. The Pod may not take
- *  their room, so it counts as theirs. */
+/** Adds the Pods of equal or higher priority that are nominated to the node,
+ *  because this Pod may not take the capacity freed for them. */
 function withExpected(
   on: GivenNode, { uid, priority }: PodInfo, { nominations }: Snapshot,
 ): GivenNode {
@@ -184,10 +186,10 @@ function withExpected(
   return { ...on, pods: [...on.pods, ...expected.map(({ pod }) => pod)] };
 }
 
-/** Nodes as they are shown to others. The scheduler's own picture has no Pods
- *  that are finished. */
+/** Builds the node views for the custom code. They include finished Pods, which
+ *  the scheduler's cache omits. */
 class GivenNodes {
-  /** Node -> uid -> Pod. */
+  /** Finished Pods, by node name and then by UID. */
   readonly #finished = new Map<NodeName, Map<string, v1.Pod>>();
 
   constructor(informer: Informer<v1.Pod>) {

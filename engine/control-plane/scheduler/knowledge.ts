@@ -1,5 +1,5 @@
-// Answers what plugins ask about the rest of the cluster, as the scheduler's
-// informers know it.
+// Gives plugins access to cluster state other than nodes and Pods, from the
+// scheduler's informers.
 // Upstream: DefaultSelector of
 // pkg/scheduler/framework/plugins/helper/spread.go, and a framework's listers.
 
@@ -12,16 +12,18 @@ import type { Informer } from '../../machinery/cache/informer.ts';
 import type { Knowledge } from './profile.ts';
 
 export interface Known extends Knowledge {
-  /** Informers that have to be there before the first Pod is placed. */
+  /** The informers that must sync before the first Pod is scheduled. */
   readonly informers: readonly Pick<Informer<never>, 'synced'>[];
 }
 
-/** Answers of a scheduler whose plugins ask nothing. */
+/** An empty implementation, for a scheduler whose plugins need no such
+ *  state. */
 export const NOTHING_KNOWN: Known = {
   informers: [], namespaceLabels: () => undefined, selectorsOf: () => [],
 };
 
-/** Spreads the Pods of each Service, and of each object of these kinds. */
+/** Starts the informers. By default, Pods are spread by their Services and by
+ *  their owners of the kinds in `spread`. */
 export function knowledgeOf(
   ctx: ComponentContext,
   spread: readonly Resource[],

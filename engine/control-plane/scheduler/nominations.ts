@@ -1,13 +1,13 @@
-// Pods that wait for room on a node which others are leaving for them. They
-// have not booked it: a less important Pod may not take it, but a more
-// important one may.
+// Tracks the Pods nominated to a node while preemption frees capacity there. A
+// nomination is not a reservation: it blocks Pods of lower priority, but not
+// those of higher priority.
 // Upstream: pkg/scheduler/backend/queue/nominator.go. Same.
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { PodInfo } from './pod-info.ts';
 
 export class Nominations {
-  /** Node -> uid -> Pod. */
+  /** Nominated Pods, by node name and then by UID. */
   readonly #byNode = new Map<string, Map<string, PodInfo>>();
   readonly #nodes = new Map<string, string>();
 
@@ -15,7 +15,7 @@ export class Nominations {
     return this.#nodes.size === 0;
   }
 
-  /** Names the node on which the Pod is expected. */
+  /** Returns the node that the Pod is nominated to, if any. */
   of({ uid }: PodInfo): string | undefined {
     return this.#nodes.get(uid);
   }
@@ -41,8 +41,9 @@ export class Nominations {
     if (pods.size === 0) this.#byNode.delete(nodeName);
   }
 
-  /** Takes over what is written in a Pod. Where nothing was and nothing is
-   *  written, a nomination is on its way to the API server, and stays. */
+  /** Syncs a nomination from the Pod's status.nominatedNodeName. If that was
+   *  and still is empty, a local nomination is kept, because its write is still
+   *  in flight. */
   follow(pod: PodInfo, before: v1.Pod | undefined): void {
     const old = before?.status.nominatedNodeName ?? '';
     const written = pod.pod.status.nominatedNodeName ?? '';

@@ -1,13 +1,12 @@
-// Says that a plugin went wrong at a Pod. The Pod is tried again, and the
-// scheduler goes on with others.
+// The error for a plugin that failed on a Pod. The Pod is retried, and the
+// scheduler continues with other Pods.
 // Upstream: a Status with the code Error.
 
 export class PluginFailure extends Error {
   override readonly name = 'PluginFailure';
 }
 
-/** Runs `work`. After a plugin that went wrong it tells `failed`, and gives
- *  undefined. */
+/** Runs `work`. On a PluginFailure, calls `failed` and returns undefined. */
 export function orFailure<T>(
   work: () => T,
   failed: (failure: PluginFailure) => void,

@@ -1,5 +1,5 @@
-// Tells why a Pod has no node: in an Event for people, and in the Pod's status
-// by a condition and a nomination.
+// Reports why a Pod was not scheduled: in an Event, and in the Pod's
+// PodScheduled condition and nominatedNodeName.
 // Upstream: pkg/scheduler/schedule_one.go (handleSchedulingFailure, updatePod).
 // Same.
 
@@ -9,10 +9,11 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import type { ComponentContext } from '../../machinery/contract/component.ts';
 
 export interface Report {
-  /** Unschedulable: no node will do. SchedulerError: something went wrong. */
+  /** 'Unschedulable' if no node fits, and 'SchedulerError' if an error
+   *  occurred. */
   readonly reason: 'Unschedulable' | 'SchedulerError';
   readonly message: string;
-  /** null: it is expected nowhere any more; absent: as before. */
+  /** The new nominated node. Null clears it, and absent leaves it unchanged. */
   readonly nominatedNodeName?: string | null;
 }
 

@@ -1,5 +1,5 @@
-// Pods that have a node and may not be bound yet: a Permit plugin lets them
-// wait until somebody allows it, refuses it, or their time is up.
+// Pods that have a node but are held back by a Permit plugin until they are
+// allowed, are rejected, or time out.
 // Upstream: pkg/scheduler/framework/runtime/waiting_pods_map.go. Same.
 
 import type { Process } from '../../kernel/process.ts';
@@ -11,7 +11,7 @@ import type { Workqueue } from '../../machinery/workqueue/workqueue.ts';
 import type { Rejection } from './framework.ts';
 import type { PodInfo } from './pod-info.ts';
 
-/** Time after which no Pod waits any longer, whatever a plugin asks. */
+/** The maximum wait, whatever timeout a plugin asks for. */
 const PATIENCE_MS: Millis = 15 * 60_000;
 const OVER = 'over';
 
@@ -22,7 +22,7 @@ export class WaitingPod {
   readonly #bell: Workqueue;
   #rejection: Rejection | undefined;
 
-  /** `waits` says which plugin lets it wait for how long. */
+  /** `waits` maps each plugin that holds the Pod to its timeout. */
   constructor(
     { clock, queue }: ComponentContext,
     { info, nodeName, waits }: {
@@ -43,19 +43,20 @@ export class WaitingPod {
     }));
   }
 
-  /** Names the plugins whose word is still missing. */
+  /** The plugins that have not allowed the Pod yet. */
   get pendingPlugins(): readonly string[] {
     return [...this.#timers.keys()];
   }
 
-  /** Notes that the plugin has nothing against the Pod any more. */
+  /** Records that a plugin has allowed the Pod. */
   allow(plugin: string): void {
     this.#timers.get(plugin)?.cancel();
     this.#timers.delete(plugin);
     if (this.#timers.size === 0) this.#bell.add(OVER);
   }
 
-  /** Comes too late once all have allowed the Pod: it is being bound. */
+  /** Rejects the Pod. Has no effect once all plugins have allowed it, because
+   *  it is already being bound. */
   reject(plugin: string, reason: string): void {
     if (this.#timers.size === 0) return;
     for (const timer of this.#timers.values()) timer.cancel();
@@ -64,7 +65,8 @@ export class WaitingPod {
     this.#bell.add(OVER);
   }
 
-  /** Waits for the last word; undefined: the Pod may be bound. */
+  /** Waits for the final decision. Returns the rejection, or undefined if the
+   *  Pod may be bound. */
   *decided(): Process<Rejection | undefined> {
     this.#bell.done(yield* this.#bell.get());
     return this.#rejection;

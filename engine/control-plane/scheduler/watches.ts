@@ -1,5 +1,5 @@
-// Hands on what happens in the cluster to the scheduler's picture of it and to
-// its queue.
+// The scheduler's event handlers, which apply Node and Pod changes to its cache
+// and queue.
 // Upstream: pkg/scheduler/eventhandlers.go. Same.
 
 import { keyOf } from '../../machinery/api/key.ts';
@@ -16,7 +16,7 @@ interface Told {
   readonly cache: Cache;
   readonly queue: Pick<SchedulingQueue, 'add' | 'remove' | 'update'>;
   readonly isOurs: (pod: v1.Pod) => boolean;
-  /** Wakes Pods that the change may help. */
+  /** Requeues the Pods that the change may make schedulable. */
   readonly tell: (change: Change) => void;
 }
 
@@ -86,8 +86,8 @@ function changedWaiting(
   queue.update(before, pod);
 }
 
-/** Leaves out most changes: they are of the status, and nothing here counts
- *  by it. */
+/** Handles an update to a bound Pod. Most are status changes, which do not
+ *  affect scheduling and are skipped. */
 function changedAssigned(
   before: v1.Pod,
   pod: v1.Pod,

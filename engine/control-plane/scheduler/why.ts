@@ -1,6 +1,7 @@
-// Answers "why this node?": what every plugin of a profile says of a Pod on
-// every node, with each step from the raw score to the total.
-// Upstream: what kube-scheduler-simulator notes in a Pod's annotations.
+// Computes every plugin's result for a Pod on every node, with each step from
+// raw score to total, to answer "why this node?".
+// Upstream: the results that kube-scheduler-simulator records in a Pod's
+// annotations.
 
 import type {
   NodeFilter, Profile, ScorePlugin, Snapshot,
@@ -11,31 +12,32 @@ import { withExpected } from './with-node.ts';
 
 export interface NodeVerdict {
   readonly nodeName: string;
-  /** Filters in the order in which they were asked. The first that refuses is
-   *  the last. Empty: nobody looked at the node, since room has been made for
-   *  the Pod on another one. */
+  /** The filter results in order, ending with the first rejection. Empty if the
+   *  node was not examined because the Pod fit on its nominated node. */
   readonly filters: readonly FilterVerdict[];
-  /** Says whether all filters let the Pod in. */
+  /** Whether the node passed all filters. */
   readonly isFeasible: boolean;
-  /** Empty if the node is refused, or if it is the only one left. */
+  /** The score results. Empty if the node was rejected or is the only feasible
+   *  one. */
   readonly scores: readonly ScoreVerdict[];
   readonly total: number;
 }
 export interface FilterVerdict {
   readonly plugin: string;
-  /** Reasons against the node; empty: it may take the Pod. */
+  /** The reasons for rejecting the node. Empty if the filter passed. */
   readonly reasons: readonly string[];
 }
 export interface ScoreVerdict {
   readonly plugin: string;
-  /** Number as the plugin counts, in a unit of its own. */
+  /** The plugin's raw score, on its own scale. */
   readonly raw: number;
-  /** 0 to 100, in comparison with the other nodes. */
+  /** The score from 0 to 100, normalized against the other nodes. */
   readonly normalized: number;
   readonly weight: number;
 }
 
-/** Nodes are in the order of the snapshot. */
+/** Runs all filter and score plugins for a Pod. The results are in the
+ *  snapshot's node order. */
 export function explain(
   profile: Profile,
   pod: PodInfo,
@@ -66,11 +68,11 @@ export function explain(
   });
 }
 
-/** Asks a profile's filters about nodes, as many times as one likes. */
+/** Runs a profile's filters on a node. It can be called any number of times. */
 export type Ask = (node: NodeInfo) => readonly FilterVerdict[];
 
-/** Gives what the filters say of a node, with the Pods that are expected
- *  there. */
+/** Returns a function that filters nodes for a Pod, taking nominated Pods into
+ *  account. */
 export function asking(
   { filters }: Profile,
   pod: PodInfo,
@@ -136,7 +138,8 @@ function filterVerdicts(
   return verdicts;
 }
 
-/** Gives nothing if the plugin has no say about this Pod. */
+/** Scores the feasible nodes with one plugin. Empty if the plugin does not
+ *  apply to this Pod. */
 function scoresOf(
   plugin: ScorePlugin,
   pod: PodInfo,

@@ -1,4 +1,5 @@
-// Shows a cluster in which one node is not as it is, but as it would be.
+// Builds hypothetical snapshots in which one node is replaced by a modified
+// copy.
 
 import type { Snapshot } from './framework.ts';
 import type { NodeInfo } from './node-info.ts';
@@ -17,9 +18,9 @@ export function withNode(
   };
 }
 
-/** Shows a node as it will be once the Pods that are expected there have come.
- *  Undefined if there are none that count: a Pod may take the room of a less
- *  important one. */
+/** Returns a node with its nominated Pods added, or undefined if there are
+ *  none. Nominated Pods of lower priority are ignored, because this Pod may
+ *  take their capacity. */
 export function withExpected(
   snapshot: Snapshot,
   node: NodeInfo,

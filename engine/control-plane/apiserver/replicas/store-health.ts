@@ -14,7 +14,8 @@ import type { Storage } from '../store/storage.ts';
 
 const KEY = '/registry/health';
 const PERIOD_MS: Millis = 1_000;
-/** Upstream's --etcd-healthcheck-timeout, after the next check has begun. */
+/** Upstream's --etcd-healthcheck-timeout plus one probe period: how long etcd
+ *  may be silent before health checks fail. */
 const UNWELL_MS: Millis = PERIOD_MS + 2_000;
 /** How long real API servers kept their caches without etcd in our
  *  recordings. */

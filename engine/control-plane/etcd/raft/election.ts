@@ -1,17 +1,18 @@
-// Elections: who stands, who gets a vote, and who has won. Upstream:
-// etcd-io/raft raft.go (hup, campaign, Step, stepCandidate), with PreVote and
-// CheckQuorum, as etcd runs it.
+// Raft elections: campaigning, granting votes and counting them.
+// Upstream: etcd-io/raft raft.go (hup, campaign, Step, stepCandidate), with
+// PreVote and CheckQuorum enabled, as in etcd.
 
 import { Leader } from './leader.ts';
 import type { Message, Position, VoteReply, VoteRequest } from './messages.ts';
 import { isMajority } from './quorum.ts';
 import type { State } from './state.ts';
 
-/** Asks first whether the others would vote, so that a member who is merely
- *  cut off does not drive the term up. */
+/** Starts a pre-vote after an election timeout, so that a member that is merely
+ *  partitioned does not drive up the term. */
 export function timeOut(state: State): void {
   const { id, log } = state;
-  // Members whose removal may yet be undone can have the only complete log.
+  // A member whose removal is not committed yet may have the only complete log,
+  // so it may still campaign.
   const mayStand = log.membership.voters.includes(id)
     || log.membershipAt(log.commit).voters.includes(id);
   if (!mayStand) return;
@@ -36,21 +37,22 @@ function canvass(state: State, request: VoteRequest, term: number): void {
   count(state);
 }
 
-/** Tells whether a member has heard from its leader so lately that it helps
- *  nobody to depose it. */
+/** Whether the member has heard from a leader within the election timeout. If
+ *  so, it ignores vote requests. */
 export function isLoyal({ leader, silence, config }: State): boolean {
   return leader !== undefined && silence < config.electionTicks;
 }
 
 // #region vote
-/** Tells whether a log that ends at `theirs` has all that ours may have
- *  committed. The later term counts first, and only then the length. */
+/** Whether a log that ends at `theirs` is at least as up to date as ours. Terms
+ *  are compared first, then lengths. */
 function isUpToDate(theirs: Position, ours: Position): boolean {
   return theirs.term === ours.term
     ? theirs.index >= ours.index : theirs.term > ours.term;
 }
 
-/** Gives one vote a term, and none to a candidate whose log is behind. */
+/** Grants at most one vote per term, and none to a candidate whose log is
+ *  behind. */
 export function answerVote(state: State, request: Message<VoteRequest>): void {
   const { from, last } = request;
   const isFree = state.vote === undefined && state.leader === undefined;
@@ -68,7 +70,8 @@ export function answerPreVote(
   state: State, { from, term, last }: Message<VoteRequest>,
 ): void {
   const isGranted = term > state.term && isUpToDate(last, state.log.last);
-  // Refusals have our own term, from which a candidate learns that it is late.
+  // A rejection carries our own term, which tells a stale candidate that it is
+  // behind.
   state.send(from, { type: 'preVoteReply', isGranted },
     isGranted ? term : state.term);
 }

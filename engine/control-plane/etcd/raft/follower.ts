@@ -1,5 +1,6 @@
-// Makes a follower's log like the leader's. Upstream: etcd-io/raft raft.go
-// (handleAppendEntries, handleHeartbeat, handleSnapshot).
+// The follower side of Raft log replication.
+// Upstream: etcd-io/raft raft.go (handleAppendEntries, handleHeartbeat,
+// handleSnapshot).
 
 import { Log } from './log.ts';
 import type {
@@ -19,12 +20,13 @@ export function takeAppend(state: State, message: Message<Append>): void {
     state.send(from, { type: 'appendReply', index: previous.index, hint });
     return;
   }
-  // Entries that are there stay, and so does what follows them: this message
-  // may have been overtaken by one that brought more.
+  // Keep the matching entries and everything after them, because a later
+  // message with more entries may have arrived first.
   const fresh = entries.findIndex((entry) => !log.has(entry));
   if (fresh !== -1) log.append(entries.slice(fresh));
   const index = previous.index + entries.length;
-  // Entries behind this message's may be those of a deposed leader.
+  // Entries beyond this message may be from a deposed leader, so do not commit
+  // them.
   log.commitTo(Math.min(commit, index));
   state.send(from, { type: 'appendReply', index });
 }

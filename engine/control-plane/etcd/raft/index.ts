@@ -1,5 +1,6 @@
-// Raft's door: the state machine, and what goes in and out of it.
-// Upstream: none; it only names what others may use.
+// The entry point of the Raft implementation: the state machine and its input
+// and output types.
+// Upstream: none; this file only re-exports.
 
 export type {
   Ballot, Entry, Index, MemberId, Membership, Message, Read, Snapshot, Term,

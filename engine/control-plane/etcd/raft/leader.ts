@@ -1,7 +1,8 @@
-// Leader for one term: it orders entries, finds out which are committed, and
-// vouches for reads. Upstream: etcd-io/raft raft.go (stepLeader, maybeCommit,
-// tickHeartbeat) and read_only.go. Different: a change of members holds once it
-// is in the log, as in Ongaro's thesis, and not once it is applied.
+// The Raft leader for one term. It appends entries, advances the commit index
+// and confirms linearizable reads.
+// Upstream: etcd-io/raft raft.go (stepLeader, maybeCommit, tickHeartbeat) and
+// read_only.go. Here, a membership change takes effect when it is appended, as
+// in Ongaro's thesis, and not when it is applied.
 
 import type {
   AppendReply, Content, Index, MemberId, Membership, Message,
@@ -10,7 +11,8 @@ import { Progress } from './progress.ts';
 import { isMajority, isOneStep, reachedByMajority } from './quorum.ts';
 import type { State } from './state.ts';
 
-/** Read that waits until a majority has answered a round of heartbeats. */
+/** A ReadIndex request that is waiting for a majority to acknowledge a
+ *  heartbeat round. */
 interface Asked {
   readonly by: MemberId;
   readonly id: string;
@@ -20,16 +22,17 @@ interface Asked {
 export class Leader {
   readonly #state: State;
   readonly #followers = new Map<MemberId, Progress>();
-  /** Last entry that the leader's own disk has. */
+  /** The index of the last entry persisted on the leader's own disk. */
   #saved: Index = 0;
   #round = 0;
   #asked: Asked[] = [];
   #ticks = 0;
-  /** Member that is to take over. Proposals are dropped meanwhile. */
+  /** The target of a leadership transfer. Proposals are dropped while this is
+   *  set. */
   #successor: MemberId | undefined;
 
-  /** Begins with an empty entry: only one of its own term can tell it what
-   *  earlier leaders have committed. */
+  /** Appends an empty entry. Only by committing an entry of its own term can a
+   *  leader learn what earlier leaders committed. */
   constructor(state: State) {
     this.#state = state;
     this.#append({});
@@ -48,7 +51,8 @@ export class Leader {
       this.#successor = undefined;
       const isHeard = isMajority(state.log.membership, (id) => (
         id === state.id || this.#followers.get(id)!.isActive));
-      // Leaders that are cut off can commit nothing, and had better say so.
+      // Step down without a quorum, because a partitioned leader cannot commit
+      // anything.
       if (!isHeard) return state.become('follower', state.term);
       for (const each of this.#followers.values()) each.isActive = false;
     }
@@ -63,8 +67,8 @@ export class Leader {
     return true;
   }
 
-  /** Refuses a change unless the one before it is certain. Two at once could
-   *  leave two majorities that share nobody. */
+  /** Rejects a membership change until the previous one is committed. Two
+   *  concurrent changes could produce two disjoint majorities. */
   changeMembers(membership: Membership): boolean {
     const { log } = this.#state;
     const isSafe = this.#knowsCommit && log.isMembershipCommitted
@@ -90,8 +94,8 @@ export class Leader {
     }
   }
 
-  /** Sends what was appended or committed since the last call, in as few
-   *  messages as it takes. */
+  /** Sends followers the entries and commit index that are new since the last
+   *  call, in as few messages as possible. */
   flush(): void {
     for (const [id, progress] of this.#followers) {
       while (progress.isOwedNews(this.#state.log) && this.#replicate(id));
@@ -120,8 +124,9 @@ export class Leader {
   }
 
   // #region commit
-  /** Commits what a majority has on its disks, if that ends in this term. An
-   *  older term's entry could still lose to a member whose log ends later. */
+  /** Commits the highest index that a majority has persisted, but only if its
+   *  entry is from this term. An entry from an older term could still be
+   *  overwritten by a member with a more recent log. */
   #commit(): void {
     const state = this.#state;
     const { log } = state;
@@ -148,7 +153,7 @@ export class Leader {
     const state = this.#state;
     this.#round += 1;
     for (const [id, { match }] of this.#followers) {
-      // Entries of a follower behind `match` may be a deposed leader's.
+      // A follower's entries beyond `match` may be from a deposed leader.
       const commit = Math.min(match, state.log.commit);
       state.send(id, { type: 'heartbeat', commit, round: this.#round });
     }
@@ -164,7 +169,8 @@ export class Leader {
     this.#vouch();
   }
 
-  /** Asks the others first, because another member may lead by now. */
+  /** Starts a linearizable read. A heartbeat round first confirms that this
+   *  member is still the leader. */
   readIndex(by: MemberId, id: string): void {
     this.#beat();
     this.#asked.push({ by, id, round: this.#round });
@@ -187,7 +193,8 @@ export class Leader {
 
   // ---- handing over ----
 
-  /** Gives up if the other has not taken over within an election's time. */
+  /** Starts a leadership transfer, which is abandoned after one election
+   *  timeout. */
   transferTo(id: MemberId): boolean {
     const { voters } = this.#state.log.membership;
     if (id === this.#state.id || !voters.includes(id)) return false;

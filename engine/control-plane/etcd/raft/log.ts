@@ -1,6 +1,6 @@
-// One member's copy of the log: a snapshot, and the entries behind it.
-// Upstream: etcd-io/raft log.go and log_unstable.go. Different: all entries are
-// in memory, and one mark says which of them the disk has yet to get.
+// One member's copy of the Raft log: a snapshot and the entries after it.
+// Upstream: etcd-io/raft log.go and log_unstable.go. Here, all entries are in
+// memory, and one index marks those not yet persisted.
 
 import { assert } from '../../../kernel/assert.ts';
 import type {
@@ -8,16 +8,18 @@ import type {
 } from './messages.ts';
 
 export class Log {
-  /** Latest snapshot. Entries that it covers may still be there. */
+  /** The latest snapshot. Some of the entries that it covers may still be
+   *  retained. */
   snapshot: Snapshot;
-  /** Entries up to here are on a majority's disks, and never change. */
+  /** The commit index. Entries up to here are persisted on a majority and never
+   *  change. */
   commit: Index;
-  /** First entry that has not been handed to the disk. */
+  /** The index of the first entry not yet handed to the disk. */
   unsaved: Index;
-  /** Position right before the first of `#entries`. */
+  /** The index and term just before the first of `#entries`. */
   #base: Position;
   #entries: Entry[] = [];
-  /** Entries behind the snapshot that change the membership. */
+  /** The membership changes after the snapshot. */
   #changes: Entry[] = [];
 
   constructor(snapshot: Snapshot, entries: readonly Entry[]) {
@@ -34,7 +36,8 @@ export class Log {
     return { index, term };
   }
 
-  /** Gives undefined for an entry that is not there yet, or not any more. */
+  /** Returns an entry's term, or undefined if the entry does not exist yet or
+   *  was compacted. */
   termAt(index: Index): Term | undefined {
     const base = this.#base;
     return index === base.index
@@ -45,7 +48,7 @@ export class Log {
     return this.termAt(index) === term;
   }
 
-  /** Gives the entries from one index up to another, both included. */
+  /** Returns the entries from `from` through `to`, inclusive. */
   slice(from: Index, to: Index = Infinity): readonly Entry[] {
     const first = this.#base.index + 1;
     assert(from >= first, 'nobody asks for entries that were compacted');
@@ -65,7 +68,8 @@ export class Log {
     return (this.#changes.at(-1)?.index ?? 0) <= this.commit;
   }
 
-  /** Puts entries in their places. Whatever was there and behind them goes. */
+  /** Appends entries, first truncating the log at the index of the first
+   *  one. */
   append(entries: readonly Entry[]): void {
     const [first] = entries;
     if (first === undefined) return;
@@ -87,16 +91,16 @@ export class Log {
     this.commit = Math.max(this.commit, index);
   }
 
-  /** Gives the last index at which this log may agree with one that has the
-   *  position. Later terms cannot stand before it there. */
+  /** After a rejected append, returns the highest index at which this log may
+   *  match the leader's. Entries with a term above `term` cannot match. */
   mayAgreeAt({ index, term }: Position): Index {
     let at = Math.min(index - 1, this.last.index);
     while ((this.termAt(at) ?? 0) > term) at -= 1;
     return at;
   }
 
-  /** Takes a snapshot of its own state at `index`, and keeps `kept` entries
-   *  before that for followers who are a little behind. */
+  /** Takes a snapshot at `index` and discards older entries, except the last
+   *  `kept`, which slightly lagging followers may need. */
   compact(index: Index, data: unknown, kept: number): void {
     assert(index <= this.commit, 'a snapshot has committed entries alone');
     const membership = this.membershipAt(index);

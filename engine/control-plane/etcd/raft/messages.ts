@@ -1,11 +1,12 @@
-// Types of what Raft's members keep and tell each other. Upstream: etcd-io/raft
-// raftpb/raft.proto. Different: each kind of message has its own fields, and
-// members go by their names.
+// The types of Raft's persistent state and messages.
+// Upstream: etcd-io/raft raftpb/raft.proto. Here, each message type has its own
+// fields, and members are identified by name.
 
 export type MemberId = string;
-/** Numbers elections. Each term has one leader or none. */
+/** Raft's election counter. Each term has at most one leader. */
 export type Term = number;
-/** Place in the log, from 1; 0 stands before the first entry. */
+/** A log index, starting at 1. Index 0 is the position before the first
+ *  entry. */
 export type Index = number;
 
 export interface Position {
@@ -15,38 +16,40 @@ export interface Position {
 
 export interface Membership {
   readonly voters: readonly MemberId[];
-  /** Members that get the log, and count for no majority. */
+  /** Members that receive the log but do not count toward a majority. */
   readonly learners: readonly MemberId[];
 }
 
-/** Holds what somebody wants in the log. A new leader's first entry has
- *  neither. */
+/** The payload of a log entry: client data or a membership change. A new
+ *  leader's first entry has neither. */
 export interface Content {
   readonly data?: unknown;
-  /** Holds for each member as soon as the entry is in its log. */
+  /** The new membership, which takes effect on a member as soon as the entry is
+   *  in its log. */
   readonly membership?: Membership;
 }
 export type Entry = Position & Content;
 
-/** Stands for all entries up to its position. */
+/** The state that replaces all log entries up to and including its index. */
 export interface Snapshot extends Position {
   readonly membership: Membership;
   readonly data?: unknown;
 }
 
-/** Promises of a member, which have to outlive it. */
+/** A member's current term and vote, which must survive a restart. */
 export interface Ballot {
   readonly term: Term;
-  /** Candidate that has this member's vote in this term; absent if none has. */
+  /** The candidate that this member voted for in this term, if any. */
   readonly vote?: MemberId;
 }
 
 export interface VoteRequest {
-  /** `preVote` asks "would you?" about the next term, and changes nothing. */
+  /** A `preVote` asks whether the member would vote in the next term, and
+   *  changes no state. */
   readonly type: 'preVote' | 'vote';
-  /** End of the candidate's log. */
+  /** The index and term of the candidate's last log entry. */
   readonly last: Position;
-  /** True if the leader itself has asked for this election. */
+  /** True if the leader requested this election to transfer leadership. */
   readonly isTransfer?: true;
 }
 export interface VoteReply {
@@ -55,23 +58,23 @@ export interface VoteReply {
 }
 export interface Append {
   readonly type: 'append';
-  /** Entry that the follower has to have for `entries` to fit behind. */
+  /** The entry just before `entries`, which the follower's log must contain. */
   readonly previous: Position;
   readonly entries: readonly Entry[];
   readonly commit: Index;
 }
 export interface AppendReply {
   readonly type: 'appendReply';
-  /** Says how far the follower's log is the leader's; with `hint`, the
-   *  `previous` that it does not have. */
+  /** On success, the index up to which the follower's log matches the leader's.
+   *  In a rejection, the index of the `previous` entry that it lacks. */
   readonly index: Index;
-  /** Present in a refusal: the last entry at which the logs may agree. */
+  /** Set only in a rejection: the highest index at which the logs may match. */
   readonly hint?: Index;
 }
 export interface Heartbeat {
   readonly type: 'heartbeat';
   readonly commit: Index;
-  /** Counts the leader's heartbeats, so that it knows which was answered. */
+  /** The heartbeat's sequence number, which the reply echoes. */
   readonly round: number;
 }
 
@@ -79,9 +82,10 @@ export type Body =
   | VoteRequest | VoteReply | Append | AppendReply | Heartbeat
   | { readonly type: 'heartbeatReply'; readonly round: number }
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot }
-  /** Tells a follower to take over, without waiting for its time-out. */
+  /** Tells a follower to start an election immediately, for a leadership
+   *  transfer. */
   | { readonly type: 'timeoutNow' }
-  /** Passes a client's write, or its read, from a follower to the leader. */
+  /** These forward a client's write or read from a follower to the leader. */
   | { readonly type: 'propose'; readonly data: unknown }
   | { readonly type: 'readIndex'; readonly id: string }
   | { readonly type: 'readIndexReply'; readonly read: Read };
@@ -93,7 +97,7 @@ export interface Envelope {
 }
 export type Message<B extends Body = Body> = B & Envelope;
 
-/** Read that is linearizable once the log is applied up to `index`. */
+/** A read that is linearizable once the log has been applied up to `index`. */
 export interface Read {
   readonly id: string;
   readonly index: Index;

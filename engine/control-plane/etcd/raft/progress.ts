@@ -1,22 +1,25 @@
-// Keeps what a leader knows of one follower, and chooses what to send it next.
-// Upstream: etcd-io/raft tracker/progress.go. Different: no limit on messages
-// under way, and a snapshot is sent like any probe.
+// Tracks the replication progress of one follower, and chooses what the leader
+// sends it next.
+// Upstream: etcd-io/raft tracker/progress.go. Here, there is no limit on
+// in-flight messages, and a snapshot is sent like any other probe.
 
 import type { Log } from './log.ts';
 import type { AppendReply, Body, Index } from './messages.ts';
 
 export class Progress {
-  /** Last entry of the leader's that the follower has on its disk. */
+  /** The highest index of the leader's log that the follower has persisted. */
   match: Index = 0;
-  /** Latest round of heartbeats that it has answered. */
+  /** The latest heartbeat round that the follower has acknowledged. */
   round = 0;
-  /** True if it has answered since the leader last counted who is there. */
+  /** Whether the follower has responded since the leader's last quorum
+   *  check. */
   isActive = false;
-  /** First entry that it has not been sent. Always above `match`. */
+  /** The index of the next entry to send. Always greater than `match`. */
   #next: Index;
   #toldCommit: Index = 0;
-  /** Leaders send one message and wait while they seek where the logs agree.
-   *  Afterwards they stream entries without waiting. */
+  /** While searching for the point where the logs match, the leader sends one
+   *  probe and waits for the reply. After that, it streams entries without
+   *  waiting. */
   #mode: 'probe' | 'probed' | 'stream' = 'probe';
 
   constructor(next: Index) {
@@ -27,7 +30,8 @@ export class Progress {
     return this.#next <= log.last.index || this.#toldCommit < log.commit;
   }
 
-  /** Gives the next message for it, or nothing while a probe is under way. */
+  /** Returns the next message for the follower, or undefined while a probe is
+   *  in flight. */
   nextMessage(log: Log, entriesMax: number): Body | undefined {
     if (this.#mode === 'probed') return undefined;
     const index = this.#next - 1;
@@ -42,12 +46,12 @@ export class Progress {
     };
   }
 
-  /** Allows another probe, since the last one may be lost. */
+  /** Allows another probe, in case the last one was lost. */
   resume(): void {
     if (this.#mode === 'probed') this.#mode = 'probe';
   }
 
-  /** Gives false for a reply that later ones have overtaken. */
+  /** Processes an append reply. Returns false if it is stale. */
   take({ index, hint }: AppendReply): boolean {
     if (hint === undefined) {
       if (index <= this.match) return false;

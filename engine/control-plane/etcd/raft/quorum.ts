@@ -1,6 +1,7 @@
-// Majorities. Any two of them share a member, and all of Raft rests on that.
-// Upstream: etcd-io/raft quorum/majority.go. Different: no joint majorities,
-// since members come and go one at a time.
+// Quorum arithmetic. Raft's safety rests on the fact that any two majorities
+// overlap.
+// Upstream: etcd-io/raft quorum/majority.go. There is no joint consensus here,
+// because members are added and removed one at a time.
 
 import type { MemberId, Membership } from './messages.ts';
 
@@ -9,7 +10,8 @@ export function majorityOf(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
-/** Gives the highest number that a majority of the voters has reached. */
+/** Returns the highest value, such as a log index, that a majority of the
+ *  voters has reached. */
 export function reachedByMajority(
   { voters }: Membership,
   reached: (voter: MemberId) => number,
@@ -26,8 +28,8 @@ export function isMajority(
   return voters.filter(agrees).length >= majorityOf(voters.length);
 }
 
-/** Tells whether each majority of one shares a member with each majority of the
- *  other, as is so where they differ by one voter at most. */
+/** Whether two memberships differ by at most one voter, which guarantees that
+ *  their majorities overlap. */
 export function isOneStep(from: Membership, to: Membership): boolean {
   const gone = from.voters.filter((id) => !to.voters.includes(id));
   const fresh = to.voters.filter((id) => !from.voters.includes(id));

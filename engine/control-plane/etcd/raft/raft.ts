@@ -1,7 +1,7 @@
-// One member of Raft as a pure state machine: ticks, messages and proposals go
-// in, and a Ready comes out, which says what to save, to send and to apply. It
-// has no clock, no disk and no network. Upstream: etcd-io/raft rawnode.go, and
-// Step in raft.go.
+// One Raft member as a pure state machine with no clock, disk or network.
+// Ticks, messages and proposals go in, and a Ready comes out that says what to
+// persist, send and apply.
+// Upstream: etcd-io/raft rawnode.go, and Step in raft.go.
 
 import { assert } from '../../../kernel/assert.ts';
 import {
@@ -14,22 +14,24 @@ import type {
 import { State } from './state.ts';
 import type { Config, Role, Stored } from './state.ts';
 
-/** Work for a member's host, in the order of the fields. */
+/** A batch of work for the code that drives Raft, to be done in field order. */
 export interface Ready {
-  /** Messages that promise nothing, so that they may go while the disk
-   *  works. */
+  /** Messages that acknowledge nothing, so they can be sent before the disk
+   *  write finishes. */
   readonly sendNow: readonly Message[];
-  /** Snapshot that takes the place of all that the disk has, together with the
-   *  next three, which are whole then. */
+  /** A snapshot that replaces everything on disk. If it is set, the next three
+   *  fields hold the full state instead of changes. */
   readonly snapshot: Snapshot | undefined;
   readonly ballot: Ballot | undefined;
-  /** Entries that replace those at their indexes, and all behind them. */
+  /** Entries to persist. They replace any stored entries from their first index
+   *  on. */
   readonly entries: readonly Entry[];
-  /** Needs no sync of its own, since a leader tells it again. */
+  /** The new commit index. It needs no disk sync, because the leader resends
+   *  it. */
   readonly commit: Index | undefined;
-  /** Messages that must wait until all of the above is durable. */
+  /** Messages that must not be sent until everything above is durable. */
   readonly sendThen: readonly Message[];
-  /** State that the leader has sent in the place of entries. */
+  /** A snapshot from the leader, to restore in place of missing entries. */
   readonly restore: Snapshot | undefined;
   readonly apply: readonly Entry[];
   readonly reads: readonly Read[];
@@ -44,22 +46,22 @@ export interface Status {
   readonly membership: Membership;
 }
 
-/** Messages by which only a leader speaks. */
+/** The message types that only a leader sends. */
 const OF_LEADER: readonly Message['type'][] = [
   'append', 'heartbeat', 'snapshot', 'timeoutNow', 'readIndexReply',
 ];
 
 export class Raft {
   readonly #state: State;
-  /** State that the host has been handed so far. */
+  /** The state as of the last Ready that was handed out. */
   #ballot: Ballot;
   #snapshot: Snapshot;
   #commit: Index;
   #applied: Index;
   #isHostAtWork = false;
 
-  /** Expects that the host has restored `stored.snapshot`, and applied nothing
-   *  behind it. */
+  /** The caller must have restored `stored.snapshot` and applied no later
+   *  entries. */
   constructor(config: Config, stored: Stored) {
     this.#state = new State(config, stored);
     this.#ballot = stored.ballot;
@@ -74,8 +76,8 @@ export class Raft {
     return { role, term, leader, lastIndex, commit, membership };
   }
 
-  /** Gives how far a member has the log, as far as this one knows by
-   *  leading. */
+  /** Returns how much of the log a member has replicated, or 0 unless this
+   *  member is the leader. */
   matchOf(id: MemberId): Index {
     return this.#state.leading?.matchOf(id) ?? 0;
   }
@@ -87,8 +89,9 @@ export class Raft {
     if (state.silence >= state.patience) timeOut(state);
   }
 
-  /** Gives false if the proposal was dropped at once. Any other may be lost,
-   *  too: only its entry, once applied, says that it was not. */
+  /** Proposes an entry, and returns false if it was dropped immediately. An
+   *  accepted proposal may still be lost, so only its being applied confirms
+   *  it. */
   propose(data: unknown): boolean {
     const state = this.#state;
     if (state.leading !== undefined) return state.leading.propose(data);
@@ -97,8 +100,8 @@ export class Raft {
     return true;
   }
 
-  /** Asks how far the log has to be applied for a read. `id` is never used for
-   *  another read, in no life of this member. */
+  /** Requests the index that must be applied before a linearizable read. `id`
+   *  must be unique, even across restarts. */
   readIndex(id: string): void {
     const state = this.#state;
     if (state.leading !== undefined) state.leading.readIndex(state.id, id);
@@ -107,7 +110,8 @@ export class Raft {
     }
   }
 
-  /** Gives false unless this member leads, and has taken the change. */
+  /** Proposes a membership change. Returns false unless this member is the
+   *  leader and accepts it. */
   changeMembers(membership: Membership): boolean {
     return this.#state.leading?.changeMembers(membership) ?? false;
   }
@@ -116,7 +120,7 @@ export class Raft {
     return this.#state.leading?.transferTo(id) ?? false;
   }
 
-  /** Replaces the log up to `index` by the state that it has led to. */
+  /** Replaces the log up to `index` with a snapshot of the applied state. */
   compact(index: Index, data: unknown, kept: number): void {
     const { log } = this.#state;
     if (index > log.snapshot.index) log.compact(index, data, kept);
@@ -136,7 +140,8 @@ export class Raft {
     this.#dispatch(message);
   }
 
-  /** Tells a deposed leader, or a late candidate, of the term. */
+  /** Replies to a deposed leader or stale candidate, so that it learns the
+   *  current term. */
   #answerLate({ type, from }: Message): void {
     if (type === 'append' || type === 'heartbeat') {
       this.#state.send(from, { type: 'appendReply', index: 0 });
@@ -174,8 +179,9 @@ export class Raft {
     }
   }
 
-  /** Gives the next work, if there is any and the last is done. The member may
-   *  be ticked and stepped while its host is at it. */
+  /** Returns the next batch of work, or undefined if there is none or the
+   *  previous batch is unfinished. tick() and step() may be called while a
+   *  batch is in progress. */
   ready(): Ready | undefined {
     if (this.#isHostAtWork) return undefined;
     const state = this.#state;
@@ -213,7 +219,7 @@ export class Raft {
     return ready;
   }
 
-  /** Takes the host's word that all of a Ready is done. */
+  /** Reports that the caller has finished all the work in a Ready. */
   advance({ entries }: Ready): void {
     this.#isHostAtWork = false;
     const last = entries.at(-1);

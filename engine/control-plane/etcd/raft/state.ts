@@ -1,6 +1,7 @@
-// Holds what one member of Raft knows, whichever role it has, and what it has
-// to say. Upstream: the struct raft of etcd-io/raft raft.go. Different: what
-// only a leader knows is in leader.ts, and ends with its term.
+// The state that a Raft member has in every role, including its outgoing
+// messages.
+// Upstream: the struct raft of etcd-io/raft raft.go. Here, leader-only state
+// lives in leader.ts and is discarded with the term.
 
 import { assert } from '../../../kernel/assert.ts';
 import type { Leader } from './leader.ts';
@@ -13,18 +14,18 @@ export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
 export interface Config {
   readonly id: MemberId;
-  /** Shortest silence after which a follower stands for election. A leader
-   *  sends heartbeats with each tick. */
+  /** The minimum election timeout, in ticks. A leader sends a heartbeat on
+   *  every tick. */
   readonly electionTicks: number;
-  /** Limit of entries in one message. */
+  /** The maximum number of entries in one message. */
   readonly entriesMax: number;
-  /** Draws a whole number; both bounds can come. */
+  /** Returns a random integer between `from` and `to`, inclusive. */
   readonly draw: (from: number, to: number) => number;
 }
 
-/** Holds what a member finds on its disk. A new cluster's members have a
- *  snapshot at index 0 that names them all; one that joins later has one that
- *  names nobody. */
+/** A member's persistent state. The members of a new cluster start with a
+ *  snapshot at index 0 that lists them all. A member that joins later starts
+ *  with an empty membership. */
 export interface Stored {
   readonly ballot: Ballot;
   readonly snapshot: Snapshot;
@@ -40,14 +41,15 @@ export class State {
   vote: MemberId | undefined;
   role: Role = 'follower';
   leader: MemberId | undefined;
-  /** Present exactly while this member leads. */
+  /** The leader state. Set only while this member is the leader. */
   leading: Leader | undefined;
-  /** Answers in the election that this member stands for. */
+  /** The votes received in this member's current campaign. */
   readonly votes = new Map<MemberId, boolean>();
-  /** Ticks since it heard of a leader, gave its vote or stood for election. */
+  /** Ticks since this member last heard from a leader, granted a vote or
+   *  started a campaign. */
   silence = 0;
-  /** Silence at which it stands for election. It is drawn, so that two members
-   *  seldom do so at once. */
+  /** The election timeout in ticks. It is randomized so that two members rarely
+   *  campaign at once. */
   patience = 0;
   outbox: Message[] = [];
   reads: Read[] = [];

@@ -1,5 +1,5 @@
-// NodeAffinity that also asks what an administrator demands and wishes of nodes
-// for all Pods.
+// The NodeAffinity plugin with `addedAffinity`: required and preferred node
+// affinity that the scheduler's configuration applies to all Pods.
 // Upstream: addedAffinity in pkg/scheduler/framework/plugins/nodeaffinity. Same
 // texts.
 
@@ -21,7 +21,8 @@ const ENFORCED: Rejection = {
 export function withAddedAffinity(
   added: NodeAffinity,
 ): FilterPlugin & ScorePlugin {
-  // Asked as a Pod that wants what the administrator does.
+  // A stand-in Pod with the added affinity, so that the usual matching code can
+  // be reused.
   const wanting = { spec: { affinity: { nodeAffinity: added } } } as v1.Pod;
   const hasWishes =
     (added.preferredDuringSchedulingIgnoredDuringExecution ?? []).length > 0;
@@ -40,8 +41,8 @@ export function withAddedAffinity(
         normalize,
       };
     },
-    // Wakes nobody for a label that only the administrator demands, as upstream
-    // has it. New nodes with that label do.
+    // As upstream, a label change that satisfies only the added affinity
+    // requeues no Pods. A new node with that label does.
     isHelpedBy: (pod, change) =>
       (!('node' in change) || fitsNode(wanting, change.node))
       && nodeAffinity.isHelpedBy(pod, change),

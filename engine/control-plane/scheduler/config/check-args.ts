@@ -1,6 +1,6 @@
-// Checks what the scheduler's own plugins are told.
+// Validates the arguments of the built-in scheduler plugins.
 // Upstream: pkg/scheduler/apis/config/validation/validation_pluginargs.go. Same
-// words.
+// messages.
 
 import { qualifiedName } from '../../../machinery/api/names.ts';
 import { requirementOf } from '../../../machinery/api/selectors.ts';
@@ -12,7 +12,8 @@ import type {
 
 type Check = (args: Args, path: string, complaints: Complaints) => void;
 
-/** Plugins of others check their arguments themselves. */
+/** Validates a built-in plugin's arguments. Custom plugins validate their
+ *  own. */
 export function checkArgs(name: string, ...given: Parameters<Check>): void {
   if (Object.hasOwn(CHECKS, name)) CHECKS[name]!(...given);
 }
@@ -132,7 +133,8 @@ function checkFit(args: Args, path: string, complaints: Complaints): void {
   }
 }
 
-/** Lets a weight of 0 pass: it counts as absent, which is 1. */
+/** Validates resource weights. A weight of 0 is treated as unset, which means
+ *  1. */
 function checkWeights(
   resources: readonly ResourceSpec[],
   path: string,

@@ -1,5 +1,6 @@
-// Checks what a configuration says, beyond the kinds of its fields.
-// Upstream: pkg/scheduler/apis/config/validation/validation.go. Same words.
+// Validates the values in a KubeSchedulerConfiguration, after decoding has
+// checked their types.
+// Upstream: pkg/scheduler/apis/config/validation/validation.go. Same messages.
 
 import { checkArgs } from './check-args.ts';
 import { Complaints } from './complaints.ts';
@@ -7,7 +8,7 @@ import type {
   PluginSet, ProfileConfiguration, SchedulerConfiguration,
 } from './configuration.ts';
 
-/** Throws an Error with all that is wrong. */
+/** Throws one Error that lists every problem in the configuration. */
 export function checkConfiguration(
   configuration: SchedulerConfiguration,
 ): void {
@@ -44,7 +45,7 @@ function checkProfiles(
   const names = new Set<string>();
   for (const [i, profile] of profiles.entries()) {
     const path = `profiles[${i}]`;
-    // One profile alone is the default scheduler's.
+    // If there is only one profile, its name defaults to default-scheduler.
     const { schedulerName = profiles.length === 1 ? 'default-scheduler' : '' }
       = profile;
     if (schedulerName === '') complaints.required(`${path}.schedulerName`);
@@ -82,7 +83,7 @@ function checkPluginConfig(
   }
 }
 
-/** Profiles share the queue, and so the order in it. */
+/** All profiles share one queue, so they must use the same QueueSort plugin. */
 function checkQueueSort(
   profiles: readonly ProfileConfiguration[],
   complaints: Complaints,

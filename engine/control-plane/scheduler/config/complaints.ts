@@ -1,6 +1,6 @@
-// Collects what is wrong with a configuration, so that its author reads all of
-// it at once.
-// Upstream: apimachinery/pkg/util/validation/field/errors.go. Same words.
+// Collects the validation errors of a scheduler configuration, so that they can
+// be reported together.
+// Upstream: apimachinery/pkg/util/validation/field/errors.go. Same messages.
 
 export class Complaints {
   readonly #found: string[] = [];
@@ -21,21 +21,21 @@ export class Complaints {
     this.#add(path, `Forbidden: ${detail}`);
   }
 
-  /** Notes a value that is none of these. */
+  /** Records an error unless `value` is one of `known`. */
   notAmong(path: string, value: unknown, known: readonly string[]): void {
     if (known.includes(value as string)) return;
     this.#add(path, `Unsupported value: ${JSON.stringify(value)}: supported `
       + `values: ${known.map((each) => JSON.stringify(each)).join(', ')}`);
   }
 
-  /** Notes a number below `least` or above `most`. */
+  /** Records an error if `value` is below `least` or above `most`. */
   outside(path: string, value: number, least: number, most = Infinity): void {
     if (value >= least && value <= most) return;
     const range = most === Infinity ? `[${least}, inf)` : `[${least}, ${most}]`;
     this.invalid(path, value, `not in valid range ${range}`);
   }
 
-  /** Throws an Error if anything was noted. */
+  /** Throws an Error if any errors were recorded. */
   raise(): void {
     const [first, ...others] = this.#found;
     if (first === undefined) return;

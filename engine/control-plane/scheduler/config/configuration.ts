@@ -1,6 +1,6 @@
-// KubeSchedulerConfiguration: what an administrator may ask of a scheduler.
-// Upstream: staging/src/k8s.io/kube-scheduler/config/v1. Same fields, as far as
-// anything here acts upon them; fields.ts has all others.
+// The types of KubeSchedulerConfiguration, the scheduler's configuration file.
+// Upstream: staging/src/k8s.io/kube-scheduler/config/v1. Only the fields that
+// are used here. fields.ts lists all accepted fields.
 
 import type { NodeAffinity } from '../../../machinery/api/affinity.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
@@ -27,15 +27,16 @@ export interface PluginConfig {
 }
 export type Args = Readonly<Record<string, unknown>>;
 
-/** Moments of a Pod's way at which plugins are asked. Upstream looks at them in
- *  this order, so its first complaint is ours. */
+/** The scheduling framework's extension points. Upstream validates them in this
+ *  order, so both report the same first error. */
 export const POINTS = [
   'preFilter', 'filter', 'postFilter', 'reserve', 'preScore', 'score',
   'preBind', 'bind', 'postBind', 'permit', 'preEnqueue', 'queueSort',
 ] as const;
 export type Point = typeof POINTS[number];
 
-/** Plugins by point. At 'multiPoint' one stands for all points that it has. */
+/** Plugins by extension point. A plugin under 'multiPoint' applies to every
+ *  point that it implements. */
 export type PluginSets = Partial<Readonly<
   Record<Point | 'multiPoint', PluginSet>>>;
 export interface PluginSet {
@@ -43,7 +44,7 @@ export interface PluginSet {
   readonly disabled?: readonly Plugin[];
 }
 export interface Plugin {
-  /** '*' among those that are disabled: all. */
+  /** The plugin's name. In a `disabled` list, '*' means all plugins. */
   readonly name: string;
   readonly weight?: number;
 }
@@ -53,9 +54,9 @@ export interface ResourceSpec {
   readonly weight?: number;
 }
 export interface ShapePoint {
-  /** Percent. */
+  /** Resource utilization, in percent. */
   readonly utilization: number;
-  /** 0 to 10. */
+  /** The score at that utilization, from 0 to 10. */
   readonly score: number;
 }
 

@@ -1,6 +1,6 @@
-// Configures a scheduler as upstream's is, by the text of the file that its
-// --config names there.
-// Upstream: cmd/kube-scheduler. Different: the flag holds the text itself.
+// Builds a scheduler from the KubeSchedulerConfiguration in its --config flag.
+// Upstream: cmd/kube-scheduler. Here, the flag holds the file's contents
+// instead of its path.
 
 import type { CheckedComponent, Flags }
   from '../../../machinery/contract/flags.ts';
@@ -13,7 +13,7 @@ import type { ReadDocuments } from './read.ts';
 import type { SchedulerPlugin } from './user-plugin.ts';
 import { registered } from './user-plugins.ts';
 
-/** Things that a configuration has no say in. */
+/** The scheduler options that the configuration file does not control. */
 export type Surroundings = Pick<SchedulerOptions, 'spread' | 'budgets'>;
 
 export function configuredScheduler(

@@ -1,12 +1,13 @@
-// Holds a value against the fields that it may have, as strictly as upstream's
-// decoder: a field that does not exist is no field that is left out.
-// Upstream: apimachinery/pkg/runtime/serializer/json. Same words for unknown
-// fields, our own for the rest; and a field in the wrong case is recognised.
+// Decodes a value against a field schema. As in upstream's strict decoder, an
+// unknown field is an error.
+// Upstream: apimachinery/pkg/runtime/serializer/json. Same message for unknown
+// fields, and our own for other errors. A wrongly capitalized field also gets a
+// hint.
 
 import type { Fields, Form } from './fields.ts';
 
-/** Gives the value without what is null, which counts as absent. Throws an
- *  Error with a sentence. */
+/** Returns the value without its null fields, which count as absent. Throws a
+ *  readable Error if it is invalid. */
 export function decoded(value: unknown, fields: Fields): unknown {
   const unknown: string[] = [];
   const result = read(value, fields, '', unknown);
@@ -55,7 +56,7 @@ const WORDS: Readonly<Record<Form & string, string>> = {
   flag: 'true or false', anything: 'anything',
 };
 
-/** Whole numbers have 32 bits. */
+/** The largest int32. */
 const WHOLE_MAX = 2 ** 31 - 1;
 
 const FITS: Readonly<Record<Form & string, (value: unknown) => boolean>> = {
@@ -73,7 +74,7 @@ function unknownField(at: string, name: string, fields: Fields): string {
     meant === undefined ? '' : ` (it is written ${meant})`}`;
 }
 
-/** Finds the name that differs in the case of its letters alone. */
+/** Finds the known name that equals `name` when case is ignored. */
 export function sameLetters(
   name: string,
   known: Iterable<string>,

@@ -1,11 +1,11 @@
-// Fields that a configuration may have, those included that change nothing
-// here: there is one scheduler, so nobody is elected, and it has no threads.
+// The schema of a KubeSchedulerConfiguration. It includes fields that have no
+// effect here, such as those for leader election and parallelism.
 // Upstream: staging/src/k8s.io/kube-scheduler/config/v1 and
 // component-base/config/v1alpha1.
 
 import { POINTS } from './configuration.ts';
 
-/** Kind of value that a field holds; in brackets: a list of them. */
+/** The type of a field. A one-element array means a list of that type. */
 export type Form = 'text' | 'whole' | 'number' | 'flag' | 'anything'
   | readonly [Form] | Fields;
 export interface Fields {
@@ -54,7 +54,7 @@ const NODE_TERM: Form = {
   matchExpressions: REQUIREMENTS, matchFields: REQUIREMENTS,
 };
 
-/** Arguments of the plugins that take any, by the plugin's name. */
+/** The argument schema of each plugin that takes arguments, by plugin name. */
 export const ARGS: Readonly<Record<string, Fields>> = {
   DefaultPreemption: {
     ...TYPE, minCandidateNodesPercentage: 'whole',

@@ -1,8 +1,8 @@
-// Works out which plugins a profile has at each point, in which order and with
-// which weights: what a user enables and disables, over the defaults.
+// Resolves a profile's plugins at each extension point, with their order and
+// weights, by applying its `enabled` and `disabled` lists to the defaults.
 // Upstream: mergePluginSet of pkg/scheduler/apis/config/v1/default_plugins.go,
 // and expandMultiPointPlugins of pkg/scheduler/framework/runtime/framework.go.
-// Same rules and words.
+// Same rules and messages.
 
 import { sameLetters } from './decode.ts';
 import { POINTS } from './configuration.ts';
@@ -18,10 +18,11 @@ export interface Plan {
   readonly percentageOfNodesToScore?: number;
 }
 
-/** Points at which each plugin that there is can be asked, by its name. */
+/** The extension points that each registered plugin implements, by plugin
+ *  name. */
 export type Known = ReadonlyMap<string, readonly Point[]>;
 
-/** Plugins of a profile that says nothing, with their weights. */
+/** The default plugins of a profile, with their score weights. */
 export const DEFAULT_PLUGINS: readonly Plugin[] = [
   { name: 'SchedulingGates' },
   { name: 'PrioritySort' },
@@ -45,7 +46,8 @@ export const DEFAULT_PLUGINS: readonly Plugin[] = [
 ];
 const ALL = '*';
 
-/** Throws an Error with a sentence for plugins that cannot work together. */
+/** Resolves a profile's plugins. Throws a readable Error if the combination is
+ *  invalid. */
 export function planOf(profile: ProfileConfiguration, known: Known): Plan {
   const {
     schedulerName = 'default-scheduler', plugins = {}, pluginConfig = [],
@@ -78,8 +80,8 @@ export function planOf(profile: ProfileConfiguration, known: Known): Plan {
   };
 }
 
-/** Gives the defaults as a user has changed them, each in its place, and then
- *  the user's others. */
+/** Returns the default plugins with the user's overrides applied in place,
+ *  followed by the user's other plugins. */
 function merged(
   { enabled = [], disabled = [] }: PluginSet = {},
 ): readonly Plugin[] {
@@ -94,8 +96,9 @@ function merged(
   return [...kept, ...enabled.filter((each) => !replaced.has(each))];
 }
 
-/** Gives first those that stand in both places, in the order of the point's own
- *  list, then those of `multiPoint`, then the point's others. */
+/** Returns the plugins at one extension point: first those listed both there
+ *  and under `multiPoint`, in the point's order, then the other `multiPoint`
+ *  plugins, then the rest. */
 function pluginsAt(
   point: Point,
   plugins: PluginSets,

@@ -1,8 +1,8 @@
-// Lists the scheduler's own plugins by name, with the points at which each can
-// be asked, and makes them from what a configuration tells them.
-// Upstream: pkg/scheduler/framework/plugins/registry.go. Different: PreFilter
-// and PreScore are the first half of Filter and Score here, and what is not
-// modelled is enabled without effect.
+// The registry of built-in scheduler plugins: the extension points of each, and
+// a factory that builds it from its arguments.
+// Upstream: pkg/scheduler/framework/plugins/registry.go. Here, PreFilter and
+// PreScore are the first half of Filter and Score, and plugins that are not
+// modeled can be enabled but have no effect.
 
 import type {
   BindPlugin, FilterPlugin, PermitPlugin, PluginHost, PostBindPlugin,
@@ -36,17 +36,18 @@ import type {
   PreemptionArgs, SpreadArgs,
 } from './configuration.ts';
 
-/** Deeds of a plugin, by the point at which it does them. */
+/** A plugin's implementation of each extension point. */
 export interface Parts {
   readonly preEnqueue?: PreEnqueuePlugin;
   readonly queueSort?: QueueSortPlugin;
-  /** Says no before any node is looked at. Absent where the filter does so. */
+  /** Rejects a Pod before any node is examined. Absent if `filter` covers
+   *  that. */
   readonly preFilter?: FilterPlugin;
   readonly filter?: FilterPlugin;
   readonly postFilter?: PostFilterPlugin;
   readonly score?: ScorePlugin;
-  /** Sets aside and prepares what a Pod needs on its node, which upstream does
-   *  at the points Reserve and PreBind. */
+  /** Reserves and prepares what a Pod needs on its node. Upstream splits this
+   *  into the Reserve and PreBind extension points. */
   readonly reserve?: PreBindPlugin;
   readonly permit?: PermitPlugin;
   readonly bind?: BindPlugin;
@@ -57,13 +58,13 @@ export interface Registered {
   readonly points: readonly Point[];
   readonly make: (given: Given) => Parts;
 }
-/** Things of which a plugin is made. */
+/** The inputs to a plugin's factory. */
 export interface Given {
-  /** Undefined: nothing is configured. */
+  /** The plugin's arguments, or undefined if none are configured. */
   readonly args: Args | undefined;
   readonly knowledge: Knowledge;
   readonly host: PluginHost;
-  /** Tells whether the plugin is enabled at a point. */
+  /** Whether the plugin is enabled at an extension point. */
   readonly isOn: (point: Point) => boolean;
 }
 
@@ -170,8 +171,8 @@ export const OWN_PLUGINS: Readonly<Record<string, Registered>> = {
   NodeDeclaredFeatures: noEffect(...FILTERS),
 };
 
-/** Lets Pods in that ask for more of the ignored resources than there is. Only
- *  extended ones can be ignored. */
+/** Returns a NodeResourcesFit filter that skips the ignored resources. Only
+ *  extended resources can be ignored. */
 function fitIgnoring(
   { ignoredResources = [], ignoredResourceGroups = [] }: FitArgs,
 ): FilterPlugin {

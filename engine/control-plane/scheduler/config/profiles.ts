@@ -1,6 +1,6 @@
-// Makes a scheduler's profiles from its configuration.
+// Builds a scheduler's profiles from its configuration.
 // Upstream: pkg/scheduler/profile/profile.go, and NewFramework of
-// pkg/scheduler/framework/runtime/framework.go. Same words.
+// pkg/scheduler/framework/runtime/framework.go. Same messages.
 
 import type { Profile } from '../framework.ts';
 import type { ProfilesOf, SchedulerOptions } from '../scheduler.ts';
@@ -11,7 +11,8 @@ import type { Point, SchedulerConfiguration } from './configuration.ts';
 
 export type Registry = ReadonlyMap<string, Registered>;
 
-/** Throws an Error with a sentence for plugins that cannot work together. */
+/** Converts a configuration to scheduler options. Throws a readable Error if
+ *  its plugins are incompatible. */
 export function optionsOf(
   {
     profiles = [], percentageOfNodesToScore, podInitialBackoffSeconds,

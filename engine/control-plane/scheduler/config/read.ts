@@ -1,6 +1,6 @@
-// Reads a scheduler's configuration and refuses a wrong one with a sentence.
-// Upstream: cmd/kube-scheduler/app/options/configfile.go. Same words;
-// different: v1 is the only version, as in 1.36, and extenders are refused.
+// Parses and validates a KubeSchedulerConfiguration.
+// Upstream: cmd/kube-scheduler/app/options/configfile.go. Same messages. As in
+// 1.36, v1 is the only version. Unlike upstream, extenders are rejected.
 
 import { checkConfiguration } from './check.ts';
 import { decoded, sameLetters } from './decode.ts';
@@ -9,10 +9,10 @@ import type {
   Args, PluginConfig, SchedulerConfiguration,
 } from './configuration.ts';
 
-/** Gives a text's documents, YAML or JSON. */
+/** Parses YAML or JSON text into its documents. */
 export type ReadDocuments = (text: string) => {
   readonly values: readonly unknown[];
-  /** Keys that stand twice in one map. */
+  /** Keys that appear more than once in a map. */
   readonly repeated?: readonly string[];
   readonly problem?: string;
 };
@@ -22,7 +22,8 @@ const KIND = 'KubeSchedulerConfiguration';
 const TYPE_LINES = `apiVersion: ${VERSION} and kind: ${KIND}`;
 const EXCERPT_LENGTH = 60;
 
-/** Throws an Error with a sentence. */
+/** Parses and validates a configuration. Throws a readable Error if it is
+ *  invalid. */
 export function readConfiguration(
   text: string,
   documentsIn: ReadDocuments,
@@ -56,7 +57,8 @@ export function readConfiguration(
   return whole;
 }
 
-/** Recognises a title above the manifest, which makes one text of both. */
+/** Returns an error message if a title line precedes the manifest, which makes
+ *  YAML read both as one string. */
 function titleAbove(text: string): string | undefined {
   const [first = ''] = text.replace(/^\ufeff/, '').trim().split(/\r\n?|\n/);
   if (!text.includes(KIND) || /^([\w"']+\s*:|[{#%-])/.test(first)) {
@@ -80,8 +82,8 @@ function checkType(value: unknown): void {
     apiVersion as string}": expected ${TYPE_LINES}`);
 }
 
-/** Reads what a plugin of the scheduler's own is told. Others read theirs
- *  themselves. */
+/** Decodes the arguments of a built-in plugin. Custom plugins decode their
+ *  own. */
 function withArgs({ name, args }: PluginConfig, at: string): PluginConfig {
   const fields = Object.hasOwn(ARGS, name) ? ARGS[name] : undefined;
   if (args === undefined) return { name };

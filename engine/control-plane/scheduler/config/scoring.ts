@@ -1,5 +1,5 @@
-// Scores nodes by how full they would be, over the resources and by the
-// strategy that a configuration names.
+// Scores nodes by their resource utilization with the Pod added, using the
+// configured resources and strategy.
 // Upstream: pkg/scheduler/framework/plugins/noderesources
 // (resource_allocation.go, requested_to_capacity_ratio.go,
 // balanced_allocation.go). Same.
@@ -18,11 +18,11 @@ const DEFAULT_RESOURCES: readonly ResourceSpec[] = [
   { name: 'cpu' }, { name: 'memory' },
 ];
 
-/** Amounts of a resource that Pods take of a node. */
+/** The requested amount of one resource on a node, with and without the Pod. */
 interface Use {
   readonly before: number;
   readonly withPod: number;
-  /** 0: the resource does not count here. */
+  /** The allocatable amount. 0 means that the resource is not scored. */
   readonly total: number;
 }
 
@@ -37,7 +37,8 @@ function useOf(
     milliCpu, memory, ephemeralStorage: node.used.ephemeralStorage,
     others: { get: (other) => node.usedOther(other) },
   }, name);
-  // Leaves out devices that the Pod does not want: they make no node better.
+  // Skip extended resources that the Pod does not request, because they make no
+  // node a better fit.
   const isLeftOut = asked === 0
     && !['cpu', 'memory', 'ephemeral-storage'].includes(name);
   const total = isLeftOut ? 0 : amountOf(node.allocatable, name);
@@ -59,8 +60,8 @@ function amountOf(
   }
 }
 
-/** Scores as NodeResourcesFit does. Containers that ask for nothing count as
- *  100m and 200 MiB. */
+/** Creates the NodeResourcesFit scorer. Containers without requests count as
+ *  100m CPU and 200 MiB. */
 export function fitScoreBy({ scoringStrategy = {} }: FitArgs): ScorePlugin {
   const { type, resources = [], requestedToCapacityRatio } = scoringStrategy;
   const specs = resources.length > 0 ? resources : DEFAULT_RESOURCES;
@@ -91,7 +92,8 @@ export function fitScoreBy({ scoringStrategy = {} }: FitArgs): ScorePlugin {
   };
 }
 
-/** Draws straight lines between the points of a shape. */
+/** Returns a strategy that interpolates linearly between the points of a
+ *  RequestedToCapacityRatio shape. */
 function byShape(shape: readonly ShapePoint[]): Strategy {
   const points = shape.map(({ utilization = 0, score = 0 }) =>
     ({ at: utilization, score: score * (MAX_NODE_SCORE / 10) }));
@@ -107,7 +109,7 @@ function byShape(shape: readonly ShapePoint[]): Strategy {
   };
 }
 
-/** Scores as NodeResourcesBalancedAllocation does. */
+/** Creates the NodeResourcesBalancedAllocation scorer. */
 export function balancedScoreBy(
   { resources = [] }: BalancedArgs,
 ): ScorePlugin {
@@ -134,7 +136,8 @@ export function balancedScoreBy(
   };
 }
 
-/** 100 less the standard deviation of the shares that are taken, in percent. */
+/** Returns 100 minus the standard deviation of the resource utilizations, in
+ *  percent. */
 function evenness(shares: readonly number[]): number {
   const taken = shares.map((share) => Math.min(1, share));
   const [first = 0, second = 0] = taken;

@@ -1,7 +1,7 @@
-// Plugins that users write: an object with a name, and a method for each point
-// at which it has a say.
-// Upstream: kube-scheduler/framework/interface.go in staging. Different:
-// a reason in plain text takes the place of a status, and to fail is to throw.
+// The interface for custom scheduler plugins: an object with a name and one
+// method for each extension point that it implements.
+// Upstream: kube-scheduler/framework/interface.go in staging. Here, a plugin
+// returns a reason string instead of a Status, and throws to report an error.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { NodeName } from '../../../machinery/api/meta.ts';
@@ -11,84 +11,87 @@ import type { ComponentContext }
 import type { Permission, Queued } from '../framework.ts';
 import type { Args } from './configuration.ts';
 
-/** Node as a plugin sees it. */
+/** A node as a plugin sees it. */
 export interface PluginNode {
   readonly node: v1.Node;
-  /** Pods that count on it, with those that are on their way there. */
+  /** The Pods on the node, including those that are still being bound to it. */
   readonly pods: readonly v1.Pod[];
 }
 
-/** Pod that a plugin's `permit` lets wait with its node. */
+/** A Pod that has a node and that a `permit` plugin is holding back. */
 export interface WaitingPod {
   readonly pod: v1.Pod;
   readonly nodeName: NodeName;
-  /** Ends this plugin's wait. */
+  /** Approves the Pod on behalf of this plugin. */
   allow(): void;
-  /** Sends the Pod back to the queue. */
+  /** Rejects the Pod and sends it back to the scheduling queue. */
   reject(reason: string): void;
 }
 
-/** Things with which a plugin works beside the Pod. */
+/** The services and arguments passed to every plugin method. */
 export interface PluginHandle extends Pick<
   ComponentContext, 'client' | 'clock' | 'informer' | 'log' | 'random' | 'spawn'
 > {
-  /** Arguments of the plugin in its profile's `pluginConfig`. */
+  /** The plugin's arguments from its profile's `pluginConfig`. */
   readonly args: Args;
   readonly waitingPods: Iterable<WaitingPod>;
 }
 
-/** Plugin of your own for kube-scheduler. A configuration enables it by its
- *  name. Wherever a method gives a reason, that is a no, and `undefined` a
- *  yes. */
+/** A custom plugin for kube-scheduler, which a configuration enables by name. A
+ *  method rejects by returning a reason, and accepts by returning
+ *  `undefined`. */
 export interface SchedulerPlugin {
   readonly name: string;
-  /** Says why a Pod may not enter the queue yet. */
+  /** Returns a reason if the Pod may not enter the queue yet. */
   preEnqueue?(pod: v1.Pod, handle: PluginHandle): string | undefined;
-  /** Tells whether the first Pod is tried before the second. */
+  /** Returns true if Pod `a` should be scheduled before Pod `b`. */
   queueSort?(a: QueuedPod, b: QueuedPod, handle: PluginHandle): boolean;
-  /** Says why a Pod can go nowhere now, before any node is looked at. */
+  /** Runs before any node is examined. Returns a reason if the Pod cannot be
+   *  scheduled now. */
   preFilter?(pod: v1.Pod, handle: PluginHandle): string | undefined;
-  /** Says why a node may not take a Pod. */
+  /** Returns a reason if the Pod may not run on the node. */
   filter?(
     pod: v1.Pod, node: PluginNode, handle: PluginHandle,
   ): string | undefined;
-  /** Makes room where no node would do, and names the node on which the Pod is
-   *  expected. A text says why there is none. */
+  /** Runs when no node fits. It may free up capacity and nominate a node, or
+   *  return a message that says why it cannot. */
   postFilter?(
     pod: v1.Pod, reasons: ReadonlyMap<NodeName, string>, handle: PluginHandle,
   ): string | { readonly nominatedNodeName: NodeName } | undefined;
-  /** Says how good a node is: 0 to 100, unless `normalize` brings it there. */
+  /** Scores a node from 0 to 100, or on any scale that `normalize` maps to that
+   *  range. */
   score?(pod: v1.Pod, node: PluginNode, handle: PluginHandle): number;
-  /** Gives the scores anew once all nodes have theirs. */
+  /** Rescales the scores after all nodes have been scored. */
   normalize?(
     scores: ReadonlyMap<NodeName, number>, pod: v1.Pod, handle: PluginHandle,
   ): ReadonlyMap<NodeName, number>;
-  /** Sets aside what the Pod will use on its node, or says why it cannot. */
+  /** Reserves what the Pod will use on its node, or returns a reason if it
+   *  cannot. */
   reserve?(
     pod: v1.Pod, nodeName: NodeName, handle: PluginHandle,
   ): string | undefined | void;
-  /** Frees it again, since the Pod is not bound after all. */
+  /** Undoes `reserve` when the Pod is not bound after all. */
   unreserve?(pod: v1.Pod, nodeName: NodeName, handle: PluginHandle): void;
-  /** Lets the Pod go on, refuses it with `{ reason }`, or lets it wait for so
-   *  long with `{ waitMs }`. */
+  /** Allows the Pod, rejects it with `{ reason }`, or holds it for up to `{
+   *  waitMs }`. */
   permit?(
     pod: v1.Pod, nodeName: NodeName, handle: PluginHandle,
   ): Permission | void;
-  /** Prepares what has to be there before the Pod is bound. */
+  /** Does any work that must finish before the Pod is bound. */
   preBind?(pod: v1.Pod, nodeName: NodeName, handle: PluginHandle): Process;
-  /** Binds the Pod; `undefined` leaves it to the next plugin. */
+  /** Binds the Pod, or returns `undefined` to leave it to the next plugin. */
   bind?(
     pod: v1.Pod, nodeName: NodeName, handle: PluginHandle,
   ): Process | undefined;
-  /** Hears that the Pod is bound. */
+  /** Called after the Pod has been bound. */
   postBind?(pod: v1.Pod, nodeName: NodeName, handle: PluginHandle): void;
 }
 
-/** Pod in the queue. */
+/** A Pod in the scheduling queue. */
 export interface QueuedPod {
   readonly pod: v1.Pod;
-  /** Virtual milliseconds at which it came, or came back from an attempt. */
+  /** When the Pod was queued or last requeued, in virtual milliseconds. */
   readonly since: Queued['since'];
-  /** Place among all that ever came. */
+  /** The Pod's position in the order of arrival. */
   readonly order: number;
 }

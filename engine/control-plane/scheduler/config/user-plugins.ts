@@ -1,4 +1,4 @@
-// Lets a user's plugin stand where the scheduler's own do.
+// Adapts a custom plugin to the interfaces that the built-in plugins implement.
 // Upstream: WithPlugin of cmd/kube-scheduler/app/server.go. Same texts.
 
 import type { NodeName } from '../../../machinery/api/meta.ts';
@@ -16,7 +16,8 @@ import type {
   PluginHandle, PluginNode, QueuedPod, SchedulerPlugin,
 } from './user-plugin.ts';
 
-/** Throws an Error with a sentence for one that has no say anywhere. */
+/** Creates the registry entry for a custom plugin. Throws a readable Error if
+ *  it implements no extension point. */
 export function registered(plugin: SchedulerPlugin): Registered {
   const methods: Partial<Readonly<Record<Point | 'unreserve', unknown>>> =
     plugin;
@@ -78,7 +79,8 @@ function partsOf(plugin: SchedulerPlugin, given: Given): Parts {
   };
 }
 
-/** Turns whatever the plugin throws into its failure at this Pod. */
+/** Runs plugin code and converts anything it throws into a PluginFailure for
+ *  this Pod. */
 function guarded<T>(what: string, work: () => T): T {
   try {
     return work();

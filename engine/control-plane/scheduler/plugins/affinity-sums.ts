@@ -1,28 +1,29 @@
-// Sums up what the Pods of a cluster mean to a newcomer: where those are that
-// it wants near or far, and where it is wanted or not. The sums are kept for
-// Pods that ask the same, and only nodes that have changed are counted again.
+// Counts the inter-pod affinity and anti-affinity matches for an incoming Pod,
+// per topology domain and in both directions. Counts are cached for Pods with
+// the same labels and terms, and only changed nodes are recounted.
 // Upstream: PreFilter and PreScore of
-// pkg/scheduler/framework/plugins/interpodaffinity, which count all anew.
+// pkg/scheduler/framework/plugins/interpodaffinity, which recount everything
+// for each Pod.
 
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Snapshot } from '../framework.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { TermsOf } from './affinity-terms.ts';
 
-/** Number of kinds of newcomers whose sums are kept. */
+/** The number of distinct Pod shapes whose sums are cached. */
 const KEPT = 8;
 
-/** Numbers by topology key and value: what is true of a whole domain. */
+/** A sum for each topology domain, by topology key and label value. */
 export class DomainSums {
   readonly #byKey = new Map<string, Map<string, number>>();
   #parts = 0;
 
-  /** False also if wishes cancel each other out. */
+  /** Whether nothing was added. False even if the amounts cancel out. */
   get isEmpty(): boolean {
     return this.#parts === 0;
   }
 
-  /** Adds a part, or takes it away again. */
+  /** Adds a node's contribution, or removes it if `sign` is -1. */
   count({ key, value, amount }: Part, sign: 1 | -1): void {
     this.#parts += sign;
     let values = this.#byKey.get(key);
@@ -34,7 +35,7 @@ export class DomainSums {
     return this.#byKey.get(key)?.get(labels?.[key] ?? '') ?? 0;
   }
 
-  /** Adds up a node's domains of all keys. */
+  /** Returns the total of the node's domains across all topology keys. */
   of({ metadata: { labels } }: v1.Node): number {
     let sum = 0;
     for (const [key, values] of this.#byKey) {
@@ -45,7 +46,7 @@ export class DomainSums {
   }
 }
 
-/** Part of a sum that is due to one node's Pods. */
+/** A contribution to a domain's sum from the Pods on one node. */
 interface Part {
   readonly sums: DomainSums;
   readonly key: string;
@@ -55,14 +56,16 @@ interface Part {
 type Add = (sums: DomainSums, key: string, amount: number) => void;
 const NO_PARTS: readonly Part[] = [];
 
-/** Sums for all Pods with the same labels and wishes. */
+/** The sums shared by all Pods with the same namespace, labels and affinity. */
 export class AffinitySums {
-  /** Counts Pods that it has to be near, and those to stay away from. */
+  /** Existing Pods that match the incoming Pod's required affinity (`near`) and
+   *  anti-affinity (`far`). */
   readonly near = new DomainSums();
   readonly far = new DomainSums();
-  /** Counts Pods that refuse the newcomer near them. */
+  /** Existing Pods whose required anti-affinity matches the incoming Pod. */
   readonly unwanted = new DomainSums();
-  /** Weighs what it and others would like. */
+  /** The score weights from the affinity terms of both the incoming Pod and
+   *  existing Pods. */
   readonly wishes = new DomainSums();
   readonly #pod: v1.Pod;
   readonly #terms: TermsOf;
@@ -84,7 +87,7 @@ export class AffinitySums {
       && own.namespace === metadata.namespace;
   }
 
-  /** Counts the Pods of nodes that have changed since the last time. */
+  /** Recounts the nodes that have changed since the last call. */
   update({ nodes, version }: Snapshot): void {
     if (nodes !== this.#nodes) this.#forget(nodes);
     else if (version !== undefined && version === this.#version) return;
@@ -160,28 +163,30 @@ export class AffinitySums {
   }
 }
 
-/** Keeps the sums of the kinds of Pods that came last. */
+/** An LRU cache of the sums for recently scheduled Pod shapes. */
 export class KeptSums {
   readonly #terms: TermsOf;
   readonly #wantedWeight: number;
   #kept: readonly AffinitySums[] = [];
 
-  /** `wantedWeight` is what it is worth that another Pod demands to be near
-   *  this one. */
+  /** `wantedWeight` is the score for an existing Pod's required affinity to the
+   *  incoming Pod (hardPodAffinityWeight). */
   constructor(terms: TermsOf, wantedWeight: number) {
     this.#terms = terms;
     this.#wantedWeight = wantedWeight;
   }
 
-  /** Gives undefined if no Pod has a say about this one, nor it about any. */
+  /** Returns up-to-date sums, or undefined if neither this Pod nor any existing
+   *  Pod has affinity terms. */
   of(pod: v1.Pod, snapshot: Snapshot): AffinitySums | undefined {
     const { affinity } = pod.spec;
     const asks = affinity?.podAffinity ?? affinity?.podAntiAffinity;
     if (asks === undefined && snapshot.hasPodsWithAffinity === false) {
       return undefined;
     }
-    // Nodes as they would be are seen once, and labels of namespaces may change
-    // without any node.
+    // Do not cache for a hypothetical snapshot, which is used once, or for
+    // terms that read namespace labels, which can change without any node
+    // changing.
     const isKept = snapshot.version !== undefined
       && !this.#terms.needNamespaces;
     const known = isKept

@@ -1,4 +1,5 @@
-// DefaultBinder: writes down which node a Pod has, unless another plugin has.
+// The DefaultBinder plugin: binds a Pod to its node, unless another Bind plugin
+// did.
 // Upstream: pkg/scheduler/framework/plugins/defaultbinder. Same.
 
 import type { Process } from '../../../kernel/process.ts';
@@ -13,8 +14,8 @@ export class DefaultBinder {
     this.#host = host;
   }
 
-  /** Sends the Pod's uid along, so that a slow request cannot bind a new Pod
-   *  of the same name, for which no filter was asked. */
+  /** Binds a Pod. The request includes its UID, so that a slow request cannot
+   *  bind a newer Pod of the same name, which was never filtered. */
   *bind({ key, uid }: PodInfo, nodeName: string): Process {
     yield* this.#host.ctx.client.pods.bind(key, nodeName, { uid });
   }

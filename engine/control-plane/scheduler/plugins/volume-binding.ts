@@ -1,8 +1,8 @@
-// VolumeBinding: a Pod goes where its volumes can be reached. A claim that
-// waits for its Pod gets a volume together with the node.
-// Upstream: pkg/scheduler/framework/plugins/volumebinding. Same texts and
-// writes; different: claims are watched once a Pod has one, a sort of storage
-// has no capacity, and what VolumeRestrictions and VolumeZone add is left out.
+// The VolumeBinding plugin: places a Pod on a node that can reach its volumes.
+// For a WaitForFirstConsumer PVC, it chooses the volume together with the node.
+// Upstream: pkg/scheduler/framework/plugins/volumebinding. Same messages and
+// writes. Here, PVCs are watched only once a Pod uses one, storage capacity is
+// not tracked, and VolumeRestrictions and VolumeZone are not implemented.
 
 import { all } from '../../../kernel/call.ts';
 import type { Process } from '../../../kernel/process.ts';
@@ -43,11 +43,11 @@ function rejection(reason: string): Rejection {
   return { plugin: NAME, reasons: [reason], isResolvable: false };
 }
 
-/** What has to be written before the Pod can be bound. */
+/** The updates that must be written before the Pod can be bound. */
 interface Choice {
-  /** Volumes, each as its claim's. */
+  /** Existing volumes, each with its claimRef set to the chosen PVC. */
   readonly volumes: readonly v1.PersistentVolume[];
-  /** Claims whose volumes somebody has yet to make. */
+  /** PVCs whose volumes still have to be provisioned. */
   readonly claims: readonly v1.PersistentVolumeClaim[];
 }
 
@@ -55,7 +55,7 @@ export class VolumeBinding implements FilterPlugin, PreBindPlugin {
   readonly name = NAME;
   readonly scope = 'cluster';
   readonly #host: PluginHost;
-  /** Undefined until a Pod has a claim. */
+  /** Created when the first Pod with a PVC is scheduled. */
   #storage: Storage | undefined;
 
   constructor(host: PluginHost) {
@@ -95,7 +95,8 @@ export class VolumeBinding implements FilterPlugin, PreBindPlugin {
   }
 }
 
-/** Volumes and claims, with those that are given away but not yet written. */
+/** The scheduler's cache of volumes and PVCs, including assignments that are
+ *  not written yet. */
 class Storage {
   readonly #ctx: ComponentContext;
   readonly #claims: Informer<v1.PersistentVolumeClaim>;
@@ -123,7 +124,7 @@ class Storage {
       .map(({ synced }) => synced));
   }
 
-  /** Why the Pod can go nowhere now. */
+  /** Returns a reason if the Pod's PVCs make it unschedulable on every node. */
   problemOf(pod: v1.Pod): string | undefined {
     const { namespace } = pod.metadata;
     for (const name of claimsOf(pod)) {
@@ -142,7 +143,8 @@ class Storage {
       ? 'pod has unbound immediate PersistentVolumeClaims' : undefined;
   }
 
-  /** What the Pod would use there, or why it cannot be there. */
+  /** Returns the volumes that the Pod would use on a node, or the reason that
+   *  it cannot run there. */
   choose(pod: v1.Pod, node: v1.Node): Choice | Rejection {
     const waiting = [];
     for (const claim of this.#claimsOf(pod)) {
@@ -157,7 +159,7 @@ class Storage {
     return this.#chooseFor(waiting, node);
   }
 
-  /** The smallest claim chooses first. */
+  /** Matches unbound PVCs to volumes, smallest PVC first. */
   #chooseFor(
     waiting: readonly v1.PersistentVolumeClaim[],
     node: v1.Node,
@@ -194,8 +196,8 @@ class Storage {
     };
   }
 
-  /** Keeps the volumes for the claims, and waits until the controller has
-   *  brought them together. */
+  /** Writes the chosen volumes and PVCs, then waits until the PersistentVolume
+   *  controller has bound them. */
   *#bind(pod: v1.Pod, { volumes, claims }: Choice): Process {
     const { client, clock } = this.#ctx;
     for (const volume of volumes) {

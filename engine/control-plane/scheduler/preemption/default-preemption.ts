@@ -1,6 +1,6 @@
-// Makes room for a Pod that fits nowhere, at the cost of less important ones.
-// They leave with their grace period, and the Pod is nominated for their node
-// meanwhile.
+// The DefaultPreemption plugin: evicts lower-priority Pods for a Pod that fits
+// nowhere. The victims get their grace period, and meanwhile the Pod is
+// nominated to their node.
 // Upstream: pkg/scheduler/framework/plugins/defaultpreemption and
 // framework/preemption. Same texts and order.
 
@@ -21,10 +21,10 @@ import type { Candidate } from './victims.ts';
 
 const NAME = 'DefaultPreemption';
 
-/** Number of nodes that are enough to choose from. */
+/** How many candidate nodes to find before choosing one. */
 export interface Enough {
   readonly least: number;
-  /** Share of the nodes, if that is more. */
+  /** A percentage of the nodes, used if that is more than `least`. */
   readonly percent: number;
 }
 const ENOUGH: Enough = { least: 100, percent: 10 };
@@ -37,20 +37,21 @@ const NOT_HELPFUL: Rejection = {
 
 const NEVER = 'not eligible due to preemptionPolicy=Never.';
 
-/** Things that preemption needs of a scheduler. Without them it only says
- *  whether it would help. */
+/** What preemption needs from the scheduler. Without it, the plugin only
+ *  reports whether preemption would help. */
 export interface PreemptionHost {
   readonly random: Random;
-  /** Waits until `budgets` knows what there is, if it may matter to the Pod. */
+  /** Waits for the PDB informer to sync, if PDBs could matter for this Pod. */
   prepare(pod: PodInfo): Process;
   budgets(): readonly PodDisruptionBudget[];
-  /** Asks the victims to leave; goes on beside the scheduler's loop. */
+  /** Starts evicting the victims, concurrently with the scheduling loop. */
   evict(preemptor: PodInfo, candidate: Candidate): void;
-  /** Tells whether some victims of this Pod have yet to be asked. */
+  /** Whether some of this Pod's victims have yet to be evicted. */
   isEvictingFor(pod: PodInfo): boolean;
 }
 
-/** Finds who has to leave which node, or what stands in the way on each. */
+/** Finds a node and its victims, or returns the reason that each node was
+ *  rejected. */
 export type FindCandidate = (
   pod: PodInfo,
   rejections: ReadonlyMap<NodeInfo, Rejection>,
@@ -58,7 +59,8 @@ export type FindCandidate = (
   host: PreemptionHost | undefined,
 ) => Candidate | readonly Rejection[];
 
-/** `isAskedOfAll` leaves to `find` also who may send nobody away. */
+/** Creates the plugin. With `isAskedOfAll`, `find` is also called for Pods with
+ *  preemptionPolicy Never. */
 export function defaultPreemption(
   host?: PreemptionHost,
   find: FindCandidate = findCandidate(),
@@ -90,8 +92,8 @@ export function defaultPreemption(
   };
 }
 
-/** Says no to a Pod for which others are leaving already, since it waits for
- *  them. */
+/** Returns a reason if the Pod may not preempt: its policy forbids it, or its
+ *  earlier victims are still terminating. */
 function whyNotEligible(
   pod: PodInfo,
   rejections: ReadonlyMap<NodeInfo, Rejection>,
@@ -115,7 +117,8 @@ function isLeavingForAnother({ pod }: PodInfo): boolean {
     && target.reason === 'PreemptionByScheduler';
 }
 
-/** Tries nodes beginning anywhere, and ends once it has seen enough of them. */
+/** Tries nodes from a random offset, and stops once it has enough
+ *  candidates. */
 export const findCandidate = (
   { least, percent }: Enough = ENOUGH,
 ): FindCandidate => (pod, rejections, cycle, host) => {

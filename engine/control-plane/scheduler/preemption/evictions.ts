@@ -1,5 +1,5 @@
-// Asks Pods to leave for a more important one, beside the scheduler's loop,
-// which goes on with others meanwhile.
+// Evicts preemption victims asynchronously, while the scheduling loop continues
+// with other Pods.
 // Upstream: pkg/scheduler/framework/preemption (prepareCandidateAsync). Same
 // order of writes to each Pod.
 
@@ -25,13 +25,14 @@ export class Evictions implements PreemptionHost {
   readonly #host: PluginHost;
   readonly #ctx: ComponentContext;
   readonly #cache: Cache;
-  /** Absent where the API server has no disruption budgets. */
+  /** The PDB resource. Absent if the API server does not serve it. */
   readonly #resource: Resource<PodDisruptionBudget> | undefined;
-  /** Undefined until somebody may have to leave. */
+  /** Created when preemption first becomes possible. */
   #budgets: Informer<PodDisruptionBudget> | undefined;
-  /** Pods some of whose victims have yet to be asked, by uid. */
+  /** The UIDs of preemptors whose evictions are in progress. */
   readonly #underWay = new Set<string>();
-  /** Last victims that are being asked, by the uid of those they leave for. */
+  /** The final victim being evicted for each preemptor, by the preemptor's
+   *  UID. */
   readonly #lastAsked = new Map<string, PodInfo>();
 
   constructor(
@@ -65,7 +66,8 @@ export class Evictions implements PreemptionHost {
     return now !== undefined && !isTerminating(now.pod);
   }
 
-  /** Asks nobody who is leaving already. */
+  /** Starts evicting the victims, skipping those that are already
+   *  terminating. */
   evict(preemptor: PodInfo, { nodeName, victims }: Candidate): void {
     const staying = victims.filter(({ pod }) => !isTerminating(pod));
     if (staying.length === 0) return;
@@ -74,8 +76,8 @@ export class Evictions implements PreemptionHost {
       this.#run(preemptor, nodeName, staying));
   }
 
-  /** Asks the last victim alone: its end wakes the Pod, which has to be free to
-   *  enter the queue by then. */
+  /** Evicts the last victim separately. Its deletion requeues the preemptor,
+   *  which must be allowed into the queue by then. */
   *#run(
     preemptor: PodInfo,
     nodeName: string,
@@ -93,14 +95,15 @@ export class Evictions implements PreemptionHost {
     }
     this.#underWay.delete(uid);
     this.#lastAsked.delete(uid);
-    // Makes up for the end of a victim that was gone before all were asked:
-    // it did not wake the Pod.
+    // If a victim disappeared before all were evicted, its deletion did not
+    // requeue the preemptor, so do that here.
     const isEarly = victims.some((victim) =>
       this.#cache.podOf(victim.uid) === undefined);
     if (!(cleared && gone) || isEarly) this.#host.activate(preemptor);
   }
 
-  /** Less important Pods that were expected there may no longer fit. */
+  /** Clears the nominations of lower-priority Pods on the node, which may no
+   *  longer fit. */
   *#clearNominations(preemptor: PodInfo, nodeName: string): Process<boolean> {
     const lower = [...this.#cache.nominations.on(nodeName)]
       .filter(({ priority }) => priority < preemptor.priority);
@@ -111,7 +114,7 @@ export class Evictions implements PreemptionHost {
     return isWell;
   }
 
-  /** Tells whether nothing went wrong. */
+  /** Evicts the victims and returns whether all requests succeeded. */
   *#ask(
     preemptor: PodInfo,
     nodeName: string,
@@ -143,8 +146,8 @@ export class Evictions implements PreemptionHost {
     return marked.isWell && deleted.isWell;
   }
 
-  /** Makes a call for each of them, all at once. Pods that are gone already
-   *  have left as was wished, but are not among those that were asked. */
+  /** Runs `call` for all Pods in parallel. A Pod that is already gone is not an
+   *  error, but is left out of `done`. */
   *#each(
     pods: readonly PodInfo[],
     call: (pod: PodInfo) => Call<unknown>,

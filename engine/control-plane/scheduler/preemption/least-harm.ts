@@ -1,25 +1,26 @@
-// Chooses the node that others leave for a more important Pod: the one where
-// that does the least harm.
+// Picks the node on which preemption does the least harm.
 // Upstream: pickOneNodeForPreemption of pkg/scheduler/framework/preemption.
 // Same.
 
 import { startOf } from './victims.ts';
 import type { Candidate } from './victims.ts';
 
-/** Added to a priority, it leaves none below 0. */
+/** An offset that makes any priority non-negative. */
 const MORE_THAN_ANY = 0x8000_0000;
 
 // #region rules
-/** Rules in their order. The smaller number wins, and the next rule is asked
- *  only if two are equal. */
+/** The criteria, in order. The lowest value wins, and each later rule only
+ *  breaks ties. */
 const RULES: readonly ((candidate: Candidate) => number)[] = [
   ({ violations }) => violations,
   ({ victims }) => victims[0]!.priority,
-  // Priorities may be negative, and then a victim more must not be a gain.
+  // Priorities can be negative. The offset ensures that an extra victim never
+  // lowers the sum.
   ({ victims }) => victims.reduce((sum, { priority }) =>
     sum + priority + MORE_THAN_ANY, 0),
   ({ victims }) => victims.length,
-  // Pods that have run for a short time have less to lose.
+  // Prefer the victims that started most recently, because they have less work
+  // to lose.
   ({ victims }) => -Math.min(...victims
     .filter(({ priority }) => priority === victims[0]!.priority).map(startOf)),
 ];

@@ -1,5 +1,5 @@
-// Finds who would have to leave a node for a Pod: all less important ones,
-// without those that can stay after all.
+// Selects the Pods to preempt on one node: all lower-priority Pods, minus those
+// that can stay after all.
 // Upstream: pkg/scheduler/framework/plugins/defaultpreemption
 // (SelectVictimsOnNode, filterPodsWithPDBViolation). Same.
 
@@ -11,12 +11,13 @@ import type { NodeInfo } from '../node-info.ts';
 import type { PodInfo } from '../pod-info.ts';
 import { withNode } from '../with-node.ts';
 
-/** Node, and the price of room on it. */
+/** A node on which preemption would work, and what it would cost. */
 export interface Candidate {
   readonly nodeName: string;
-  /** Pods that have to leave, the most important first. */
+  /** The Pods to evict, highest priority first. */
   readonly victims: readonly PodInfo[];
-  /** Number of those whom a disruption budget would rather keep. */
+  /** The number of victims whose eviction would violate a
+   *  PodDisruptionBudget. */
   readonly violations: number;
 }
 
@@ -27,8 +28,8 @@ const NO_VICTIMS: Rejection = {
 };
 
 // #region select-victims
-/** Removes all Pods of lower priority and lets them return one by one, the most
- *  important first, as long as there is room for the new Pod. */
+/** Removes all lower-priority Pods, then adds them back one by one, highest
+ *  priority first, as long as the new Pod still fits. */
 export function selectVictims(
   pod: PodInfo,
   node: NodeInfo,
@@ -54,7 +55,7 @@ export function selectVictims(
     emptier.remove(each.uid);
     victims.add(each);
   }
-  // Filters that contradict themselves are none of ours.
+  // Only an inconsistent custom filter can leave no victims here.
   if (victims.size === 0) return NO_VICTIMS;
   return {
     nodeName: node.name,
@@ -64,18 +65,19 @@ export function selectVictims(
 }
 // #endregion select-victims
 
-/** Higher priority first, then who has run longer. */
+/** Orders Pods by higher priority, then by earlier start time. */
 function byImportance(a: PodInfo, b: PodInfo): number {
   return b.priority - a.priority || startOf(a) - startOf(b);
 }
 
-/** Counts a Pod that has not started as starting now. */
+/** Returns a Pod's start time. A Pod that has not started counts as the
+ *  newest. */
 export function startOf({ pod: { status } }: PodInfo): number {
   return status?.startTime === undefined
     ? Number.MAX_SAFE_INTEGER : parseTime(status.startTime);
 }
 
-/** Finds the Pods that are more than their disruption budgets let go. */
+/** Returns the Pods whose eviction would exceed a PodDisruptionBudget. */
 function overBudget(
   pods: readonly PodInfo[],
   budgets: readonly PodDisruptionBudget[],
@@ -93,9 +95,9 @@ function overBudget(
   return over;
 }
 
-/** Tells whether a budget counts a Pod. An empty selector counts nobody here,
- *  unlike where evictions are asked for. A Pod that the budget has let go is
- *  not counted again. */
+/** Whether evicting the Pod counts against the PDB. Unlike in the Eviction API,
+ *  an empty selector matches nothing here. Pods in disruptedPods are already
+ *  counted. */
 function isKeptBy(
   pod: PodInfo['pod'],
   { metadata, spec: { selector }, status }: PodDisruptionBudget,

@@ -1,8 +1,8 @@
-// Writes an explanation as kube-scheduler-simulator notes it in a Pod's
-// annotations, so that its web page and other tools can read it.
-// Upstream: kubernetes-sigs/kube-scheduler-simulator, simulator/scheduler/
-// plugin (annotation, resultstore). Same keys and texts; points of the cycle
-// that an explanation does not have are left out.
+// Formats a scheduling explanation as the Pod annotations of
+// kube-scheduler-simulator, so that its web UI and other tools can read it.
+// Upstream: kubernetes-sigs/kube-scheduler-simulator,
+// simulator/scheduler/plugin (annotation, resultstore). Same keys and values,
+// without the extension points that an explanation does not cover.
 
 import type { PodExplanation } from './explain-pod.ts';
 
@@ -10,8 +10,8 @@ const PREFIX = 'kube-scheduler-simulator.sigs.k8s.io/';
 
 type Table = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
-/** Gives annotations by their whole keys. A Pod that was never tried has
- *  none. */
+/** Returns the annotations with their full keys. A Pod with no scheduling
+ *  attempt has none. */
 export function annotationsOf(
   { attempts, nodes, nodeName = '', nominatedNodeName }: PodExplanation,
 ): Readonly<Record<string, string>> {
@@ -41,7 +41,8 @@ export function annotationsOf(
 
 type Score = PodExplanation['nodes'][number]['scores'][number];
 
-/** Sorts by name, as Go writes a map, and leaves out nodes without entries. */
+/** Builds a table by node and plugin. Plugins are sorted by name, as Go
+ *  serializes a map, and nodes without entries are omitted. */
 function tableOf(
   rows: readonly (readonly [string, readonly (readonly string[])[]])[],
 ): Table {

@@ -1,6 +1,6 @@
-// Finds a scheduler's attempts in a journal: for which Pod, when, and what came
-// of each. An attempt that ends as the one before it writes nothing new into
-// the Pod, and is found by its Event.
+// Extracts scheduling attempts from a run's journal: the Pod, time and outcome
+// of each. An attempt with the same outcome as the previous one does not update
+// the Pod, so it is found through its Event.
 // Upstream: none; a real cluster keeps only the last condition and some Events.
 
 import { conditionOf } from '../../../machinery/api/conditions.ts';
@@ -13,23 +13,25 @@ import { MICROS_PER_SECOND } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/time.ts';
 import { claimsOf } from '../../../machinery/volumes/claim-matching.ts';
 
-/** Name under which the cluster's scheduler writes, whoever made it. */
+/** The component name of the cluster's scheduler, whether it is built in or
+ *  custom. */
 export const SCHEDULER = 'kube-scheduler';
 
 export interface Attempt {
   readonly pod: Key;
   readonly at: Micros;
-  /** Place in the journal of the write that tells the outcome. */
+  /** The journal index of the write that records the outcome. */
   readonly index: number;
-  /** Node that it chose; absent: none would do. */
+  /** The chosen node. Absent if no node was feasible. */
   readonly nodeName?: string;
-  /** Says that the API server refused the choice, or never answered. */
+  /** Set if the API server rejected the binding or never responded. */
   readonly isLost?: true;
-  /** Sentence about a Pod that has no node. */
+  /** The scheduler's message for an unschedulable Pod. */
   readonly message?: string;
-  /** Node on which others make room; null: none any more; absent: as before. */
+  /** The node nominated by preemption. Null if the nomination was cleared, and
+   *  absent if it is unchanged. */
   readonly nominatedNodeName?: string | null;
-  /** Says that it ended as the one before, and that an Event alone tells of
+  /** Set if the outcome repeats the previous one, so that only an Event records
    *  it. */
   readonly isRepeated?: true;
 }
@@ -42,24 +44,26 @@ interface Status {
   readonly nominatedNodeName?: string | null;
 }
 
-/** End of an attempt whose choice could not be written down. */
+/** An attempt that ended in a scheduler error, such as a failed binding. */
 export interface Failure extends Pick<Attempt, 'pod' | 'at'> {
   readonly failure: string;
 }
 
-/** Time within which an Event follows the write that says the same. */
+/** The maximum delay between a status write and the Event for the same
+ *  attempt. */
 const FOLLOWS_US: Micros = 100_000;
 
-/** Reads a journal once, from its beginning, entry by entry. */
+/** Reads a journal once, entry by entry, from the beginning. */
 export class Attempts {
-  /** Last attempt for each Pod. */
+  /** The latest attempt for each Pod. */
   readonly #last = new Map<Key, Attempt>();
-  /** Last write of the scheduler to each Pod, by subresource and key. */
+  /** The scheduler's latest write to each Pod, by subresource and Pod key. */
   readonly #written = new Map<string, Stored>();
-  /** Nodes chosen for Pods that have to wait for their volumes first. */
+  /** The nodes chosen for Pods that are still waiting for their volumes. */
   readonly #reserved = new Map<Key, string>();
 
-  /** Gives the attempt whose outcome an entry tells, or how it failed later. */
+  /** Returns the attempt, or the later failure of one, that a journal entry
+   *  records. */
   read(entry: JournalEntry): Attempt | Failure | undefined {
     const told = this.#read(entry);
     if (told !== undefined && !('failure' in told)) {
@@ -85,8 +89,8 @@ export class Attempts {
     return subresource === 'status' ? this.#toldOf(entry) : undefined;
   }
 
-  /** Finds an attempt of which the Event alone tells, since the Pod says the
-   *  same already. */
+  /** Detects an attempt that only a FailedScheduling Event records, because the
+   *  Pod's status already had the same message. */
   #repeated(entry: Stored): Attempt | undefined {
     const { reason, message = '', involvedObject } =
       (entry.after ?? {}) as v1.Event;
@@ -142,7 +146,8 @@ export class Attempts {
     return { ...attempt, nodeName: nominatedNodeName };
   }
 
-  /** Finds the write, which is in the journal before its answer. */
+  /** Returns the journal index of a request's write, which precedes its
+   *  response. */
   #writeOf({ key, sentAt, index, request }: Asked): number {
     const written = this.#written.get(`${request.subresource} ${key}`);
     return written !== undefined && written.at >= sentAt
@@ -150,8 +155,9 @@ export class Attempts {
   }
 }
 
-/** Reads out of an Event when it was said, which is a little before it was
- *  stored. Seconds are those of the run, since machines may have any date. */
+/** Returns when an Event was emitted, which is slightly before it was stored.
+ *  Only the fraction of a second comes from the Event, because machine clocks
+ *  may be set to any date. */
 function saidAt({ at, after }: Stored): Micros {
   const { eventTime, series } = after as v1.Event;
   const time = series?.lastObservedTime ?? eventTime ?? '';

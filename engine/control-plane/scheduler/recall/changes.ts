@@ -1,5 +1,5 @@
-// Makes up small changes to a Pod, a node or its neighbours that may let the
-// Pod in. Whether one does is for the filters to say.
+// Proposes small changes to a Pod, a node or its other Pods that might make the
+// Pod fit. The filters then decide whether they do.
 // Upstream: none.
 
 import type {
@@ -20,14 +20,14 @@ export type ChangeKind =
 
 export interface Change {
   readonly kind: ChangeKind;
-  /** Part of a sentence that begins with 'if': 'node-1 had the label a=b'. */
+  /** A clause that follows 'if', such as 'node-1 had the label a=b'. */
   readonly text: string;
-  /** Compares changes of one kind: the smaller, the better. */
+  /** Ranks changes of the same kind. Smaller is better. */
   readonly size: number;
   readonly world: World;
 }
 
-/** Taints that Kubernetes gives and takes by itself. */
+/** Matches the taints that Kubernetes adds and removes automatically. */
 const OWN_TAINT = /^node\.kubernetes\.io\//;
 
 export function changesTo(world: World): readonly Change[] {
@@ -103,7 +103,8 @@ function labelled(world: World): readonly Change[] {
   });
 }
 
-/** Gives a label that meets a demand, if the node's own does not. */
+/** Returns a label that satisfies a node selector requirement, unless the node
+ *  already does. */
 function labelFor(
   { key, operator, values = [] }: NodeSelectorRequirement,
   { metadata: { labels = {} } }: v1.Node,
@@ -121,7 +122,8 @@ function labelFor(
   }
 }
 
-/** Puts a Pod on the node of the kind that this one wants to be near. */
+/** Proposes adding a Pod to the node that satisfies this Pod's required
+ *  affinity. */
 function joined(world: World): readonly Change[] {
   const { pod } = world.pod;
   const terms = pod.spec.affinity?.podAffinity

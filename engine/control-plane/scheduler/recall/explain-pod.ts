@@ -1,7 +1,7 @@
 // Answers "why this node?" and "why is it Pending?" for any Pod of a run, from
 // the run's journal.
-// Upstream: kube-scheduler-simulator answers the first in annotations, and
-// kubectl describe the second with the scheduler's own message.
+// Upstream: kube-scheduler-simulator answers the first question in annotations,
+// and kubectl describe answers the second with the scheduler's message.
 
 import { MICROS_PER_MS } from '../../../kernel/time.ts';
 import { defined } from '../../../machinery/api/defined.ts';
@@ -22,51 +22,52 @@ import { whyUntried } from './untried.ts';
 import { waysFor } from './ways.ts';
 import type { Way } from './ways.ts';
 
-/** Chooses one of the scheduler's attempts: 'bound' is the one that gave the
- *  Pod its node, and `before` takes the last one whose outcome stands in the
- *  journal before this entry. `until` does the same with a time. */
+/** Selects a scheduling attempt. 'bound' is the attempt that gave the Pod its
+ *  node. `before` selects the last attempt recorded before a journal index, and
+ *  `until` the last one up to a time. */
 export type WhichAttempt = 'first' | 'last' | 'bound'
   | { readonly before: number } | { readonly until: Millis };
 
-/** Node as it was when the scheduler looked at it. */
+/** A node's state and results at the time of the attempt. */
 export interface ExplainedNode extends NodeVerdict {
-  /** '2 of 4 CPU free' */
+  /** The node's free CPU, such as '2 of 4 CPU free'. */
   readonly room: string;
-  /** Says in plain words why the node may not take the Pod; absent: it may, or
-   *  nobody looked. */
+  /** A plain explanation of why the node was rejected. Absent if the node is
+   *  feasible or was not examined. */
   readonly whyNot?: string;
 }
 
 export interface PodExplanation {
   readonly pod: Key;
-  /** Number of attempts that left a trace. 0: the scheduler has never decided
-   *  about the Pod, and `why` says the reason. */
+  /** The number of attempts found in the journal. If it is 0, the scheduler
+   *  never handled the Pod, and `why` gives the reason. */
   readonly attempts: number;
-  /** Number of the one that is explained, from 1 on. */
+  /** The number of the attempt that is explained, starting at 1. */
   readonly attempt: number;
   /** Virtual time of the attempt. */
   readonly at?: Millis;
-  /** Place in the journal of the write that tells its outcome. */
+  /** The journal index of the write that records the outcome. */
   readonly index?: number;
-  /** Nodes by name, with the verdict of each filter and each score. */
+  /** The nodes, sorted by name, with the result of each filter and score
+   *  plugin. */
   readonly nodes: readonly ExplainedNode[];
-  /** Node that was chosen; absent: none would do. */
+  /** The chosen node. Absent if no node was feasible. */
   readonly nodeName?: string;
-  /** Sentence of the scheduler about a Pod without a node. */
+  /** The scheduler's message for an unschedulable Pod. */
   readonly message: string;
-  /** Says why the choice could not be written down. The scheduler tries such a
-   *  Pod again. */
+  /** The error, if binding the Pod failed. The scheduler then retries the
+   *  Pod. */
   readonly failure?: string;
-  /** Node on which others make room for it. */
+  /** The node that preemption nominated for the Pod. */
   readonly nominatedNodeName?: string;
-  /** Pods that were evicted for it. */
+  /** The Pods that were preempted for this Pod. */
   readonly victims: readonly Key[];
-  /** Answer in plain sentences. */
+  /** The explanation, in plain sentences. */
   readonly why: readonly string[];
-  /** Smallest changes after which the Pod would have had a node. */
+  /** The smallest changes that would have made the Pod schedulable. */
   readonly ways: readonly Way[];
-  /** Says that the run's scheduler decided by rules other than those shown: a
-   *  learner's, or those of another configuration. */
+  /** True if the run's scheduler followed different rules from those shown, for
+   *  example a learner's code or another configuration. */
   readonly hasOtherRules: boolean;
 }
 
@@ -99,7 +100,7 @@ export function explainPod(
   };
 }
 
-/** Says for whom a Pod had to leave later; undefined: for nobody. */
+/** Returns a sentence that says which Pod later preempted this one, if any. */
 function evictionOf(
   journal: readonly JournalEntry[],
   uid: string,
@@ -117,8 +118,8 @@ function evictionOf(
   return undefined;
 }
 
-/** Explains all decisions whose outcomes stand at these places of a journal, be
- *  it in the Pod or in the Event that tells of it. */
+/** Explains the scheduling decisions recorded at the given journal indexes,
+ *  each of which may be a Pod update or an Event. */
 export function explainDecisions(
   entries: Iterable<JournalEntry>,
   places: readonly number[],
@@ -146,7 +147,7 @@ export function explainDecisions(
 const OUTCOMES: ReadonlySet<string | undefined> =
   new Set(['Scheduled', 'FailedScheduling']);
 
-/** Finds the attempt of which an entry tells. */
+/** Finds the attempt that a journal entry records. */
 function toldAt(
   entry: JournalEntry | undefined,
   all: readonly Attempt[],
@@ -161,8 +162,9 @@ function toldAt(
   return all.findLast(({ pod, at }) => pod === key && at <= entry.at);
 }
 
-/** Gives the attempt that was chosen. Before one of which an Event alone tells
- *  comes the last that stands in the Pod, in case the Event came too late. */
+/** Returns the selected attempt. If only an Event records it, the last attempt
+ *  recorded in the Pod is returned before it, as a fallback in case the Event
+ *  came too late. */
 function chosenOf(
   own: readonly Attempt[],
   which: WhichAttempt,
@@ -187,7 +189,8 @@ function isBefore(
     : at <= which.until * MICROS_PER_MS;
 }
 
-/** Adds the words, and what would help a Pod that has no node. */
+/** Adds the plain-language explanation and, for an unschedulable Pod, the
+ *  suggested fixes. */
 export function explained(
   { explanation, profile, pod, recollection: { cache } }: Situation,
 ): PodExplanation {

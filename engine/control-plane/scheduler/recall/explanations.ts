@@ -1,6 +1,6 @@
-// Explains a scheduler's attempts from a run's journal: what each filter and
-// each score said of every node, what came of it, and who had to leave.
-// Upstream: none; kube-scheduler-simulator notes the same while it runs.
+// Reconstructs scheduling attempts from a run's journal: each plugin's result
+// for every node, the outcome, and the preemption victims.
+// Upstream: none; kube-scheduler-simulator records the same data while it runs.
 
 import { MICROS_PER_MS } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/time.ts';
@@ -19,34 +19,37 @@ import { momentsIn } from './moments.ts';
 import type { Moment } from './moments.ts';
 import { Recollection } from './recollection.ts';
 
-/** Tells how a scheduler decided about a Pod, once. */
+/** The details of one scheduling attempt for one Pod. */
 export interface Explanation {
   readonly pod: Key;
   /** Virtual time of the attempt. */
   readonly at: Millis;
-  /** Place in the journal of the write that tells the outcome. */
+  /** The journal index of the write that records the outcome. */
   readonly index: number;
-  /** Number of the attempt, from 1 on, and of all for this Pod. */
+  /** The number of this attempt, starting at 1. `attempts` is the Pod's
+   *  total. */
   readonly attempt: number;
   readonly attempts: number;
-  /** Nodes by name, with the verdict of each filter and each score. */
+  /** The nodes, sorted by name, with the result of each filter and score
+   *  plugin. */
   readonly nodes: readonly NodeVerdict[];
-  /** Node that was chosen; absent: none would do. */
+  /** The chosen node. Absent if no node was feasible. */
   readonly nodeName?: string;
-  /** Sentence of the scheduler; empty if it chose a node. */
+  /** The scheduler's failure message, or '' if it chose a node. */
   readonly message: string;
-  /** Says why the choice could not be written down, so that the Pod had to be
-   *  tried again. */
+  /** The error, if binding failed and the Pod had to be retried. */
   readonly failure?: string;
-  /** Pods that were evicted for this one, and the node that they left. */
+  /** The Pods that were preempted for this one. `nominatedNodeName` is their
+   *  node. */
   readonly victims: readonly Key[];
   readonly nominatedNodeName?: string;
-  /** Says that the run's scheduler decided by rules other than those that are
-   *  shown here: a learner's, or another configuration's. */
+  /** True if the run's scheduler followed different rules from those shown, for
+   *  example a learner's code or another configuration. */
   readonly hasOtherRules: boolean;
 }
 
-/** Things that were known when an attempt was made, for further questions. */
+/** An explanation together with the scheduler's state at that attempt, for
+ *  further analysis. */
 export interface Situation {
   readonly explanation: Explanation;
   readonly profile: Profile;
@@ -55,15 +58,15 @@ export interface Situation {
 }
 
 export interface RecallOptions {
-  /** Profiles by which the run's scheduler decided, as far as is known. */
+  /** The options of the run's scheduler, as far as they are known. */
   readonly scheduler: SchedulerOptions;
-  /** Chooses among all attempts of the run; each that is left out saves work.
-   *  By default all are wanted. */
+  /** Selects the attempts to explain. The default is all of them, and selecting
+   *  fewer is faster. */
   readonly wanted?: (all: readonly Attempt[]) => readonly Attempt[];
 }
 
-/** Goes through a journal that has its beginning. A situation holds until the
- *  next one is asked for. */
+/** Replays a journal from its beginning and yields a Situation for each
+ *  selected attempt. Each is valid only until the next one is requested. */
 export function* situationsIn(
   entries: Iterable<JournalEntry>,
   { scheduler, wanted = (all) => all }: RecallOptions,
@@ -88,7 +91,8 @@ export function* situationsIn(
         const told = explanationOf(attempt, known, evictions);
         const own = all.filter((each) => each.pod === attempt.pod
           && lives.uidAt(each) === pod!.uid);
-        // Leaves out what an Event tells too late to say how things were.
+        // Skip a repeated attempt if its Event came too late to reconstruct the
+        // state.
         if (!attempt.isRepeated || !told.hasOtherRules) {
           yield { ...known, explanation: {
             ...told, attempt: own.indexOf(attempt) + 1, attempts: own.length,
@@ -101,8 +105,8 @@ export function* situationsIn(
   }
 }
 
-/** Takes the first failure after an attempt for its own, if no other attempt
- *  lies between them. */
+/** Returns the first failure after an attempt, unless the Pod had another
+ *  attempt in between. */
 function failureOf(
   { pod, at }: Attempt,
   moments: readonly Moment[],
@@ -133,8 +137,9 @@ function explanationOf(
   };
 }
 
-/** Allows any of the nodes that are equally good, and in a large cluster any
- *  that may have been among those looked at. */
+/** Whether the recorded outcome matches the replayed decision. Any top-scoring
+ *  node matches, as does any feasible node if a large cluster was only
+ *  sampled. */
 function agrees(
   { nodeName, message }: Attempt,
   decision: Decision,
@@ -158,7 +163,7 @@ interface Birth {
   readonly uid: string;
 }
 
-/** Knows which Pod had a name when: it may have been given away since. */
+/** Maps a Pod key and a time to a UID, because Pod names can be reused. */
 class Lives {
   readonly #byKey = new Map<Key, Birth[]>();
 
@@ -179,15 +184,14 @@ class Lives {
   }
 }
 
-/** Tells whether an entry is the Event of a Pod that had to leave for
- *  another. */
+/** Whether a journal entry is a Preempted Event. */
 function isEviction(entry: JournalEntry): entry is EntryOf<'stored'> {
   return entry.kind === 'stored' && entry.resource.startsWith('events')
     && (entry.after as v1.Event | undefined)?.reason === 'Preempted';
 }
 
-/** Finds the Pods that had to leave for this one: those that follow a
- *  nomination, or all that made room for a Pod that has its node. */
+/** Returns the Pods preempted for this Pod: those after a nomination or, if the
+ *  attempt chose a node, all earlier ones. */
 function victimsOf(
   { uid }: PodInfo,
   { at, nodeName }: Attempt,

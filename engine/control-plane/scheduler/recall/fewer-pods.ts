@@ -1,6 +1,7 @@
-// Finds Pods without which another one would fit: one if that is enough, else
-// as few as can be spared.
-// Upstream: none; preemption asks the same about less important Pods only.
+// Finds Pods whose removal would let an unschedulable Pod fit: a single Pod if
+// that is enough, and otherwise a minimal set.
+// Upstream: none; preemption does a similar search, but only among
+// lower-priority Pods.
 
 import type { NodeInfo } from '../node-info.ts';
 import type { PodInfo } from '../pod-info.ts';
@@ -8,7 +9,7 @@ import type { Change } from './changes.ts';
 import { distance, withOther } from './world.ts';
 import type { World } from './world.ts';
 
-/** Number of Pods of other nodes that are tried. */
+/** The maximum number of Pods on other nodes to try removing. */
 const ELSEWHERE_MAX = 200;
 
 export function fewerPods(world: World): readonly Change[] {
@@ -36,7 +37,7 @@ export function fewerPods(world: World): readonly Change[] {
     }
     return [change(node, gone)];
   }
-  // Spreading and affinity look at the Pods of other nodes, too.
+  // Topology spread and affinity also depend on the Pods on other nodes.
   const elsewhere = world.snapshot.nodes.filter((each) => each !== node)
     .flatMap((each) => Array.from(each.pods, (pod) => [each, pod] as const))
     .slice(0, ELSEWHERE_MAX)
@@ -44,7 +45,7 @@ export function fewerPods(world: World): readonly Change[] {
   return elsewhere === undefined ? [] : [change(elsewhere[0], [elsewhere[1]])];
 }
 
-/** Part of the node's CPU that they have booked. */
+/** Returns the fraction of the node's CPU that the Pods request. */
 function shareOf(pods: readonly PodInfo[], node: NodeInfo): number {
   const cpu = pods.reduce((sum, { shape }) =>
     sum + shape.requests.milliCpu, 0);

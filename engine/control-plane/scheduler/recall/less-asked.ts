@@ -1,5 +1,5 @@
-// Finds the most that a Pod may ask of a node, by asking the filters about less
-// and less.
+// Finds the largest resource requests with which a Pod would fit on a node, by
+// binary search over the filters.
 // Upstream: none.
 
 import type { PodInfo } from '../pod-info.ts';
@@ -13,7 +13,7 @@ interface Amount {
   readonly of: (requests: Resources) => number;
   readonly set: (requests: Resources, amount: number) => Resources;
   readonly text: (amount: number) => string;
-  /** Amounts are whole numbers of so much. */
+  /** The granularity of suggested amounts. */
   readonly step: number;
 }
 
@@ -55,8 +55,8 @@ export function lessAsked(world: World): readonly Change[] {
   });
 }
 
-/** Finds the largest amount that brings the Pod nearer; 0 if only nothing at
- *  all would, or not even that. */
+/** Returns the largest request that gets the Pod further through the filters,
+ *  or 0 if no positive amount does. */
 function mostOf(world: World, amount: Amount, asked: number): number {
   const before = distance(world);
   const helps = (steps: number): boolean => distance({

@@ -1,6 +1,6 @@
-// Tells from a journal what a scheduler lived through, in its order: what it
-// listed and saw, what it tried, and when it lost its memory.
-// Upstream: none; the journal is ours.
+// Extracts a scheduler's history from a run's journal, in order: its lists,
+// watch events, scheduling attempts and restarts.
+// Upstream: none; the journal is specific to this simulator.
 
 import type { Micros } from '../../../kernel/time.ts';
 import { isFinished } from '../../../machinery/api/pods.ts';
@@ -28,13 +28,13 @@ export type Moment = { readonly at: Micros } & (
     readonly event: WatchEvent<ApiObject>;
   }
   | { readonly kind: 'tried'; readonly attempt: Attempt }
-  /** Tells that the choice for a Pod came to nothing. */
+  /** The Pod's binding failed, so its node choice was undone. */
   | { readonly kind: 'undone'; readonly pod: Key; readonly said?: string });
 
-/** Faults after which a component remembers nothing. */
+/** The faults after which a component has lost its in-memory state. */
 const ENDS: ReadonlySet<string> = new Set([...CRASHES, 'stop', 'replace']);
 
-/** Gives moments in the order of their time. */
+/** Returns the scheduler's history, sorted by time. */
 export function momentsIn(entries: Iterable<JournalEntry>): readonly Moment[] {
   const moments: Moment[] = [];
   const attempts = new Attempts();
@@ -66,20 +66,20 @@ export function momentsIn(entries: Iterable<JournalEntry>): readonly Moment[] {
       if (listed !== undefined) moments.push(listed);
     }
   }
-  // Things seen in a moment are known to what is tried in it.
+  // At equal times, observations sort before the attempts that depend on them.
   const rank = ({ kind }: Moment): number => (kind === 'tried' ? 1 : 0);
   return moments.sort((a, b) => a.at - b.at || rank(a) - rank(b));
 }
 
 type Asked = EntryOf<'request'>;
 
-/** Works out what lists held. The journal does not say, but the watch that
- *  follows each says from which version on it wants to know more. */
+/** Reconstructs the contents of list responses. The journal omits them, but the
+ *  watch that follows each list reveals its resourceVersion. */
 class Lists {
-  /** Writes so far, by resource. */
+  /** All writes so far, by resource. */
   readonly #writes = new Map<string, EntryOf<'stored'>[]>();
-  /** Resources that were listed, and whose watch has yet to come. A scheduler
-   *  that is paused in between takes in the list when it goes on. */
+  /** Resources that were listed but are not watched yet. A scheduler that is
+   *  paused in between processes the list when it resumes. */
   readonly #answered = new Set<string>();
 
   note(entry: EntryOf<'stored'>): void {
@@ -88,7 +88,8 @@ class Lists {
     else writes.push(entry);
   }
 
-  /** Gives what was listed, once the version is known. */
+  /** Returns the listed objects once the following watch reveals their
+   *  resourceVersion. */
   answered({ request, code, sentAt }: Asked): Moment | undefined {
     const resource = resourceOf(request);
     if (request.verb === 'list' && code === 200) {
@@ -113,7 +114,7 @@ class Lists {
       if (after === undefined) objects.delete(key);
       else objects.set(key, after);
     }
-    // Schedulers narrow lists by no other field.
+    // status.phase is the only field selector that schedulers use.
     const isUnfinished = fieldSelector?.includes('status.phase!=') ?? false;
     return [...objects.values()].filter((object) =>
       !isUnfinished || !isFinished(object as v1.Pod));

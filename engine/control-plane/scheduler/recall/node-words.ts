@@ -1,5 +1,5 @@
-// Says in plain words why a node may not take a Pod, with the numbers and names
-// that the scheduler's own message leaves out.
+// Explains in plain words why a node rejected a Pod, with the numbers and names
+// that the scheduler's own message omits.
 // Upstream: none.
 
 import { bytesText } from '../../../machinery/api/quantity.ts';
@@ -10,18 +10,19 @@ import type { NodeInfo } from '../node-info.ts';
 import type { PodInfo } from '../pod-info.ts';
 import type { FilterVerdict } from '../why.ts';
 
-/** '1.5 CPU' for 1500 thousandths. */
+/** Formats millicores: 1500 becomes '1.5 CPU'. */
 export function cpuText(milliCpu: number): string {
   return `${milliCpu / 1_000} CPU`;
 }
 
-/** Bytes as '512Mi'; what is broken is rounded down to a whole Mi. */
+/** Formats bytes, such as '512Mi'. Amounts above 1Mi are rounded down to a
+ *  whole Mi. */
 export function memoryText(bytes: number): string {
   const mebi = 1_024 ** 2;
   return bytesText(bytes < mebi ? bytes : Math.floor(bytes / mebi) * mebi);
 }
 
-/** '2 of 4 CPU free' */
+/** Formats a node's free CPU, such as '2 of 4 CPU free'. */
 export function roomOf({ allocatable, used }: NodeInfo): string {
   const { milliCpu } = allocatable;
   return `${(milliCpu - used.milliCpu) / 1_000} of ${cpuText(milliCpu)} free`;
@@ -31,7 +32,8 @@ export function taintText({ key, value, effect }: v1.Taint): string {
   return `${key}${value ? `=${value}` : ''}:${effect}`;
 }
 
-/** Taints that keep the Pod off. */
+/** Returns the node's NoSchedule and NoExecute taints that the Pod does not
+ *  tolerate. */
 export function hardTaints(
   { spec: { tolerations } }: v1.Pod,
   { spec }: v1.Node,
@@ -40,7 +42,8 @@ export function hardTaints(
     findUntolerated([taint], tolerations, ['NoSchedule', 'NoExecute']));
 }
 
-/** Begins what no words are known for. */
+/** The prefix for a plugin's raw reasons, used when there is no plain wording
+ *  for them. */
 export const OTHERWISE = 'says: ';
 
 type Words = (
@@ -69,8 +72,8 @@ const WORDS: Readonly<Record<string, Words>> = {
         : 'has no Pod near it of those that this one needs'),
 };
 
-/** 'has 2 of 4 CPU free, and 3 CPU are asked for'. Undefined if the node may
- *  take the Pod, or nobody looked at it. */
+/** Explains a rejection, such as 'has 2 of 4 CPU free, and 3 CPU are asked
+ *  for'. Returns undefined if the node is feasible or was not examined. */
 export function whyNot(
   pod: PodInfo,
   node: NodeInfo,
@@ -93,7 +96,7 @@ function labelWords(pod: v1.Pod, node: v1.Node): string {
     : 'has not the labels that the Pod\'s node affinity requires';
 }
 
-/** Labels of the Pod's `nodeSelector` that a node has not. */
+/** Returns the labels in the Pod's `nodeSelector` that the node lacks. */
 export function missingLabels(
   { spec: { nodeSelector = {} } }: v1.Pod,
   node: v1.Node,

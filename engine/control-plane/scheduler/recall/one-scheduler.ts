@@ -1,13 +1,13 @@
-// Reads the journal of several schedulers as that of one, which is replaced
-// each time that another replica takes the Lease.
+// Presents the journal of several scheduler replicas as that of a single
+// scheduler, which is replaced whenever another replica acquires the Lease.
 
 import { CRASHES } from '../../../machinery/contract/journal.ts';
 import type { JournalEntry } from '../../../machinery/contract/journal.ts';
 import { SAID } from '../../../machinery/contract/replica-names.ts';
 import { SCHEDULER } from './attempts.ts';
 
-/** Gives each entry in its place; those of the latest leader bear the name of a
- *  single scheduler. */
+/** Returns the entries at their original indexes, with the current leader
+ *  renamed to the single scheduler's name. */
 export function withOneScheduler(
   entries: Iterable<JournalEntry>,
 ): JournalEntry[] {
@@ -24,7 +24,7 @@ export function withOneScheduler(
     if (entry.kind === 'fault') {
       const { what, target, hits = [target] } = entry;
       if (!hits.includes(leader)) return entry;
-      // One that starts anew only stands by.
+      // A restarted replica comes back as a standby, not as the leader.
       if ([...CRASHES, 'stop', 'exit'].includes(what)) leader = undefined;
       return { ...entry, hits: [SCHEDULER] };
     }

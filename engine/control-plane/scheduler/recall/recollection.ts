@@ -1,5 +1,6 @@
-// Makes a scheduler's memory again from what it lived through: the same
-// informers, cache, nominations and plugins, but nobody who acts.
+// Rebuilds a scheduler's in-memory state by replaying its history. It uses the
+// same informers, cache, nominations and plugins, but never acts on the
+// cluster.
 // Upstream: none.
 
 import { createRandom } from '../../../kernel/random.ts';
@@ -70,12 +71,12 @@ export class Recollection {
     });
   }
 
-  /** Names to which the scheduler answers. */
+  /** The schedulerName of each profile. */
   get schedulerNames(): readonly string[] {
     return [...this.#profiles.keys()];
   }
 
-  /** Takes in what came next. */
+  /** Applies the next step of the scheduler's history. */
   live(moment: Moment): void {
     switch (moment.kind) {
       case 'ended': return;
@@ -91,7 +92,8 @@ export class Recollection {
     }
   }
 
-  /** Gives the Pod as the scheduler knows it; undefined if it is unknown. */
+  /** Returns the Pod as the scheduler sees it, or undefined if it is
+   *  unknown. */
   pod(key: Key): PodInfo | undefined {
     const pod = this.#pods.get(key);
     return pod && podInfoOf(pod);
@@ -101,14 +103,14 @@ export class Recollection {
     return this.#profiles.get(spec.schedulerName ?? '');
   }
 
-  /** Gives what a scheduler would do with the Pod now. */
+  /** Returns the decision that the scheduler would make for the Pod now. */
   decide(profile: Profile, pod: PodInfo): Decision {
     this.#prepare(profile, pod);
     return new SchedulingCycle(profile, createRandom('')).run(pod, this.cache);
   }
 
-  /** Plugins may begin to look at further kinds of objects before an attempt.
-   *  What they wait for is there, or it never came. */
+  /** Lets plugins start the informers that they need for an attempt. Whatever
+   *  they wait for has either been replayed already or never arrived. */
   #prepare({ preBinds = [], postFilters }: Profile, pod: PodInfo): void {
     for (const plugin of [...preBinds, ...postFilters]) {
       const process = plugin.prepare?.(pod);

@@ -8,7 +8,7 @@ import type { ExplainedNode } from './explain-pod.ts';
 import type { Explanation } from './explanations.ts';
 import { OTHERWISE } from './node-words.ts';
 
-/** Nodes that a sentence names at most. */
+/** The maximum number of nodes that one sentence names. */
 const NAMES_MAX = 4;
 
 type Told = Omit<Explanation, 'nodes'>
@@ -72,7 +72,8 @@ function whyThis(
   ];
 }
 
-/** Names the score that speaks most for the chosen node. */
+/** Names the score plugin that favors the chosen node most over the
+ *  runner-up. */
 function difference(
   chosen: ExplainedNode,
   next: ExplainedNode,
@@ -88,7 +89,8 @@ function difference(
     most.other}.`];
 }
 
-/** Says of nodes with the same trouble once what it is. */
+/** Returns one sentence per rejection reason, grouping the nodes that share
+ *  it. */
 function refusals(nodes: readonly ExplainedNode[]): readonly string[] {
   const byTrouble = new Map<string, string[]>();
   for (const { nodeName, whyNot } of nodes) {

@@ -1,4 +1,5 @@
-// Says why a scheduler has never decided about a Pod, and what to ask instead.
+// Explains why the scheduler never attempted to schedule a Pod, and suggests
+// other Pods if the name is unknown.
 // Upstream: none.
 
 import { keyOf, keyParts } from '../../../machinery/api/key.ts';
@@ -8,12 +9,13 @@ import type * as v1 from '../../../machinery/api/v1.ts';
 import type { JournalEntry } from '../../../machinery/contract/journal.ts';
 import { SCHEDULER } from './attempts.ts';
 
-/** Names of Pods that a sentence has at most. */
+/** The maximum number of Pods that one sentence names. */
 const NAMES_MAX = 5;
 const STATIC = 'kubernetes.io/config.mirror';
 
 interface Written {
-  /** Pods as they were created, and as they were last, gone ones too. */
+  /** Each Pod as created (`first`) and as last written (`last`), including
+   *  deleted Pods. */
   readonly first: ReadonlyMap<Key, v1.Pod>;
   readonly last: ReadonlyMap<Key, v1.Pod>;
 }
@@ -29,7 +31,8 @@ function podsIn(journal: readonly JournalEntry[]): Written {
   return { first, last };
 }
 
-/** `profiles` are the names of schedulers that the component answers to. */
+/** Returns the explanation. `profiles` lists the scheduler names that
+ *  kube-scheduler handles. */
 export function whyUntried(
   journal: readonly JournalEntry[],
   key: Key,
@@ -98,8 +101,8 @@ function whyUnknown(key: Key, pods: ReadonlyMap<Key, v1.Pod>): string {
     : `${none}. There are ${listed(all)}.`;
 }
 
-/** Tells whether a Pod was made for an object of this name, if only through
- *  another one: web-5d4f is the ReplicaSet of a Deployment called web. */
+/** Whether a Pod belongs, directly or not, to an object with this name. For
+ *  example, ReplicaSet web-5d4f belongs to Deployment web. */
 function isOf(pod: v1.Pod, name: string): boolean {
   const owner = controllerOf(pod)?.name;
   return owner === name || (owner?.startsWith(`${name}-`) ?? false);

@@ -1,5 +1,5 @@
-// Finds the smallest changes after which a Pod would have a node. Each has been
-// put to the filters; none is guessed from what they said.
+// Finds the smallest changes that would make a Pod schedulable. Each suggestion
+// is verified by running the filters, not guessed from their messages.
 // Upstream: none.
 
 import { HOSTNAME } from '../../../machinery/api/well-known.ts';
@@ -11,23 +11,26 @@ import type { Change, ChangeKind } from './changes.ts';
 import { distance } from './world.ts';
 import type { World } from './world.ts';
 
-/** Thing that would let a Pod in. */
+/** A suggestion that would make a Pod schedulable. */
 export interface Way {
-  /** 'report would fit on node-1 if it asked for …' */
+  /** The suggestion as a sentence, such as 'report would fit on node-1 if it
+   *  asked for …'. */
   readonly text: string;
-  /** Kinds of its changes, the most urgent first. */
+  /** The kinds of changes that it needs, most urgent first. */
   readonly kinds: readonly (ChangeKind | 'new-node')[];
-  /** Node on which the Pod would fit; absent: a new one. */
+  /** The node on which the Pod would fit. Absent if a new node is suggested. */
   readonly nodeName?: string;
 }
 
-/** Changes that are made together at most. */
+/** The maximum number of changes in one suggestion. */
 const CHANGES_MAX = 3;
 const WAYS_MAX = 5;
-/** Nodes that are tried; others are rarely of another kind. */
+/** The maximum number of nodes to try. Further nodes are rarely any
+ *  different. */
 const NODES_MAX = 50;
 
-/** Gives ways with few changes first, and of each sort of way the smallest. */
+/** Returns the suggestions with the fewest changes, keeping the smallest for
+ *  each combination of change kinds. */
 export function waysFor(
   profile: Profile,
   pod: PodInfo,
@@ -58,7 +61,7 @@ function sizeOf(changes: readonly Change[]): number {
   return changes.reduce((sum, { size }) => sum + size, 0);
 }
 
-/** Gives the shortest lists of changes that lead to this node. */
+/** Returns the shortest lists of changes that make the Pod fit on this node. */
 function waysOn(world: World, most: number): readonly (readonly Change[])[] {
   const before = distance(world);
   if (before === 0) return [[]];
@@ -71,7 +74,8 @@ function waysOn(world: World, most: number): readonly (readonly Change[])[] {
   return ways.filter(({ length }) => length === shortest);
 }
 
-/** Asks about one more node like each that there is, but empty and open. */
+/** Suggests adding a node, by testing an empty, uncordoned copy of each
+ *  existing one. */
 function newNode(
   { profile, pod, snapshot }: Omit<World, 'node'>,
 ): readonly Way[] {

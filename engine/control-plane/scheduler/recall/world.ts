@@ -1,5 +1,5 @@
-// Holds a Pod and a node as they are, or as they would be after some changes,
-// and asks the filters about them.
+// A what-if scenario: a Pod and a node, possibly modified, to run the filters
+// against.
 // Upstream: none.
 
 import type * as v1 from '../../../machinery/api/v1.ts';
@@ -12,13 +12,14 @@ import { withNode } from '../with-node.ts';
 export interface World {
   readonly profile: Profile;
   readonly pod: PodInfo;
-  /** One of the snapshot's. */
+  /** The node under test, which is one of the snapshot's nodes. */
   readonly node: NodeInfo;
   readonly snapshot: Snapshot;
 }
 
-/** Number that is smaller, the nearer a Pod is to a node: 0 if it may go there.
- *  Each filter that is still to pass counts more than any of its reasons. */
+/** Measures how far a Pod is from fitting on the node, where 0 means that it
+ *  fits. Each filter not yet passed outweighs any number of rejection
+ *  reasons. */
 export function distance({ profile, pod, node, snapshot }: World): number {
   const verdicts = asking(profile, pod, snapshot)(node);
   if (isPassed(verdicts)) return 0;
@@ -27,7 +28,8 @@ export function distance({ profile, pod, node, snapshot }: World): number {
   return (profile.filters.length - place) * 1_000 + reasons.length;
 }
 
-/** Changes the node or its Pods; `change` is given a copy. */
+/** Returns a scenario in which `change` has modified a copy of the node or its
+ *  Pod list. */
 export function withOther(
   world: World,
   change: (node: NodeInfo) => void,
@@ -41,7 +43,7 @@ export function withOther(
   };
 }
 
-/** Changes the Node object, but none of the Pods there. */
+/** Returns a scenario with a modified Node object and the same Pods. */
 export function withNodeObject(
   world: World,
   change: (node: v1.Node) => v1.Node,
