@@ -1,6 +1,6 @@
 // Admission plugin that rejects resizing a Pod beyond its node's allocatable
 // CPU or memory.
-// Upstream: plugin/pkg/admission/podresize. Same text.
+// Upstream: plugin/pkg/admission/podresize. Same message.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { podRequests } from '../../../machinery/api/pods.ts';

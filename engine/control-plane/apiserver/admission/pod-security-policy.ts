@@ -1,6 +1,7 @@
 // Parses a namespace's Pod Security labels: the level for each mode, and the
 // Kubernetes version whose rules apply.
-// Upstream: k8s.io/pod-security-admission/api/helpers.go. Same rules and texts.
+// Upstream: k8s.io/pod-security-admission/api/helpers.go. Same rules and
+// messages.
 
 import type { Place } from '../validation/place.ts';
 

@@ -1,5 +1,5 @@
 // Validates the spec of a HorizontalPodAutoscaler.
-// Upstream: pkg/apis/autoscaling/validation. Same texts and order.
+// Upstream: pkg/apis/autoscaling/validation. Same messages and order.
 
 import type * as autoscalingv2
   from '../../../machinery/api/autoscalingv2.ts';

@@ -1,7 +1,7 @@
 // The LimitRange kind: resource bounds for each Pod, container or PVC in a
 // namespace. admission/limit-ranger.ts enforces them.
 // Upstream: pkg/registry/core/limitrange, pkg/apis/core/{v1,validation}. Same
-// for what is modelled.
+// for the modeled fields.
 
 import type { ResourceList } from '../../../machinery/api/meta.ts';
 import { compareQuantities } from '../../../machinery/api/quantity.ts';

@@ -1,6 +1,6 @@
 // The Node kind: a machine in the cluster.
 // Upstream: pkg/registry/core/node, ValidateNode of pkg/apis/core/validation
-// and printNode. Same for what is modelled.
+// and printNode. Same for the modeled fields.
 
 import type { Millis } from '../../../kernel/time.ts';
 import { readyStatus } from '../../../machinery/api/conditions.ts';

@@ -1,7 +1,7 @@
 // Field sets in the tree format of managedFields. In memory, the set that
 // contains `.spec.replicas` is {"f:spec": {"f:replicas": {".": {}}}}.
-// Upstream: sigs.k8s.io/structured-merge-diff/fieldpath. Same steps, order
-// and texts.
+// Upstream: sigs.k8s.io/structured-merge-diff/fieldpath. Same steps, order and
+// messages.
 
 import { isRecord } from '../validation/decode.ts';
 

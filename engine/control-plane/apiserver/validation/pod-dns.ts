@@ -1,6 +1,6 @@
 // Validates a Pod's dnsConfig.
 // Upstream: pkg/apis/core/validation validatePodDNSConfig. Same limits and
-// texts.
+// messages.
 
 import { dnsSubdomain } from '../../../machinery/api/names.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';

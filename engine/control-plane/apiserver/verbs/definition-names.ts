@@ -1,7 +1,7 @@
 // Decides which of a CustomResourceDefinition's names are accepted: those that
 // no other CRD in its group uses.
 // Upstream: apiextensions-apiserver/pkg/controller/status/naming_controller.go.
-// Same order, conditions and texts.
+// Same order, conditions and messages.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import type {

@@ -227,8 +227,6 @@ class JobController {
 
   // ---- the status ----
 
-  // ---- the status ----
-
   // #region settle
   /** Records finished Pods in the status, removes their finalizers, and only
    *  then counts them. This order counts each Pod exactly once. */

@@ -1,7 +1,7 @@
 // The NodeAffinity plugin with `addedAffinity`: required and preferred node
 // affinity that the scheduler's configuration applies to all Pods.
 // Upstream: addedAffinity in pkg/scheduler/framework/plugins/nodeaffinity. Same
-// texts.
+// messages.
 
 import type { NodeAffinity } from '../../../machinery/api/affinity.ts';
 import {

@@ -1,5 +1,5 @@
 // Adapts a custom plugin to the interfaces that the built-in plugins implement.
-// Upstream: WithPlugin of cmd/kube-scheduler/app/server.go. Same texts.
+// Upstream: WithPlugin of cmd/kube-scheduler/app/server.go. Same messages.
 
 import type { NodeName } from '../../../machinery/api/meta.ts';
 import type {

@@ -2,7 +2,7 @@
 // nowhere. The victims get their grace period, and meanwhile the Pod is
 // nominated to their node.
 // Upstream: pkg/scheduler/framework/plugins/defaultpreemption and
-// framework/preemption. Same texts and order.
+// framework/preemption. Same messages and order.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Random } from '../../../kernel/random.ts';
