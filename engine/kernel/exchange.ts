@@ -16,7 +16,7 @@ import type { Step } from './sequence.ts';
 import { MICROS_PER_SECOND } from './time.ts';
 import type { Micros } from './time.ts';
 import { addWaiting } from './waiting.ts';
-import type { Waiting } from './waiting.ts';
+import type { PendingCalls } from './waiting.ts';
 
 /** What the kernel gives its exchange. */
 export interface ExchangeHost {
@@ -65,7 +65,7 @@ export class Exchange implements Arrivals {
   readonly interceptors: Interceptor[] = [];
   #nextServeId = 1;
   /** Time-out in ms -> the calls that have it. */
-  readonly #deadlines = new Map<number, Waiting>();
+  readonly #deadlines = new Map<number, PendingCalls>();
 
   constructor(agenda: Agenda, network: Network, host: ExchangeHost) {
     this.#agenda = agenda;

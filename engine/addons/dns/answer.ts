@@ -31,15 +31,15 @@ export interface Zone {
 
 /** A DNS record without its TTL. `name` defaults to the name that was
  *  queried. */
-export type Data = Pick<DnsRecord, 'type' | 'data'>
+export type RecordData = Pick<DnsRecord, 'type' | 'data'>
   & { readonly name?: string };
 /** All records of a name, of any type. An empty list means that the name exists
  *  but has no records, which differs from NXDOMAIN. */
-export type Found = readonly Data[] | 'NXDOMAIN';
+export type NameRecords = readonly RecordData[] | 'NXDOMAIN';
 /** Finds the records of a name that ends with SERVICE.NAMESPACE.svc and the
  *  cluster domain. 'SERVFAIL' means that a learner's implementation failed. */
 export type FindService =
-  (question: Question, zone: Zone) => Found | 'SERVFAIL';
+  (question: Question, zone: Zone) => NameRecords | 'SERVFAIL';
 
 export interface AnswerOptions {
   readonly ttl: number;
@@ -122,7 +122,7 @@ function find(
 }
 
 // #region service
-function findService({ name, type }: Question, zone: Zone): Found {
+function findService({ name, type }: Question, zone: Zone): NameRecords {
   const [, namespace, own, ...before] = labelsOf(name);
   const service = zone.service(`${namespace}/${own}`);
   if (service === undefined || before.length > 2) return 'NXDOMAIN';
@@ -175,15 +175,15 @@ function withPorts(
     .map((port) => ({ name, address, port }));
 }
 
-function addressRecords(hosts: readonly Host[]): readonly Data[] {
+function addressRecords(hosts: readonly Host[]): readonly RecordData[] {
   return once(hosts.map(({ address }) => ({ type: 'A', data: address })));
 }
 
 /** Builds SRV records, splitting a total weight of 100 evenly among the
  *  hosts. */
-function portRecords(hosts: readonly Host[]): readonly Data[] {
+function portRecords(hosts: readonly Host[]): readonly RecordData[] {
   const weight = Math.max(1, Math.floor(100 / hosts.length));
-  return once(hosts.flatMap(({ name, address, port }): Data[] =>
+  return once(hosts.flatMap(({ name, address, port }): RecordData[] =>
     (port?.port === undefined ? [] : [
       { type: 'SRV', data: `0 ${weight} ${port.port} ${name}.` },
       { name, type: 'A', data: address },
@@ -192,7 +192,9 @@ function portRecords(hosts: readonly Host[]): readonly Data[] {
 
 /** Answers a reverse (PTR) lookup. Returns undefined if the address belongs to
  *  no Service or ready endpoint. */
-function findReverse({ name, type }: Question, zone: Zone): Found | undefined {
+function findReverse(
+  { name, type }: Question, zone: Zone,
+): NameRecords | undefined {
   const ip = REVERSE.exec(name)?.slice(1).reverse().join('.');
   if (ip === undefined || type !== 'PTR') return undefined;
   const hosts = [
@@ -203,7 +205,7 @@ function findReverse({ name, type }: Question, zone: Zone): Found | undefined {
     : once(hosts.map((host) => ({ type, data: `${host.name}.` })));
 }
 
-function soaOf({ serial }: Zone, { ttl }: AnswerOptions): Data {
+function soaOf({ serial }: Zone, { ttl }: AnswerOptions): RecordData {
   return {
     type: 'SOA',
     data: `ns.dns.${CLUSTER_DOMAIN}. hostmaster.${CLUSTER_DOMAIN}. ${
@@ -217,7 +219,7 @@ function nameOf(service: Key): string {
 
 /** Removes duplicate records. An endpoint can briefly be in two
  *  EndpointSlices. */
-function once(records: readonly Data[]): readonly Data[] {
+function once(records: readonly RecordData[]): readonly RecordData[] {
   return [...new Map(records.map((each) =>
     [`${each.name} ${each.data}`, each])).values()];
 }

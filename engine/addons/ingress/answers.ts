@@ -8,7 +8,7 @@ import type { IngressHop, IngressStep }
 import type { Delivery } from '../../machinery/packets/packet.ts';
 
 /** The Ingress controller Pod that accepted a request, and its node. */
-export interface RouterPlace {
+export interface RouterPod {
   readonly node: string;
   readonly pod: Key;
 }
@@ -19,7 +19,7 @@ const TITLES = {
   504: 'Gateway Time-out',
 } as const;
 
-export function hopAt(place: RouterPlace, step: IngressStep): IngressHop {
+export function hopAt(place: RouterPod, step: IngressStep): IngressHop {
   return { hop: 'ingress', ...place, ...step };
 }
 

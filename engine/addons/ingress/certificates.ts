@@ -13,7 +13,8 @@ import type { IngressStep } from '../../machinery/packets/ingress-hop.ts';
 import type { Server } from './routes.ts';
 import { namesIn } from './x509.ts';
 
-export type Shown = Extract<IngressStep, { readonly what: 'certificate' }>;
+export type CertificateStep =
+  Extract<IngressStep, { readonly what: 'certificate' }>;
 
 /** How many characters of a Secret value are read. The first certificate, or
  *  the header of a key, is far shorter than this. */
@@ -29,7 +30,7 @@ export class Certificates {
 
   /** Returns the certificate from the oldest of the server's Ingresses that
    *  configures TLS for the host. */
-  shownFor({ ingresses, host: ruled }: Server, host: string): Shown {
+  shownFor({ ingresses, host: ruled }: Server, host: string): CertificateStep {
     for (const ingress of ruled === '' ? [] : ingresses) {
       const shown = this.#ofIngress(ingress, host);
       if (shown !== undefined) return shown;
@@ -39,7 +40,9 @@ export class Certificates {
 
   /** Uses the `spec.tls` entry that lists the host, or else an entry whose
    *  certificate covers the host. */
-  #ofIngress({ metadata, spec }: Ingress, host: string): Shown | undefined {
+  #ofIngress(
+    { metadata, spec }: Ingress, host: string,
+  ): CertificateStep | undefined {
     const { tls = [] } = spec;
     const all = tls.map(({ secretName }) =>
       this.#ofSecret(metadata.namespace, secretName, host));
@@ -48,7 +51,9 @@ export class Certificates {
     return all[listed] ?? all.find(({ problem }) => problem === undefined);
   }
 
-  #ofSecret(namespace: string, name: string | undefined, host: string): Shown {
+  #ofSecret(
+    namespace: string, name: string | undefined, host: string,
+  ): CertificateStep {
     const what = 'certificate';
     if (!name) return { what, host, problem: 'no secret' };
     const shown = { what, host, secret: `${namespace}/${name}` } as const;

@@ -15,7 +15,7 @@ import type { Delivery, Packet } from '../../machinery/packets/packet.ts';
 import type { PodRequest, Reached }
   from '../../world/programs/network/reach.ts';
 import { hopAt, ownAnswer } from './answers.ts';
-import type { RouterPlace } from './answers.ts';
+import type { RouterPod } from './answers.ts';
 import { annotationOf } from './options.ts';
 import type { Route } from './routes.ts';
 import type { Upstream } from './upstreams.ts';
@@ -45,7 +45,7 @@ export class Forwarder {
   /** Proxies the request, and retries on the next endpoint if the connection
    *  fails or times out. Any HTTP response is returned as is, even an error. */
   *forward(
-    place: RouterPlace,
+    place: RouterPod,
     { ingress, match: { service, port } }: Route,
     upstreams: readonly Upstream[],
     { http, timeoutMs, workMs = 0 }: Packet,
@@ -84,7 +84,7 @@ export class Forwarder {
   }
 
   *#send(
-    { node, pod }: RouterPlace,
+    { node, pod }: RouterPod,
     request: PodRequest['request'],
   ): Process<Tried> {
     const message: PodRequest = { fromPod: pod, request };

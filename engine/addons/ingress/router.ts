@@ -15,7 +15,7 @@ import { after } from '../../machinery/packets/packet.ts';
 import type { Delivery, HttpAsk, Packet }
   from '../../machinery/packets/packet.ts';
 import { hopAt, ownAnswer } from './answers.ts';
-import type { RouterPlace } from './answers.ts';
+import type { RouterPod } from './answers.ts';
 import type { Certificates } from './certificates.ts';
 import type { Forwarder } from './forwarder.ts';
 import { annotationOf } from './options.ts';
@@ -24,7 +24,7 @@ import type { Route, Server } from './routes.ts';
 import type { Upstreams } from './upstreams.ts';
 
 /** Dependencies that all routers on one node share. */
-export interface RouterParts {
+export interface RouterDependencies {
   readonly certificates: Certificates;
   readonly upstreams: Upstreams;
   readonly forwarder: Forwarder;
@@ -33,15 +33,15 @@ export interface RouterParts {
 const TLS_PORT = 443;
 
 export class Router {
-  readonly #parts: RouterParts;
-  readonly #place: RouterPlace;
+  readonly #parts: RouterDependencies;
+  readonly #place: RouterPod;
   readonly #table: RouteTable;
   /** Ingresses of other classes, used only to explain a 404. */
   readonly #ignored: readonly Ingress[];
 
   constructor(
-    parts: RouterParts,
-    place: RouterPlace,
+    parts: RouterDependencies,
+    place: RouterPod,
     served: readonly Ingress[],
     ignored: readonly Ingress[],
   ) {

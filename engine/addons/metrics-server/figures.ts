@@ -23,7 +23,7 @@ const NANOS_PER_MILLI = 1_000_000;
 const SUFFIXES = ['n', 'u', 'm', ''];
 
 /** The end of the measurement window being reported. */
-export interface Moment {
+export interface WindowEnd {
   /** Milliseconds since the cluster started. */
   readonly end: Millis;
   /** Milliseconds since 1970. */
@@ -46,7 +46,7 @@ export interface Metrics {
 export function nodeMetrics(
   node: v1.Node,
   stats: readonly ContainerStats[],
-  { date }: Moment,
+  { date }: WindowEnd,
 ): Metrics {
   const cpu = stats.reduce((sum, { cpuMs }) =>
     sum + cpuMs * 1_000 / CPU_WINDOW_MS, SYSTEM_MILLI);
@@ -64,7 +64,7 @@ export function nodeMetrics(
 export function measuredUsage(
   pod: v1.Pod,
   stats: readonly ContainerStats[],
-  { end, date }: Moment,
+  { end, date }: WindowEnd,
 ): Metrics | undefined {
   const windows = stats.map(({ startedAt }) =>
     Math.min(CPU_WINDOW_MS, end - startedAt));

@@ -18,7 +18,7 @@ import { CPU_WINDOW_MS } from '../../machinery/contract/container-stats.ts';
 import type { ContainerStats }
   from '../../machinery/contract/container-stats.ts';
 import { chosenUsage, measuredUsage, nodeMetrics } from './figures.ts';
-import type { Metrics, Moment } from './figures.ts';
+import type { Metrics, WindowEnd } from './figures.ts';
 
 /** A metrics request proxied by the API server. */
 interface MetricsRequest {
@@ -31,7 +31,7 @@ interface MetricsRequest {
 
 /** Overrides that the calling code sends to replace the real measurements.
  *  Omitted fields keep their previous values. */
-interface Pretence {
+interface Overrides {
   /** The total CPU to report across the Pods of each request, such as
    *  '900m'. */
   readonly load?: string;
@@ -45,19 +45,19 @@ const KUBELET_TIMEOUT_MS: Millis = 10_000;
 export function metricsServer(ctx: ServerContext): void {
   const server = new MetricsServer(ctx);
   ctx.network.listen(ctx.name, (message) =>
-    server.serve(message as MetricsRequest | Pretence) as Process<Message>);
+    server.serve(message as MetricsRequest | Overrides) as Process<Message>);
 }
 
 class MetricsServer {
   readonly #ctx: ServerContext;
-  #pretence: Pretence = {};
+  #pretence: Overrides = {};
 
   constructor(ctx: ServerContext) {
     this.#ctx = ctx;
   }
 
   *serve(
-    request: MetricsRequest | Pretence,
+    request: MetricsRequest | Overrides,
   ): Process<List<Metrics> | Metrics | null> {
     if (!('metrics' in request)) {
       this.#pretence = { ...this.#pretence, ...request };
@@ -136,7 +136,7 @@ class MetricsServer {
   }
 
   /** Returns the end of the last complete measurement window. */
-  #moment(): Moment {
+  #moment(): WindowEnd {
     const { clock } = this.#ctx;
     const now = clock.now();
     const end = now - now % CPU_WINDOW_MS;

@@ -16,7 +16,7 @@ import type {
 import { newId } from './identity.ts';
 import { shownName } from './image-store.ts';
 import { ShimClient } from './shim-client.ts';
-import type { Product } from './products/index.ts';
+import type { RuntimeProfile } from './products/index.ts';
 import type {
   ExecResult as TaskResult, RunRequest, TaskExit, TaskList, TaskSpec,
 } from './shim.ts';
@@ -34,7 +34,7 @@ const UNKNOWN = 255;
 
 export class Containers {
   readonly #ctx: ServerContext;
-  readonly #product: Product;
+  readonly #product: RuntimeProfile;
   readonly #state: RuntimeState;
   readonly #shim: ShimClient;
   /** Ends that came before the start was known. */
@@ -42,7 +42,9 @@ export class Containers {
   /** Those that were told to end. None is told twice. */
   readonly #told = new Set<ContainerId>();
 
-  constructor(ctx: ServerContext, product: Product, state: RuntimeState) {
+  constructor(
+    ctx: ServerContext, product: RuntimeProfile, state: RuntimeState,
+  ) {
     this.#ctx = ctx;
     this.#product = product;
     this.#state = state;

@@ -3,7 +3,7 @@
 
 import { HANDLERS } from './handlers.ts';
 import { containerd, criO } from './products/index.ts';
-import type { Product } from './products/index.ts';
+import type { RuntimeProfile } from './products/index.ts';
 
 export type RuntimeName = 'containerd' | 'cri-o';
 
@@ -15,11 +15,13 @@ export interface RuntimeChoice {
   readonly runtimeHandlers?: readonly string[];
 }
 
-const PRODUCTS: Readonly<Record<RuntimeName, Product>> = {
+const PRODUCTS: Readonly<Record<RuntimeName, RuntimeProfile>> = {
   containerd, 'cri-o': criO,
 };
 
-export function productOf({ runtime = 'containerd' }: RuntimeChoice): Product {
+export function productOf(
+  { runtime = 'containerd' }: RuntimeChoice,
+): RuntimeProfile {
   return PRODUCTS[runtime];
 }
 

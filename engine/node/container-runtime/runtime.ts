@@ -25,7 +25,7 @@ import type { PluginFault } from './network.ts';
 import { described } from './handlers.ts';
 import { handlersOf, productOf } from './node-runtime.ts';
 import type { RuntimeChoice } from './node-runtime.ts';
-import type { Product } from './products/index.ts';
+import type { RuntimeProfile } from './products/index.ts';
 import { REGISTRY } from './registry.ts';
 import type { PulledImage, PullRequest, RefusedPull } from './registry.ts';
 import { Sandboxes } from './sandboxes.ts';
@@ -71,7 +71,7 @@ type Method = (
 
 class ContainerRuntime {
   readonly #ctx: RuntimeContext;
-  readonly #product: Product;
+  readonly #product: RuntimeProfile;
   readonly #handlers: RuntimeStatus['runtimeHandlers'];
   readonly #metadata: Metadata;
   readonly #state: RuntimeState;

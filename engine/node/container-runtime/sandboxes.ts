@@ -14,7 +14,7 @@ import { HANDLERS } from './handlers.ts';
 import type { Handler } from './handlers.ts';
 import { newId } from './identity.ts';
 import type { NetworkPlugin } from './network.ts';
-import type { Product } from './products/index.ts';
+import type { RuntimeProfile } from './products/index.ts';
 import type { RuntimeState } from './state.ts';
 
 /** What the recorded runtime took for namespaces, pause and network. */
@@ -27,7 +27,7 @@ const SHARE = 0.35;
 const SHARE_MAX = 4;
 
 interface Setup {
-  readonly product: Product;
+  readonly product: RuntimeProfile;
   /** Names of the handlers that this runtime has. */
   readonly handlers: readonly string[];
   readonly plugin: NetworkPlugin;

@@ -8,7 +8,7 @@ import { parseTime } from '../../machinery/api/time.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 
 /** The status reason and message for a Pod that the kubelet terminates. */
-export interface Ending {
+export interface Termination {
   readonly reason: string;
   readonly message: string;
   /** Overrides the Pod's termination grace period. */
@@ -20,7 +20,7 @@ export interface Ending {
   };
 }
 
-export const DEADLINE_EXCEEDED: Ending = {
+export const DEADLINE_EXCEEDED: Termination = {
   reason: 'DeadlineExceeded',
   message: 'Pod was active on the node longer than the specified deadline',
 };
@@ -40,14 +40,14 @@ export function msToDeadline(
 }
 
 /** The Pods that this kubelet is terminating to free node resources, by UID. */
-export class Endings {
-  readonly #endings = new Map<string, Ending>();
+export class Terminations {
+  readonly #endings = new Map<string, Termination>();
 
-  add(uid: string, ending: Ending): void {
+  add(uid: string, ending: Termination): void {
     this.#endings.set(uid, ending);
   }
 
-  get(uid: string): Ending | undefined {
+  get(uid: string): Termination | undefined {
     return this.#endings.get(uid);
   }
 

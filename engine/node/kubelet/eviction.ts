@@ -9,7 +9,7 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import { durationOf, textOf } from '../../machinery/contract/flags.ts';
 import type { Rejection } from './admission.ts';
 import type { KubeletContext } from './context.ts';
-import type { Ending } from './endings.ts';
+import type { Termination } from './endings.ts';
 import { evictionMessage, isCritical, ranked } from './eviction-ranking.ts';
 import type { PodUsage } from './eviction-ranking.ts';
 import type { Amount, Usage } from './host.ts';
@@ -39,7 +39,7 @@ export interface EvictionHost {
     readonly pod: v1.Pod;
     readonly containers: ReadonlyMap<string, string>;
   }[];
-  evict(pod: v1.Pod, ending: Ending): void;
+  evict(pod: v1.Pod, ending: Termination): void;
   /** Returns whether all containers of an evicted Pod have stopped. */
   isCleanedUp(uid: string): boolean;
   /** Removes all unused containers and images. */

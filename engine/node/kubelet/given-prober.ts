@@ -19,7 +19,7 @@ import { statusNamed } from './runtime-pod.ts';
 /** How often the prober checks whether a new container has started. */
 const LOOK_MS: Millis = 500;
 
-export class GivenProber implements ProbeWorker {
+export class CustomProber implements ProbeWorker {
   readonly kind: ProbeKind;
   pod: v1.Pod;
   containerId = '';

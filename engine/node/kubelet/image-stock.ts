@@ -20,7 +20,7 @@ interface Stored {
   usedAt: Millis;
 }
 
-export class ImageStock {
+export class ImageGc {
   readonly #ctx: Pick<KubeletContext, 'clock' | 'cri' | 'log'>;
   readonly #stored = new Map<string, Stored>();
   /** Called with each image that was removed. */

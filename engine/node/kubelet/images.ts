@@ -14,7 +14,7 @@ import { Backoffs } from './backoff.ts';
 import type { StartFailure } from './container-status.ts';
 import type { KubeletContext } from './context.ts';
 import { containerEvent } from './events.ts';
-import { ImageStock } from './image-stock.ts';
+import { ImageGc } from './image-stock.ts';
 
 // #region policy
 /** Always if the tag is 'latest' or absent; the server writes it down. */
@@ -44,7 +44,7 @@ export class Images {
   readonly #errors = new Map<string, string>();
   /** Images that this kubelet has seen on the node, as Pods write them. */
   readonly #present = new Set<string>();
-  readonly stock: ImageStock;
+  readonly stock: ImageGc;
   readonly #done = new Signal();
   #isPulling = false;
   /** Whether anything came that a node status has not told yet. */
@@ -52,7 +52,7 @@ export class Images {
 
   constructor(ctx: KubeletContext) {
     this.#ctx = ctx;
-    this.stock = new ImageStock(ctx, () => {
+    this.stock = new ImageGc(ctx, () => {
       // Pods may have used another name of the image, so the list is read
       // again.
       this.#present.clear();

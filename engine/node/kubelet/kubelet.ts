@@ -21,7 +21,7 @@ import { Backoffs } from './backoff.ts';
 import type { GivenContext, KubeletContext } from './context.ts';
 import type { RuntimeVersion } from './cri.ts';
 import { runCommand } from './exec-server.ts';
-import { Endings } from './endings.ts';
+import { Terminations } from './endings.ts';
 import { Evictions } from './eviction.ts';
 import type { ExecRequest } from './exec-server.ts';
 import { collectGarbage } from './garbage.ts';
@@ -133,7 +133,7 @@ class Kubelet {
       told: new Map(),
       hostIP: this.#identity.ip,
       backoffs: new Backoffs(),
-      endings: new Endings(),
+      endings: new Terminations(),
       resizes: new Resizes(ctx),
       serviceVariables: new ServiceVariables(ctx),
       pleg: new Pleg(ctx, (uid) => this.#workers.get(uid)?.wake(),

@@ -52,7 +52,7 @@ export interface ProbeTarget {
 }
 
 /** The Pod status that a custom sync function reports. */
-export interface Told {
+export interface ReportedStatus {
   readonly phase: v1.PodPhase;
   readonly isReady: boolean;
   /** Whether to use `phase` even after the Pod has finished. Otherwise the

@@ -11,11 +11,11 @@ import { lostState } from './container-status.ts';
 import type { StartFailures } from './container-status.ts';
 import type { KubeletContext } from './context.ts';
 import { DEADLINE_EXCEEDED, msToDeadline } from './endings.ts';
-import type { Ending, Endings } from './endings.ts';
+import type { Termination, Terminations } from './endings.ts';
 import type { Images } from './images.ts';
 import type { Pleg } from './pleg.ts';
 import { isForeign } from './pod-conditions.ts';
-import type { KubeletParts, Told } from './parts.ts';
+import type { KubeletParts, ReportedStatus } from './parts.ts';
 import { podStatus } from './pod-status.ts';
 import type { Probes } from './probes.ts';
 import type { Resizes } from './resize.ts';
@@ -37,7 +37,7 @@ export interface PodServices {
   /** Back-off of container starts, by `backoffKey`. */
   readonly backoffs: Backoffs;
   /** Pods that end for the node's sake. */
-  readonly endings: Endings;
+  readonly endings: Terminations;
   readonly resizes: Resizes;
   readonly hostIP: string;
   /** The first tick of the sync loop not before `at`. */
@@ -45,7 +45,7 @@ export interface PodServices {
   /** Parts that are done outside this kubelet, such as a learner's. */
   readonly parts: KubeletParts;
   /** The last report of a given sync, by the Pod's uid. */
-  readonly told: Map<string, Told>;
+  readonly told: Map<string, ReportedStatus>;
 }
 
 /** What a status would say now. If it `asks`, containers that are not ready
@@ -75,7 +75,9 @@ export function generateStatus(
 
 /** The last report of a given sync; before the first one, what the Pod's status
  *  says. Undefined if the kubelet syncs by itself. */
-function toldOf({ parts, told }: PodServices, pod: v1.Pod): Told | undefined {
+function toldOf(
+  { parts, told }: PodServices, pod: v1.Pod,
+): ReportedStatus | undefined {
   if (parts.syncPod === undefined) return undefined;
   return told.get(pod.metadata.uid)
     ?? { phase: pod.status?.phase ?? 'Pending', isReady: isPodReady(pod) };
@@ -83,7 +85,7 @@ function toldOf({ parts, told }: PodServices, pod: v1.Pod): Told | undefined {
 
 /** The ending of a Pod that has exceeded its deadline; undefined before that.
  *  Each call writes an Event, as upstream does. */
-function deadlineOf(ctx: KubeletContext, pod: v1.Pod): Ending | undefined {
+function deadlineOf(ctx: KubeletContext, pod: v1.Pod): Termination | undefined {
   const { startTime, reason = DEADLINE_EXCEEDED.reason } = pod.status ?? {};
   const left = msToDeadline(pod, startTime, ctx.clock.microDate());
   const isOther = isFinished(pod) && reason !== DEADLINE_EXCEEDED.reason;

@@ -10,10 +10,10 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import { containerStatuses } from './container-status.ts';
 import type { StartFailures } from './container-status.ts';
 import { phaseOf } from './phase.ts';
-import type { Ending } from './endings.ts';
+import type { Termination } from './endings.ts';
 import { PASSING_CONDITIONS, podConditions } from './pod-conditions.ts';
 import type { Verdict } from './pod-conditions.ts';
-import type { Told } from './parts.ts';
+import type { ReportedStatus } from './parts.ts';
 import type { FreshStatuses } from './probes.ts';
 import { restartCondition } from './restart-all.ts';
 import { podAddress, readySandbox } from './runtime-pod.ts';
@@ -27,7 +27,7 @@ export interface StatusInputs {
   /** No container will be started again. */
   readonly isEnding: boolean;
   /** Why the Pod has failed, whatever its containers do. */
-  readonly ending?: Ending | undefined;
+  readonly ending?: Termination | undefined;
   /** Conditions about resources that the Pod waits for. */
   readonly resizes?: readonly Verdict[];
   readonly hostIP: string;
@@ -36,7 +36,7 @@ export interface StatusInputs {
   /** Fills in `ready` and `started`: the prober's part. */
   readonly probed: (status: FreshStatuses) => v1.PodStatus;
   /** The report of a sync that is given in the kubelet's place. */
-  readonly told?: Told | undefined;
+  readonly told?: ReportedStatus | undefined;
 }
 
 /** A field that has no value is undefined in it, so that all statuses have
@@ -89,13 +89,15 @@ type Whole = {
   readonly [K in keyof v1.PodStatus]: v1.PodStatus[K] | undefined;
 };
 
-function toldPhase(own: v1.PodPhase, told: Told | undefined): v1.PodPhase {
+function toldPhase(
+  own: v1.PodPhase, told: ReportedStatus | undefined,
+): v1.PodPhase {
   if (told === undefined) return own;
   const isOver = isFinished({ status: { phase: own } });
   return isOver && told.saysEnd !== true ? own : told.phase;
 }
 
-function asTold(verdict: Verdict, { isReady }: Told): Verdict {
+function asTold(verdict: Verdict, { isReady }: ReportedStatus): Verdict {
   if (verdict.type !== 'Ready' && verdict.type !== 'ContainersReady') {
     return verdict;
   }
@@ -116,7 +118,7 @@ function addressOf(
   return podAddress(runtime) ?? status?.podIP;
 }
 
-function disruption(ending: Ending | undefined): readonly Verdict[] {
+function disruption(ending: Termination | undefined): readonly Verdict[] {
   const condition = ending?.condition;
   return condition === undefined ? [] : [{ ...condition, status: 'True' }];
 }

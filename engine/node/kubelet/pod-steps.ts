@@ -19,7 +19,7 @@ import { runHook } from './hooks.ts';
 import { rpcText } from './images.ts';
 import { nameMounts, sandboxConfig } from './name-files.ts';
 import { MissingObject } from './object-cache.ts';
-import type { Told } from './parts.ts';
+import type { ReportedStatus } from './parts.ts';
 import { generateStatus } from './pod-services.ts';
 import type { PodServices } from './pod-services.ts';
 import { afterExit, policyOf } from './restarts.ts';
@@ -185,7 +185,7 @@ export class PodSteps {
 
   /** Like `tell`, but resolves only after the API server has stored the
    *  status. */
-  told(told: Told): Call<void> {
+  told(told: ReportedStatus): Call<void> {
     return this.#begin(function* (this: PodSteps): Process {
       this.tell(told);
       const { writer, ctx } = this.#services;
@@ -196,7 +196,7 @@ export class PodSteps {
   }
 
   /** Writes the Pod's status, if it has changed. */
-  tell(told: Told): void {
+  tell(told: ReportedStatus): void {
     const { told: all, writer } = this.#services;
     all.set(this.#synced.uid, told);
     writer.set(this.pod, this.#status());

@@ -7,7 +7,7 @@ import type { Millis } from '../../machinery/api/meta.ts';
 import { isSidecar } from '../../machinery/api/pods.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { KubeletContext } from './context.ts';
-import { GivenProber } from './given-prober.ts';
+import { CustomProber } from './given-prober.ts';
 import type { ProbePart } from './parts.ts';
 import { Prober, wasSo } from './prober.ts';
 import type { ProbeKind, ProberHost, ProbeResult, ProbeWorker }
@@ -166,7 +166,7 @@ export class Probes {
     };
     return this.#part === undefined
       ? new Prober(this.#ctx, pod, container, kind, probe, host)
-      : new GivenProber(this.#ctx, pod, container, kind, probe, host,
+      : new CustomProber(this.#ctx, pod, container, kind, probe, host,
         this.#part);
   }
 

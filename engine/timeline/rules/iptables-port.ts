@@ -12,7 +12,7 @@ import { chainHash } from './chain-hash.ts';
 import {
   addressOf, isAimedAt, isChosen, isDrawnAt, isSentOn, isStoppedAt, layoutOf,
 } from './layout.ts';
-import type { Door, Layout, Line, Policy } from './layout.ts';
+import type { Frontend, Layout, Line, Policy } from './layout.ts';
 
 export interface IptablesLine extends Line {
   readonly table: 'filter' | 'nat';
@@ -62,7 +62,7 @@ export class IptablesPort {
   }
 
   /** Adds the rules that jump from a Service address to this port's chains. */
-  #capture(door: Door): void {
+  #capture(door: Frontend): void {
     const { via, ip, port, action, policy } = door;
     const { sources, hasExternalChain } = this.#layout;
     const isInternal = via === 'cluster IP';
@@ -136,7 +136,7 @@ export class IptablesPort {
 
   /** Adds the REJECT or DROP rule for a Service address that has no
    *  endpoints. */
-  #stop(door: Door): void {
+  #stop(door: Frontend): void {
     const { via, ip, port, action } = door;
     if (typeof action !== 'string') return;
     const why = `${this.#name} has no ${action === 'drop' ? 'local ' : ''

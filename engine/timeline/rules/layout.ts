@@ -22,7 +22,7 @@ export type Policy = 'cluster' | 'local';
 
 /** An address at which a Service port can be reached. A node port uses the
  *  node's IP. */
-export interface Door {
+export interface Frontend {
   readonly via: Via;
   readonly ip: string;
   readonly port: number;
@@ -45,7 +45,7 @@ export interface Line {
 }
 
 export interface Layout {
-  readonly doors: readonly Door[];
+  readonly doors: readonly Frontend[];
   /** The endpoints for each traffic policy that is in use and has any. */
   readonly chains: ReadonlyMap<Policy, readonly Target[]>;
   /** The endpoints of all chains, deduplicated. */
@@ -82,9 +82,9 @@ export function layoutOf(rules: ServiceRules, nodeIP: string): Layout {
   };
 }
 
-function doorsOf(rules: ServiceRules, nodeIP: string): readonly Door[] {
+function doorsOf(rules: ServiceRules, nodeIP: string): readonly Frontend[] {
   const { clusterIP, nodePort, externalIPs = [], loadBalancerIPs = [] } = rules;
-  const door = (via: Via, ip: string, port = rules.port): Door => {
+  const door = (via: Via, ip: string, port = rules.port): Frontend => {
     const isLocal = via === 'cluster IP'
       ? rules.isInternalLocal : rules.isExternalLocal;
     const policy = isLocal ? 'local' : 'cluster';
@@ -115,14 +115,14 @@ export function addressOf({ ip, port }: Pick<Target, 'ip' | 'port'>): string {
   return `${ip}:${port}`;
 }
 
-export function isAimedAt({ via, ip }: Door, hop: RuleHop): boolean {
+export function isAimedAt({ via, ip }: Frontend, hop: RuleHop): boolean {
   return hop.part !== 'other port' && hop.via === via
     && (via === 'node port' || hop.aimedAt === ip);
 }
 
 /** Returns whether a connection hit the reject or drop rule that this Service
  *  address has when there are no endpoints for it. */
-export function isStoppedAt(door: Door, hop: RuleHop): boolean {
+export function isStoppedAt(door: Frontend, hop: RuleHop): boolean {
   return isAimedAt(door, hop) && hop.part === door.policy;
 }
 

@@ -9,7 +9,7 @@ import type { Line } from './layout.ts';
 import { OTHER_PORT } from './nft-ruleset.ts';
 import { NftablesPort } from './nftables-port.ts';
 
-export interface MetLines {
+export interface MatchedLines {
   /** The rules that sent the connection to a list of endpoints, or blocked
    *  it. */
   readonly leading: readonly string[];
@@ -18,7 +18,7 @@ export interface MetLines {
   readonly choosing: readonly string[];
 }
 
-export function metLines(hop: RuleHop, nodeIP: string): MetLines {
+export function metLines(hop: RuleHop, nodeIP: string): MatchedLines {
   if (hop.mode === 'nftables' && hop.part === 'other port') {
     return { leading: [OTHER_PORT], choosing: [] };
   }

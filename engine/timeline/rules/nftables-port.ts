@@ -11,14 +11,14 @@ import { chainHash } from './chain-hash.ts';
 import {
   addressOf, isAimedAt, isChosen, isSentOn, isStoppedAt, layoutOf,
 } from './layout.ts';
-import type { Door, Layout, Line, Policy } from './layout.ts';
+import type { Frontend, Layout, Line, Policy } from './layout.ts';
 
 export interface NftLine extends Line {
   /** The name of the map or chain that contains this line. */
   readonly within: string;
   /** The Service address that a map element matches. Absent for a rule in a
    *  chain. */
-  readonly door?: Door;
+  readonly door?: Frontend;
 }
 
 const HASH_LENGTH = 8;
@@ -69,7 +69,7 @@ export class NftablesPort {
     });
   }
 
-  #capture(door: Door): void {
+  #capture(door: Frontend): void {
     const { via, action, policy } = door;
     const isInternal = via === 'cluster IP';
     const isLed = isInternal ? typeof action !== 'string'
@@ -109,7 +109,7 @@ export class NftablesPort {
     });
   }
 
-  #stop(door: Door): void {
+  #stop(door: Frontend): void {
     const { via, action } = door;
     if (typeof action !== 'string') return;
     this.#element(
@@ -161,7 +161,7 @@ export class NftablesPort {
 
   #element(
     within: string,
-    door: Door,
+    door: Frontend,
     value: string,
     leads: (hop: RuleHop) => boolean,
   ): void {

@@ -7,10 +7,10 @@ import type { IngressHop, IngressMatch, IngressStep }
 import { portsText } from './mistakes.ts';
 import { shortKey as short } from '../describe.ts';
 import { emptyReason } from './reasons.ts';
-import type { Moment } from './past.ts';
+import type { Snapshot } from './past.ts';
 import type { TraceStep } from './tracer.ts';
 
-type Told = Pick<TraceStep, 'says' | 'because' | 'isFatal'>;
+type StepDetails = Pick<TraceStep, 'says' | 'because' | 'isFatal'>;
 type Step<What> = Extract<IngressStep, { readonly what: What }>;
 
 const NO_ANSWER = {
@@ -20,13 +20,13 @@ const NO_ANSWER = {
 } as const;
 
 export function ingressStep(
-  moment: Moment,
+  moment: Snapshot,
   hop: IngressHop,
 ): Omit<TraceStep, 'hop'> {
   return { node: hop.node, pod: hop.pod, ...told(moment, hop) };
 }
 
-function told(moment: Moment, step: IngressStep): Told {
+function told(moment: Snapshot, step: IngressStep): StepDetails {
   switch (step.what) {
     case 'certificate': return certificate(step);
     case 'wrong port': return {
@@ -67,7 +67,7 @@ function ruleWords({ match, rewritten }: Step<'rule'>): string {
     rewritten === undefined ? '' : `, as ${rewritten}`}.`;
 }
 
-function noRule({ host, path, tried, ignored }: Step<'no rule'>): Told {
+function noRule({ host, path, tried, ignored }: Step<'no rule'>): StepDetails {
   const own = tried.length === 0
     ? `No Ingress of this controller has a path for the host ${host}.`
     : `The paths for this host are ${tried.join(', ')}.`;
@@ -81,7 +81,7 @@ function noRule({ host, path, tried, ignored }: Step<'no rule'>): Told {
 }
 
 function emptiness(
-  moment: Moment,
+  moment: Snapshot,
   { service, port }: IngressMatch,
   why: Step<'no endpoints'>['why'],
 ): string {
@@ -93,7 +93,7 @@ function emptiness(
   return `It has no TCP port ${port}${known && `; its ports are ${known}`}.`;
 }
 
-function certificate(step: Step<'certificate'>): Told {
+function certificate(step: Step<'certificate'>): StepDetails {
   const { host, secret, problem, names = [], isRefused } = step;
   const named = `Secret ${short(secret ?? '')}`;
   if (problem === undefined) {

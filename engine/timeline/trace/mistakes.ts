@@ -4,19 +4,19 @@
 import type { Key } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { ArrivesHop, RuleHop } from '../../machinery/packets/hops.ts';
-import type { Moment } from './past.ts';
+import type { Snapshot } from './past.ts';
 
 /** Formats labels or a selector in the syntax of kubectl's `-l` flag. */
 export function labelsText(labels: v1.ServiceSpec['selector'] = {}): string {
   return Object.entries(labels).map((label) => label.join('=')).join(',');
 }
 
-function portsOf({ past, at }: Moment, key: Key): readonly v1.ServicePort[] {
+function portsOf({ past, at }: Snapshot, key: Key): readonly v1.ServicePort[] {
   return past.services.at(key, at)?.value?.spec.ports ?? [];
 }
 
 /** Formats a Service's ports, such as '80 (http), 53/UDP'. */
-export function portsText(moment: Moment, service: Key): string {
+export function portsText(moment: Snapshot, service: Key): string {
   return portsOf(moment, service).map(({ port, name, protocol = 'TCP' }) =>
     `${port}${protocol === 'TCP' ? '' : `/${protocol}`}${
       name ? ` (${name})` : ''}`).join(', ');
@@ -25,7 +25,7 @@ export function portsText(moment: Moment, service: Key): string {
 /** Returns an explanation if the Service has a named targetPort that none of
  *  the Pods at these addresses defines. */
 export function unknownPortName(
-  moment: Moment,
+  moment: Snapshot,
   { service, port, protocol }: RuleHop['rules'],
   addresses: readonly string[],
 ): string | undefined {
@@ -43,7 +43,7 @@ export function unknownPortName(
 /** Explains a refused connection: lists the ports that the Pod listens on, and
  *  mentions the Service's targetPort if that is the refused port. */
 export function otherPorts(
-  moment: Moment,
+  moment: Snapshot,
   { port, open = [] }: ArrivesHop,
 ): string {
   const isTarget = portsOf(moment, moment.service ?? '')
@@ -54,7 +54,7 @@ export function otherPorts(
 
 /** Explains why a Service's selector matches no Pods. */
 export function selectorReason(
-  { past, at }: Moment,
+  { past, at }: Snapshot,
   service: v1.Service | undefined,
 ): string {
   const { selector = {} } = service?.spec ?? {};
@@ -74,7 +74,7 @@ export function selectorReason(
 /** Returns a hint if a Service with this short name exists in another
  *  namespace. */
 export function otherNamespace(
-  { past, at }: Moment,
+  { past, at }: Snapshot,
   name: string,
 ): string | undefined {
   const { namespace } = past.services.allAt(at)

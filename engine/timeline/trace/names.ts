@@ -7,7 +7,7 @@ import { CLUSTER_DOMAIN, isWithin } from '../../machinery/dns/message.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { otherNamespace } from './mistakes.ts';
 import { shortKey as short } from '../describe.ts';
-import type { Moment } from './past.ts';
+import type { Snapshot } from './past.ts';
 
 const FAILURES: Readonly<Record<string, string>> = {
   timeout: 'no name server answers',
@@ -36,7 +36,7 @@ export function isUnheard({ questions = [] }: AsksHop): boolean {
 
 /** Lists the DNS queries, and explains why the name did not resolve if the
  *  run's journal shows the cause. */
-export function askReason(moment: Moment, hop: AsksHop): string | undefined {
+export function askReason(moment: Snapshot, hop: AsksHop): string | undefined {
   const { questions = [], way = [], addresses } = hop;
   if (questions.length === 0) {
     return addresses.length > 0 ? undefined : otherNamespace(moment, hop.name);
@@ -58,7 +58,7 @@ export function askReason(moment: Moment, hop: AsksHop): string | undefined {
 }
 
 function missingReason(
-  { past, at }: Moment,
+  { past, at }: Snapshot,
   questions: readonly AskedQuestion[],
 ): string | undefined {
   const own = questions.filter(({ name }) => isWithin(SUFFIX.slice(1), name));

@@ -11,14 +11,14 @@ import type { EntryOf, JournalEntry }
 import { standingAfter } from '../downtime.ts';
 
 /** A value and the time at which it took effect. */
-export interface Since<T> {
+export interface Timestamped<T> {
   readonly at: Micros;
   readonly value: T;
 }
 
 /** The cluster's state at the time of one request. */
-export interface Moment {
-  readonly past: Past;
+export interface Snapshot {
+  readonly past: ClusterHistory;
   readonly at: Micros;
   /** The Service that the request targets, if the client or a rule identifies
    *  one. */
@@ -28,7 +28,7 @@ export interface Moment {
 /** A history of values for each name. Values must be added in chronological
  *  order. */
 class Histories<T> {
-  readonly #byName = new Map<string, Since<T>[]>();
+  readonly #byName = new Map<string, Timestamped<T>[]>();
 
   note(name: string, at: Micros, value: T): void {
     if (!this.#byName.has(name)) this.#byName.set(name, []);
@@ -36,11 +36,11 @@ class Histories<T> {
   }
 
   /** Returns a name's values up to the given time, oldest first. */
-  until(name: string, at: Micros): readonly Since<T>[] {
+  until(name: string, at: Micros): readonly Timestamped<T>[] {
     return this.#byName.get(name)?.filter((each) => each.at <= at) ?? [];
   }
 
-  at(name: string, at: Micros): Since<T> | undefined {
+  at(name: string, at: Micros): Timestamped<T> | undefined {
     return this.#byName.get(name)?.findLast((each) => each.at <= at);
   }
 
@@ -54,7 +54,7 @@ class Histories<T> {
 /** A Service's endpoints across all of its EndpointSlices, by IP address. */
 export type Endpoints = ReadonlyMap<string, discoveryv1.Endpoint>;
 
-export class Past {
+export class ClusterHistory {
   /** The Pod that most recently had each IP, even if it has since
    *  terminated. */
   readonly podsByIP = new Histories<v1.Pod>();

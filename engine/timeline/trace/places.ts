@@ -7,7 +7,7 @@ import type { RuleHop } from '../../machinery/packets/hops.ts';
 import type { Target } from '../../machinery/packets/rules.ts';
 import { machineOf } from './reasons.ts';
 import { labelsText } from './mistakes.ts';
-import type { Moment } from './past.ts';
+import type { Snapshot } from './past.ts';
 
 /** What is wrong with a node or Pod. 'dark': the machine is down. 'sold': its
  *  VM was deleted. 'ending': one of the Pod's containers was sent a signal.
@@ -34,7 +34,7 @@ export interface TraceChoice {
 }
 
 export function damageOf(
-  { past, at }: Moment,
+  { past, at }: Snapshot,
   { node, pod }: Pick<TraceTarget, 'node' | 'pod'>,
 ): TraceDamage | undefined {
   const outage = node && past.outages.at(node, at)?.value;
@@ -47,7 +47,7 @@ export function damageOf(
 /** Returns a hint if the chosen Pod runs different containers than all other
  *  endpoints, which suggests that the selector matches it by accident. */
 export function strayReason(
-  { past, at }: Moment,
+  { past, at }: Snapshot,
   { chosen = -1, rules: { service } }: RuleHop,
   targets: readonly Target[],
 ): string | undefined {
@@ -66,7 +66,7 @@ export function strayReason(
 }
 
 export function choiceOf(
-  moment: Moment,
+  moment: Snapshot,
   { mode, by, chosen, rules: { service } }: RuleHop,
   targets: readonly Target[],
 ): TraceChoice {

@@ -4,7 +4,7 @@ import { keyOf } from '../../machinery/api/key.ts';
 import type { PolicyHop } from '../../machinery/packets/hops.ts';
 import { labelsText } from './mistakes.ts';
 import { shortKey as short } from '../describe.ts';
-import type { Moment } from './past.ts';
+import type { Snapshot } from './past.ts';
 
 /** Describes which policy allowed a connection, or why it was dropped. */
 export function policyWords(hop: PolicyHop): string {
@@ -26,7 +26,7 @@ export function policyWords(hop: PolicyHop): string {
 }
 
 /** Describes the peer and port that a policy would have needed to allow. */
-export function policyReason({ past, at }: Moment, hop: PolicyHop): string {
+export function policyReason({ past, at }: Snapshot, hop: PolicyHop): string {
   const { direction, peer, port, protocol } = hop;
   const pod = past.podsByIP.at(peer, at)?.value;
   const node = past.nodesByIP.at(peer, at)?.value;

@@ -15,7 +15,7 @@ import { timeText } from '../text.ts';
 import {
   otherPorts, portsText, selectorReason, unknownPortName,
 } from './mistakes.ts';
-import type { Moment } from './past.ts';
+import type { Snapshot } from './past.ts';
 
 const DOWN: Readonly<Record<string, string>> = {
   crash: 'crashed', stop: 'was stopped', pause: 'was frozen', exit: 'exited',
@@ -25,7 +25,7 @@ const DOWN: Readonly<Record<string, string>> = {
 /** Returns the node that owns an IP address, or that runs the Pod that owns
  *  it. */
 export function machineOf(
-  { past, at }: Moment,
+  { past, at }: Snapshot,
   ip: string,
 ): string | undefined {
   return past.nodesByIP.at(ip, at)?.value
@@ -34,7 +34,7 @@ export function machineOf(
 
 /** Explains why a rule rejects or drops a connection, or routes it to an
  *  endpoint that is no longer ready. */
-export function ruleReason(moment: Moment, hop: RuleHop): string | undefined {
+export function ruleReason(moment: Snapshot, hop: RuleHop): string | undefined {
   const { past, at } = moment;
   const { rules: { service }, node, part } = hop;
   const action = actionOf(hop);
@@ -72,7 +72,7 @@ export function ruleReason(moment: Moment, hop: RuleHop): string | undefined {
 
 /** Explains why nothing is listening on the port where a packet arrived. */
 export function refusalReason(
-  moment: Moment,
+  moment: Snapshot,
   hop: ArrivesHop,
 ): string | undefined {
   const { ip, port, pod: key, node } = hop;
@@ -101,7 +101,7 @@ export function refusalReason(
 
 /** Explains why a packet was lost. */
 export function lossReason(
-  moment: Moment,
+  moment: Snapshot,
   hop: LostHop,
 ): string | undefined {
   const { why, ip, port, protocol = 'TCP', node } = hop;
@@ -135,7 +135,7 @@ export function lossReason(
 }
 
 function silenceReason(
-  moment: Moment,
+  moment: Snapshot,
   { node: from, ip, silent }: LostHop,
 ): string | undefined {
   const { past, at } = moment;
@@ -152,7 +152,7 @@ function silenceReason(
 }
 
 /** Explains why a node's rules lag behind the state in the API server. */
-function ageReason(moment: Moment, node: string): string {
+function ageReason(moment: Snapshot, node: string): string {
   const last = moment.past.rules.at(node, moment.at)?.value;
   if (last?.by === 'world') {
     return `The rules of ${node} were flushed at ${time(last.at)}.`;
@@ -166,7 +166,7 @@ function ageReason(moment: Moment, node: string): string {
 }
 
 /** Explains why a Service has no ready endpoints. */
-export function emptyReason(moment: Moment, service: Key): string {
+export function emptyReason(moment: Snapshot, service: Key): string {
   const { past, at } = moment;
   const { size = 0 } = past.endpoints.at(service, at)?.value ?? {};
   if (size > 0) {
@@ -177,7 +177,7 @@ export function emptyReason(moment: Moment, service: Key): string {
 }
 
 function outageOf(
-  { past, at }: Moment,
+  { past, at }: Snapshot,
   name: string,
   called: string,
 ): string | undefined {
@@ -186,7 +186,7 @@ function outageOf(
 }
 
 function cutBetween(
-  { past, at }: Moment,
+  { past, at }: Snapshot,
   a: string,
   b: string,
 ): string | undefined {

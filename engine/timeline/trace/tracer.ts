@@ -14,13 +14,13 @@ import { metLines } from '../rules/met-lines.ts';
 import { ingressStep } from './ingress-words.ts';
 import { portsText } from './mistakes.ts';
 import { askReason, askWords, isUnheard } from './names.ts';
-import { Past } from './past.ts';
+import { ClusterHistory } from './past.ts';
 import { choiceOf, damageOf, strayReason } from './places.ts';
 import type { TraceChoice, TraceDamage } from './places.ts';
 import { policyReason, policyWords } from './policy-words.ts';
 import { lossReason, machineOf, refusalReason, ruleReason }
   from './reasons.ts';
-import type { Moment } from './past.ts';
+import type { Snapshot } from './past.ts';
 import { choiceWords, matchWords } from './rule-words.ts';
 
 export interface TraceStep {
@@ -55,7 +55,7 @@ export interface Trace {
   readonly steps: readonly TraceStep[];
 }
 
-type Told = Omit<TraceStep, 'hop'>;
+type StepDetails = Omit<TraceStep, 'hop'>;
 
 const OUTCOMES: Readonly<Record<Trace['outcome'], string>> = {
   ok: 'answered', refused: 'refused', timeout: 'no answer', error: 'an error',
@@ -82,7 +82,7 @@ const GIVEN_UP: Readonly<Record<GivesUpHop['why'], string>> = {
 };
 
 export class RequestTracer {
-  readonly #past = new Past();
+  readonly #past = new ClusterHistory();
 
   /** Processes the next journal entry. Entries must be passed in order. */
   read(entry: JournalEntry): void {
@@ -133,7 +133,9 @@ export function traceText({ title, steps }: Trace): string {
   ])].join('\n');
 }
 
-function told(moment: Moment, hop: NetworkHop): Told | readonly Told[] {
+function told(
+  moment: Snapshot, hop: NetworkHop,
+): StepDetails | readonly StepDetails[] {
   switch (hop.hop) {
     case 'sends': {
       const { node, pod, balancer } = hop;
@@ -182,7 +184,7 @@ function told(moment: Moment, hop: NetworkHop): Told | readonly Told[] {
 
 /** Builds the steps of a DNS lookup. The query's network path is included only
  *  if it never reached a DNS server. */
-function askSteps(moment: Moment, hop: AsksHop): readonly Told[] {
+function askSteps(moment: Snapshot, hop: AsksHop): readonly StepDetails[] {
   const { node, pod, addresses, way = [] } = hop;
   const steps = isUnheard(hop)
     ? way.flatMap((each) => told(moment, each)) : [];
@@ -193,7 +195,7 @@ function askSteps(moment: Moment, hop: AsksHop): readonly Told[] {
   }), ...steps];
 }
 
-function ruleSteps(moment: Moment, hop: RuleHop): readonly Told[] {
+function ruleSteps(moment: Snapshot, hop: RuleHop): readonly StepDetails[] {
   const { node, chosen, rules: { service } } = hop;
   const action = actionOf(hop);
   const because = ruleReason(moment, hop);
@@ -219,7 +221,7 @@ function some(lines: readonly string[]): readonly string[] | undefined {
   return lines.length > 0 ? lines : undefined;
 }
 
-function arrival(moment: Moment, hop: ArrivesHop): Told {
+function arrival(moment: Snapshot, hop: ArrivesHop): StepDetails {
   const { node, pod, port, outcome, status } = hop;
   const who = pod === undefined ? node : `${short(pod)} on ${node}`;
   const at = defined({ node, pod });
@@ -242,7 +244,7 @@ function arrival(moment: Moment, hop: ArrivesHop): Told {
   });
 }
 
-function loss(moment: Moment, hop: LostHop): Told {
+function loss(moment: Snapshot, hop: LostHop): StepDetails {
   const { why, ip, node } = hop;
   const owner = hop.silent ?? machineOf(moment, ip);
   const words = {

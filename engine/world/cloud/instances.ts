@@ -6,7 +6,7 @@ import type { InstanceMetadata }
   from '../../control-plane/cloud-controller-manager/cloud.ts';
 import type { Provider } from './provider.ts';
 
-export interface Order {
+export interface InstanceSpec {
   readonly name: string;
   readonly ip: string;
   readonly cpu: string;
@@ -27,7 +27,7 @@ export class Instances {
     this.#provider = provider;
   }
 
-  rent({ name, ip, cpu, zone: asked }: Order): void {
+  rent({ name, ip, cpu, zone: asked }: InstanceSpec): void {
     const { name: scheme, region } = this.#provider;
     const zone = asked ?? `${region}-a`;
     this.#rented += 1;

@@ -13,7 +13,7 @@ import { CpuMeter } from './cpu.ts';
 import type { FileTree } from './files.ts';
 import { Log } from './log.ts';
 import type { ReachRequest, Reached } from './network/reach.ts';
-import type { Exchange, Inquiry } from './network/resolver.ts';
+import type { Exchange, DnsLookup } from './network/resolver.ts';
 import { processFile } from './proc.ts';
 import type { Command } from './program.ts';
 import { Task } from './task.ts';
@@ -38,7 +38,9 @@ export interface ContainerHost {
   reach(container: Container, request: ReachRequest): Process<Reached>;
   /** Gives the containers that share this one's address, and so its ports. */
   neighbours(): readonly Container[];
-  lookUp(container: Container, inquiry: Inquiry): Process<readonly Exchange[]>;
+  lookUp(
+    container: Container, inquiry: DnsLookup,
+  ): Process<readonly Exchange[]>;
   /** Asked for when the first file is looked at. */
   files(container: Container): FileTree;
   /** Commands that are in no image, such as a terminal's kubectl. */

@@ -48,7 +48,7 @@ export interface CloudBalancer {
 }
 
 /** The node and address through which a new connection enters the cluster. */
-export interface Door {
+export interface EntryPoint {
   readonly node: string;
   /** The address that an external user connects to, or the name that a client
    *  Pod resolves. */
@@ -66,7 +66,7 @@ export interface FrontRequest extends TrafficRequest {
   readonly knowsNoIngress?: true;
 }
 
-export type DoorResult = Door | GivesUpHop['why'];
+export type DoorResult = EntryPoint | GivesUpHop['why'];
 
 const HTTP = 80;
 const HTTPS = 443;

@@ -16,7 +16,7 @@ import type { PacketMessage, Standing }
   from '../../machinery/packets/packet.ts';
 import { actionOf } from '../../machinery/packets/rule-table.ts';
 import type { PodRequest, Reached } from '../programs/network/reach.ts';
-import type { Door, DoorResult, FrontRequest } from './front.ts';
+import type { EntryPoint, DoorResult, FrontRequest } from './front.ts';
 import type { TrafficRequest } from './request.ts';
 
 export type TrafficContext = ServerContext & Recording;
@@ -44,7 +44,7 @@ const UNANSWERED: readonly GivesUpHop['why'][] = [
 type Try = Omit<Reached, 'address'> & { readonly address?: string };
 
 interface Kept {
-  readonly door: Door;
+  readonly door: EntryPoint;
   readonly connection: Standing;
   /** When the connection stops being reused. */
   readonly until: Millis;
@@ -146,7 +146,7 @@ export class User {
     return { outcome: 'timeout', hops };
   }
 
-  *#send(door: Door, luck: number, standing?: Standing): Process<Try> {
+  *#send(door: EntryPoint, luck: number, standing?: Standing): Process<Try> {
     const { clock } = this.#ctx;
     const { timeoutMs = TIMEOUT_MS } = this.#request;
     const end = clock.now() + timeoutMs;
@@ -164,7 +164,7 @@ export class User {
   /** Passes the request to the chosen node, and returns the result that it
    *  reports. */
   *#hand(
-    { node, host, port, balancer }: Door,
+    { node, host, port, balancer }: EntryPoint,
     luck: number,
     standing: Standing | undefined,
   ): Process<Try> {

@@ -5,11 +5,11 @@
 
 import { ApiError } from '../../../machinery/api/errors.ts';
 import type { PullRefusal } from '../registry.ts';
-import type { Product } from './product.ts';
+import type { RuntimeProfile } from './product.ts';
 
 const NO_NETWORK = 'cni plugin not initialized';
 
-export const containerd: Product = {
+export const containerd: RuntimeProfile = {
   version: { runtimeName: 'containerd', runtimeVersion: '2.2.9' },
   socket: '/run/containerd/containerd.sock',
   handlers: ['runc'],

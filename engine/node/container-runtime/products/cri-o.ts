@@ -9,14 +9,14 @@
 import { ApiError } from '../../../machinery/api/errors.ts';
 import type { PodMetadata } from '../../kubelet/cri.ts';
 import type { PullRefusal } from '../registry.ts';
-import type { Product } from './product.ts';
+import type { RuntimeProfile } from './product.ts';
 
 const NO_NETWORK = 'no CNI configuration file in /etc/cni/net.d/. Has your '
   + 'network provider started?';
 /** The lowest memory limit, in bytes, with which crun starts a container. */
 const LEAST_MEMORY = 500 * 1_024;
 
-export const criO: Product = {
+export const criO: RuntimeProfile = {
   version: { runtimeName: 'cri-o', runtimeVersion: '1.36.2' },
   socket: '/var/run/crio/crio.sock',
   handlers: ['crun', 'runc'],

@@ -2,4 +2,4 @@
 
 export { containerd } from './containerd.ts';
 export { criO } from './cri-o.ts';
-export type { Product, Range } from './product.ts';
+export type { RuntimeProfile, Range } from './product.ts';

@@ -13,7 +13,7 @@ import type { PullRefusal } from '../registry.ts';
 
 export type Range = readonly [low: Millis, high: Millis];
 
-export interface Product {
+export interface RuntimeProfile {
   readonly version: RuntimeVersion;
   /** The socket on which the runtime listens. */
   readonly socket: string;
@@ -38,12 +38,12 @@ export interface Product {
   /** Returns why the runtime refuses to create this container, or undefined if
    *  it accepts it. */
   readonly objection: (config: ContainerConfig) => string | undefined;
-  readonly words: Words;
+  readonly words: RuntimeMessages;
 }
 
 /** The runtime's error messages, which appear in Events and in Pod and node
  *  status. */
-export interface Words {
+export interface RuntimeMessages {
   /** The error when the CNI plugin has no configuration. */
   readonly noNetwork: string;
   /** The errors when setting up or tearing down a sandbox's network fails. */

@@ -8,7 +8,7 @@ import { addressesIn, DNS_PORT, RECORD_TYPES, reverseName, withoutDot }
 import type { DnsRecord, RecordType } from '../../../machinery/dns/message.ts';
 import { isAddress } from '../../../machinery/packets/address-range.ts';
 import { hasAnswer, hostsOf } from '../network/resolver.ts';
-import type { Exchange, Inquiry } from '../network/resolver.ts';
+import type { Exchange, DnsLookup } from '../network/resolver.ts';
 import type { Streams } from '../program.ts';
 import type { Command } from '../shell/commands.ts';
 import type { Shell } from '../shell/shell.ts';
@@ -46,7 +46,7 @@ export function countOf(word: string | undefined): number | undefined {
  *  first. Returns undefined if it does not resolve. */
 export function* inquire(
   { container }: Shell,
-  inquiry: Inquiry,
+  inquiry: DnsLookup,
 ): Process<readonly Exchange[] | undefined> {
   const { host } = container;
   let { server } = inquiry;
@@ -64,7 +64,7 @@ export function* inquire(
  *  found. */
 function* inquireInTurn(
   shell: Shell,
-  inquiry: Inquiry,
+  inquiry: DnsLookup,
 ): Process<readonly Exchange[] | undefined> {
   const [first = 'A', ...types] = inquiry.types;
   const all = yield* inquire(shell, { ...inquiry, types: [first] });
@@ -84,7 +84,7 @@ function inquiryFor(
   name: string,
   type: RecordType | undefined,
   usual: readonly RecordType[],
-): Inquiry {
+): DnsLookup {
   return isAddress(name) ? { name: `${reverseName(name)}.`, types: ['PTR'] }
     : { name, types: type === undefined ? usual : [type] };
 }

@@ -8,7 +8,7 @@ import type { Clock } from '../../../machinery/contract/component.ts';
 import { wholeValue } from '../../../machinery/api/quantity.ts';
 import { DISK_SIZE } from '../../../machinery/contract/disk.ts';
 import type { Disk } from '../../../machinery/contract/disk.ts';
-import { Durable, isPassing } from './durable.ts';
+import { WriteBackLog, isPassing } from './durable.ts';
 import type { Change } from './durable.ts';
 import { newMemory } from './memory.ts';
 import type { Entry, Memory } from './memory.ts';
@@ -50,7 +50,7 @@ export class MachineDisk {
   readonly #clock: Pick<Clock, 'date'>;
   readonly #kept = new Map<number, Kept>();
   readonly #since: string;
-  readonly #durable: Durable | undefined;
+  readonly #durable: WriteBackLog | undefined;
   #written: number;
   #isFull = false;
 
@@ -67,7 +67,7 @@ export class MachineDisk {
     );
     this.#clock = clock;
     this.#since = clock.date();
-    const durable = records && new Durable(records);
+    const durable = records && new WriteBackLog(records);
     for (const change of durable?.changes() ?? []) this.#replay(change);
     this.#durable = durable;
   }

@@ -32,7 +32,7 @@ export function isPassing(path: string): boolean {
   return PASSING.some((folder) => isWithin(path, folder));
 }
 
-export class Durable {
+export class WriteBackLog {
   readonly #disk: Disk;
   #length: number;
   #most = CHANGES_MAX;

@@ -30,7 +30,7 @@ export interface Machine {
 }
 
 /** A program's DNS lookup request. Omitted options come from resolv.conf. */
-export interface Inquiry {
+export interface DnsLookup {
   readonly name: string;
   /** The record types to query together. */
   readonly types: readonly RecordType[];
@@ -79,7 +79,7 @@ export function addressInHosts(
 export function* lookUp(
   machine: Machine,
   container: Container,
-  inquiry: Inquiry,
+  inquiry: DnsLookup,
 ): Process<readonly Exchange[]> {
   const conf = confOf(container.spec);
   const names = namesToTry(inquiry.name, conf);
@@ -144,7 +144,7 @@ function* send(
   { stack }: Machine,
   { spec: { pod, podIP }, clock, host }: Container,
   { name, types, server, timeoutMs }:
-    Inquiry & { readonly server: string; readonly timeoutMs: Millis },
+    DnsLookup & { readonly server: string; readonly timeoutMs: Millis },
 ): Process<Exchange> {
   const data: Query = { questions: types.map((type) => ({ name, type })) };
   const end = clock.now() + timeoutMs;

@@ -17,7 +17,7 @@ const IDLE_ROUNDS_MAX = 1_000;
  *  as many finite loops do. */
 const SILENT_ROUNDS_MAX = 100_000;
 
-export class LoopPace {
+export class LoopThrottle {
   readonly #shell: Shell;
   /** The streams for the loop's commands, wrapped to detect output. */
   readonly streams: Streams;

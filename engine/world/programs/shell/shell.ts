@@ -16,7 +16,7 @@ import { SyntaxProblem } from './expansion.ts';
 import { callFunction } from './function.ts';
 import { idleLoop, idlePeriod } from './idle-loop.ts';
 import { LoopJump, ReturnRequest } from './jumps.ts';
-import { LoopPace } from './loop-pace.ts';
+import { LoopThrottle } from './loop-pace.ts';
 import { runOther } from './other-program.ts';
 import { parse } from './parser.ts';
 import { matchesPattern } from './pattern.ts';
@@ -304,7 +304,7 @@ export class Shell {
     const idle = idlePeriod(loop);
     if (idle !== undefined) return yield* idleLoop(this, idle, streams);
     let status = 0;
-    const pace = new LoopPace(this, streams);
+    const pace = new LoopThrottle(this, streams);
     for (;;) {
       const now = this.container.clock.now();
       const held = yield* this.#tested(loop.condition, pace.streams);
