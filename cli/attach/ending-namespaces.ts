@@ -15,7 +15,7 @@ interface Refusal {
   readonly until: Micros;
 }
 
-export class EndingNamespaces {
+export class TerminatingNamespaces {
   readonly #now: () => Micros;
   /** Cached errors by namespace, then by the object to be created. */
   readonly #refusals = new Map<string, Map<string, Refusal>>();

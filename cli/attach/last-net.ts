@@ -11,7 +11,7 @@ import {
 import type {
   ApiRequest, Lease, Micros, ZoneCount, ZoneKey,
 } from '../../engine/entry/client.ts';
-import { RolloutNet } from './rollout-net.ts';
+import { RolloutGuard } from './rollout-net.ts';
 import type { HostClock } from './wall-clock.ts';
 
 /** Upstream's defaults. */
@@ -32,14 +32,14 @@ interface Renewal {
 }
 
 /** A guard that blocks unsafe writes before they reach the API server. */
-export interface Net {
+export interface WriteGuard {
   /** Records an object that the server returned or reported in a watch. */
   see(request: ApiRequest, object: unknown, isGone?: boolean): void;
   /** Returns the reason for blocking this write, or undefined to allow it. */
   objection(request: ApiRequest): string | undefined;
 }
 
-export class LastNet implements Net {
+export class ControllerGuard implements WriteGuard {
   readonly #clock: HostClock;
   /** Includes deleted nodes, because their Pods are still evicted. */
   readonly #nodes = new Map<string, v1.Node>();
@@ -48,7 +48,7 @@ export class LastNet implements Net {
   readonly #renewals = new Map<string, Renewal>();
   /** When a node in each zone last received a NoExecute taint. */
   readonly #givenUpAt = new Map<ZoneKey, Micros>();
-  readonly #rollouts = new RolloutNet();
+  readonly #rollouts = new RolloutGuard();
 
   constructor(clock: HostClock) {
     this.#clock = clock;

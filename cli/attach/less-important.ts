@@ -8,17 +8,17 @@ import { isFinished, isTerminating } from '@clusterwright/engine';
 import type { v1 } from '@clusterwright/engine';
 import { fieldsOf, textOf } from '../../engine/entry/client.ts';
 import type { ApiRequest } from '../../engine/entry/client.ts';
-import type { Net } from './last-net.ts';
-import { OwnPods } from './own-pods.ts';
+import type { WriteGuard } from './last-net.ts';
+import { SchedulerGuard } from './own-pods.ts';
 
-export class LessImportant implements Net {
+export class PreemptionGuard implements WriteGuard {
   readonly #schedulerName: string;
-  readonly #own: OwnPods;
+  readonly #own: SchedulerGuard;
   readonly #pods = new Map<string, v1.Pod>();
 
   constructor(schedulerName: string) {
     this.#schedulerName = schedulerName;
-    this.#own = new OwnPods(schedulerName);
+    this.#own = new SchedulerGuard(schedulerName);
   }
 
   see(request: ApiRequest, object: unknown, isGone = false): void {

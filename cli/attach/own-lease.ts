@@ -19,7 +19,7 @@ import type { HostClock } from './wall-clock.ts';
 import { WallHost } from './wall-host.ts';
 
 /** The reason why a Lease has not been acquired yet. */
-export interface Hindrance {
+export interface LeaseWait {
   /** A message for the user, such as 'a@lab is attached here'. */
   readonly why: string;
   /** Whether another process holds the Lease, or was its last holder. */
@@ -28,7 +28,7 @@ export interface Hindrance {
   readonly seconds?: number;
 }
 
-export interface OwnLeaseOptions {
+export interface LeaseHolderOptions {
   readonly connection: Connection;
   readonly clock: HostClock;
   readonly lease: LeaseName;
@@ -36,7 +36,7 @@ export interface OwnLeaseOptions {
    *  users. */
   readonly identity: string;
   /** Called while the Lease is unavailable. A reason may be repeated. */
-  readonly waits: (hindrance: Hindrance) => void;
+  readonly waits: (hindrance: LeaseWait) => void;
   /** Called when the Lease is lost. */
   readonly lost: () => void;
 }
@@ -45,16 +45,16 @@ export interface OwnLeaseOptions {
  *  retry. */
 const FREE_SECONDS = 20;
 
-export class OwnLease {
+export class LeaseHolder {
   /** Resolves once the Lease is acquired. */
   readonly held: Promise<void>;
-  readonly #options: OwnLeaseOptions;
+  readonly #options: LeaseHolderOptions;
   readonly #host: WallHost;
   readonly #wire: LeaseWire;
   #hold!: () => void;
   #seen: Lease['spec'] | undefined;
 
-  constructor(options: OwnLeaseOptions) {
+  constructor(options: LeaseHolderOptions) {
     const { connection, clock, lease } = options;
     this.#options = options;
     this.held = new Promise((resolve) => {

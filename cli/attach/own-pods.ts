@@ -6,9 +6,9 @@
 import type { v1 } from '@clusterwright/engine';
 import { fieldsOf, textOf } from '../../engine/entry/client.ts';
 import type { ApiRequest } from '../../engine/entry/client.ts';
-import type { Net } from './last-net.ts';
+import type { WriteGuard } from './last-net.ts';
 
-export class OwnPods implements Net {
+export class SchedulerGuard implements WriteGuard {
   readonly #schedulerName: string;
   readonly #pods = new Map<string, v1.Pod>();
 

@@ -7,12 +7,12 @@ import { controllerOf, isActive, isTerminating } from '@clusterwright/engine';
 import type { appsv1, v1 } from '@clusterwright/engine';
 import { fieldsOf, textOf } from '../../engine/entry/client.ts';
 import type { ApiRequest } from '../../engine/entry/client.ts';
-import type { Net } from './last-net.ts';
+import type { WriteGuard } from './last-net.ts';
 
 /** The Pod metadata fields that a patch may contain. */
 const OWNERS = ['uid', 'resourceVersion', 'ownerReferences'];
 
-export class OwnSets implements Net {
+export class ReplicaSetGuard implements WriteGuard {
   /** ReplicaSets by uid. */
   readonly #sets = new Map<string, appsv1.ReplicaSet>();
   readonly #pods = new Map<string, v1.Pod>();

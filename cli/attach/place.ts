@@ -3,12 +3,12 @@
 
 import type { Connection } from './connection.ts';
 import type { Owner } from './lease-wire.ts';
-import { OwnLease } from './own-lease.ts';
-import type { Hindrance } from './own-lease.ts';
+import { LeaseHolder } from './own-lease.ts';
+import type { LeaseWait } from './own-lease.ts';
 import type { LeaseName } from './rights.ts';
 import type { HostClock } from './wall-clock.ts';
 
-export interface PlaceOptions {
+export interface SlotLockOptions {
   readonly connection: Connection;
   readonly clock: HostClock;
   readonly lease: LeaseName;
@@ -18,14 +18,14 @@ export interface PlaceOptions {
   readonly lost: () => void;
 }
 
-export class Place {
-  readonly #options: PlaceOptions;
-  #lease: OwnLease | undefined;
+export class SlotLock {
+  readonly #options: SlotLockOptions;
+  #lease: LeaseHolder | undefined;
   #isHeld = false;
   /** The Lease's owner. Null removes any owner, and undefined keeps it. */
   #owner: Owner | null | undefined;
 
-  constructor(options: PlaceOptions) {
+  constructor(options: SlotLockOptions) {
     this.#options = options;
   }
 
@@ -35,14 +35,14 @@ export class Place {
   }
 
   /** Resolves once the Lease is acquired. `waits` receives each obstacle. */
-  async take(waits: (hindrance: Hindrance) => void): Promise<void> {
+  async take(waits: (hindrance: LeaseWait) => void): Promise<void> {
     this.abandon();
     const { identity, lost, ...options } = this.#options;
     if (identity === undefined) {
       this.#isHeld = true;
       return;
     }
-    const lease: OwnLease = new OwnLease({
+    const lease: LeaseHolder = new LeaseHolder({
       ...options, identity, waits,
       lost: () => {
         if (this.#lease !== lease) return;

@@ -9,7 +9,7 @@ import type { ApiRequest } from '../../engine/entry/client.ts';
 const REVISION = 'deployment.kubernetes.io/revision';
 const DESIRED = 'deployment.kubernetes.io/desired-replicas';
 
-export class RolloutNet {
+export class RolloutGuard {
   /** The last observed state of each object, by 'namespace/name'. */
   readonly #deployments = new Map<string, appsv1.Deployment>();
   readonly #sets = new Map<string, appsv1.ReplicaSet>();

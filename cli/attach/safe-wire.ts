@@ -10,12 +10,12 @@ import type {
 import type { WatchListener, WireObserver } from './api-wire.ts';
 import { readAsked } from './asked.ts';
 import type { Patience } from './connection.ts';
-import { EndingNamespaces } from './ending-namespaces.ts';
+import { TerminatingNamespaces } from './ending-namespaces.ts';
 import type { Freshness } from './freshness.ts';
 import { isWrite } from './http-message.ts';
-import { LastNet } from './last-net.ts';
-import type { Net } from './last-net.ts';
-import type { Place } from './place.ts';
+import { ControllerGuard } from './last-net.ts';
+import type { WriteGuard } from './last-net.ts';
+import type { SlotLock } from './place.ts';
 import { statusOf } from './refusals.ts';
 import { isGranted } from './rights.ts';
 import type { Right } from './rights.ts';
@@ -40,12 +40,12 @@ export interface SafeWireOptions {
   readonly clock: HostClock;
   readonly observer: SafeWireObserver;
   /** Writes are allowed only while the slot's Lease is held. */
-  readonly place: Pick<Place, 'isHeld'>;
+  readonly place: Pick<SlotLock, 'isHeld'>;
   /** The longest wait for a blocked write. Defaults to the request's
    *  timeout. */
   readonly waitMs?: Millis | undefined;
   /** The write guard. Defaults to the one for controllers. */
-  readonly net?: Net | undefined;
+  readonly net?: WriteGuard | undefined;
 }
 
 type Batch = readonly WatchEvent<ApiObject>[];
@@ -58,13 +58,13 @@ const LOOK: Micros = 100_000;
 
 export class SafeWire implements Wire {
   readonly #options: SafeWireOptions;
-  readonly #net: Net;
-  readonly #ending: EndingNamespaces;
+  readonly #net: WriteGuard;
+  readonly #ending: TerminatingNamespaces;
 
   constructor(options: SafeWireOptions) {
     this.#options = options;
-    this.#net = options.net ?? new LastNet(options.clock);
-    this.#ending = new EndingNamespaces(options.clock.now);
+    this.#net = options.net ?? new ControllerGuard(options.clock);
+    this.#ending = new TerminatingNamespaces(options.clock.now);
   }
 
   async call(message: unknown, patience: Patience): Promise<Outcome> {

@@ -12,13 +12,13 @@ import { ApiWire } from './api-wire.ts';
 import type { Connection } from './connection.ts';
 import { Freshness } from './freshness.ts';
 import type { Loss } from './freshness.ts';
-import { LessImportant } from './less-important.ts';
-import type { Hindrance } from './own-lease.ts';
-import { Place } from './place.ts';
+import { PreemptionGuard } from './less-important.ts';
+import type { LeaseWait } from './own-lease.ts';
+import { SlotLock } from './place.ts';
 import type { Report } from './report.ts';
-import { OwnNode } from './node/own-node.ts';
-import { OwnPods } from './own-pods.ts';
-import { OwnSets } from './own-sets.ts';
+import { KubeletGuard } from './node/own-node.ts';
+import { SchedulerGuard } from './own-pods.ts';
+import { ReplicaSetGuard } from './own-sets.ts';
 import { VirtualNode } from './node/virtual-node.ts';
 import { leaseOf, mayEvict, nodeNameIn, REPLICASETS } from './rights.ts';
 import { SafeWire } from './safe-wire.ts';
@@ -73,7 +73,7 @@ export class Supervisor {
   readonly #stopped: Promise<void>;
   /** The virtual node, if the component is a kubelet. */
   readonly #node: VirtualNode | undefined;
-  readonly #place: Place;
+  readonly #place: SlotLock;
   #host: Host | undefined;
   #left: Promise<void> | undefined;
   /** Kills the running component because its caches or its Lease are lost. */
@@ -84,7 +84,7 @@ export class Supervisor {
     this.#options = options;
     const { choice: { slot, schedulerName }, identity } = options;
     const name = nodeNameIn(slot);
-    this.#place = new Place({
+    this.#place = new SlotLock({
       ...options, identity, lease: leaseOf(slot, schedulerName),
       lost: () => this.#displaced(),
     });
@@ -227,7 +227,7 @@ export class Supervisor {
     const replaced: Loss = { kind: 'replaced' };
     if (this.#node === undefined) return this.#lose(replaced);
     if (this.#isStopping) return;
-    void this.#place.take(({ isTaken }: Hindrance) => {
+    void this.#place.take(({ isTaken }: LeaseWait) => {
       if (isTaken) this.#lose(replaced);
     });
   }
@@ -242,12 +242,13 @@ export class Supervisor {
     const name = nodeNameIn(slot);
     return new SafeWire({
       inner, rights, freshness, clock, observer: report, place: this.#place,
-      ...slot === REPLICASETS ? { net: new OwnSets() } : {},
+      ...slot === REPLICASETS ? { net: new ReplicaSetGuard() } : {},
       ...schedulerName === undefined
         ? {} : { net: mayEvict(rights)
-          ? new LessImportant(schedulerName) : new OwnPods(schedulerName) },
+          ? new PreemptionGuard(schedulerName)
+          : new SchedulerGuard(schedulerName) },
       ...name === undefined
-        ? {} : { net: new OwnNode(name), waitMs: NODE_WAIT_MS },
+        ? {} : { net: new KubeletGuard(name), waitMs: NODE_WAIT_MS },
     });
   }
 

@@ -11,7 +11,7 @@ import { placeOf, readLearnerFile } from '../progress/workplace.ts';
 import { ChildSandboxes } from '../sandbox/child-sandbox.ts';
 import { UsageError } from '../terminal/arguments.ts';
 
-export interface Learner {
+export interface LearnerComponent {
   readonly slot: string;
   readonly file: string;
   readonly fill: SlotFill;
@@ -23,7 +23,7 @@ export interface Learner {
 export async function loadLearner(
   name: string,
   given: string | undefined,
-): Promise<Learner> {
+): Promise<LearnerComponent> {
   const place = placeNamed(name);
   const file = given ?? placeOf(place);
   const text = readLearnerFile(file);

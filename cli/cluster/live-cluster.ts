@@ -11,7 +11,7 @@ import { createServedCluster } from '../../engine/entry/serving.ts';
 import type { TokenSigner } from '../../engine/entry/serving.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import type { DataFolder } from './data/folder.ts';
-import type { Saved } from './data/records.ts';
+import type { Snapshot } from './data/records.ts';
 import type { StoreFile } from './data/store-file.ts';
 import { Gateway } from './gateway.ts';
 import { Housekeeping } from './housekeeping.ts';
@@ -97,7 +97,7 @@ export class LiveCluster {
     this.#file?.seal(this.date);
   }
 
-  #boot(saved: Saved | undefined): Cluster {
+  #boot(saved: Snapshot | undefined): Cluster {
     const { nodes, slots, signer } = this.#options;
     const hasDns = Object.keys(slots).some((slot) => /^dns(\/|$)/.test(slot));
     const options: ClusterOptions = {

@@ -32,7 +32,7 @@ export interface Encoder {
 export type Route = (response: ServerResponse, sender: Sender) => Promise<void>;
 
 /** The extension hooks. An HTTP error that one throws is sent as a Status. */
-export interface Plugs {
+export interface ServerHooks {
   /** Decodes a body, or returns undefined to treat it as JSON or YAML. */
   decode?(
     request: IncomingMessage,
@@ -56,4 +56,4 @@ export interface Plugs {
   ): void | Promise<void>;
 }
 
-export const PLUGS: Plugs = { decode, encoder, route, upgrade };
+export const PLUGS: ServerHooks = { decode, encoder, route, upgrade };

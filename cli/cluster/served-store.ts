@@ -10,7 +10,7 @@ import { createEtcd, createStore, deepFreeze }
   from '../../engine/entry/serving.ts';
 import type { Change, EtcdContext, MvccStore }
   from '../../engine/entry/serving.ts';
-import type { Saved } from './data/records.ts';
+import type { Snapshot } from './data/records.ts';
 
 const AFTER_LAST_KEY = '\uffff';
 
@@ -21,7 +21,7 @@ export class ServedStore {
 
   /** `committed` receives each revision's changes before any watcher does. */
   constructor(
-    saved: Saved | undefined,
+    saved: Snapshot | undefined,
     committed: (changes: readonly Change[]) => void,
   ) {
     this.#store = saved === undefined ? createStore() : restored(saved);
@@ -29,7 +29,7 @@ export class ServedStore {
   }
 
   /** Returns a snapshot of the whole store. */
-  present(): Omit<Saved, 'at'> {
+  present(): Omit<Snapshot, 'at'> {
     const { revision, found } = this.#store.range('', AFTER_LAST_KEY);
     return { revision, keys: found };
   }
@@ -79,7 +79,7 @@ export class ServedStore {
 
 /** Restores a store at the next revision and without history, so that no watch
  *  receives a saved change a second time. */
-function restored(saved: Saved): MvccStore {
+function restored(saved: Snapshot): MvccStore {
   const revision = saved.revision + 1;
   const changes = saved.keys.map((now) =>
     ({ revision: now.modRevision, key: now.key, now: deepFreeze(now) }));

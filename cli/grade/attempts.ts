@@ -3,9 +3,9 @@
 //   123-456 - Ada Lovelace - Mar 1, 2026 1020 AM/keep-one.ts
 
 import type { Folder } from './folder.ts';
-import type { Found, Look } from './found.ts';
+import type { CodeResult, SearchScope } from './found.ts';
 import { handedIn } from './handed-in.ts';
-import type { HandedIn } from './handed-in.ts';
+import type { LearnerWork } from './handed-in.ts';
 import { foundIn, joined } from './joined.ts';
 import { timeIn } from './sent-files.ts';
 
@@ -34,14 +34,14 @@ export function attemptsIn(
 /** Merges a learner's attempts. The latest answer to each exercise is used, and
  *  an attempt that lacks an exercise does not remove an earlier answer. */
 export function inAttempts(
-  attempts: readonly Attempt[], look: Look,
-): HandedIn {
+  attempts: readonly Attempt[], look: SearchScope,
+): LearnerWork {
   const [first] = attempts;
   if (attempts.length === 1) return handedIn(first!.folder, look);
   return joined(attempts.map(({ folder, when = '' }) => {
     const own = foundIn(handedIn(folder, look), (from) => `${when}/${from}`);
     const savedAt = timeIn(when);
-    const dated = ([slug, one]: [string, Found]): [string, Found] =>
+    const dated = ([slug, one]: [string, CodeResult]): [string, CodeResult] =>
       [slug, 'problem' in one || savedAt === undefined ? one
         : { ...one, savedAt }];
     return { ...own, found: new Map([...own.found].map(dated)) };

@@ -10,7 +10,7 @@ import { copyName } from './copy-names.ts';
 import type { CopyName } from './copy-names.ts';
 import type { Folder, SavedFile } from './folder.ts';
 import { codeOf } from './found.ts';
-import type { Found, Look } from './found.ts';
+import type { CodeResult, SearchScope } from './found.ts';
 import { isAnswerTo, isStarter } from './own-words.ts';
 import { programIn, TEXTS } from './written.ts';
 
@@ -18,8 +18,8 @@ import { programIn, TEXTS } from './written.ts';
 const DEPTH_MAX = 2;
 
 export function codeIn(
-  folder: Folder, place: Place, look: Look, depth = 0,
-): Found {
+  folder: Folder, place: Place, look: SearchScope, depth = 0,
+): CodeResult {
   const { file: wanted } = place.spec;
   const own = claimsIn(folder, { ...look, places: [place] }).bySlug
     .get(place.slug);
@@ -41,7 +41,7 @@ interface Candidate extends Claimant, Choosable {
 /** Whether a folder has a source file named `wanted`, or a copy of that
  *  name. */
 export function hasNamed(
-  { files }: Folder, wanted: string, look: Look,
+  { files }: Folder, wanted: string, look: SearchScope,
 ): boolean {
   return [...files.keys()].some((name) =>
     copyOf(name, wanted, look)?.isProgram === true);
@@ -49,8 +49,8 @@ export function hasNamed(
 
 /** Chooses the file to grade among the candidates for an exercise. */
 export function chosen(
-  claimants: readonly Claimant[], place: Place, look: Look,
-): Found {
+  claimants: readonly Claimant[], place: Place, look: SearchScope,
+): CodeResult {
   const { spec, slug } = place;
   const all = claimants.map((each): Candidate => {
     const text = 'text' in each.found ? each.found.text : undefined;
@@ -113,8 +113,8 @@ function inOrder(
 /** In a folder known to be for this exercise, returns its only source file,
  *  whatever its name. */
 export function onlyProgram(
-  { files }: Folder, { spec: { file: wanted } }: Place, look: Look,
-): Found | undefined {
+  { files }: Folder, { spec: { file: wanted } }: Place, look: SearchScope,
+): CodeResult | undefined {
   const programs = [...files].filter(([name]) => isProgram(name)
     && !look.files.has(name.toLowerCase()));
   if (programs.length === 0) return onlyWritten(files, wanted);
@@ -131,7 +131,7 @@ export function onlyProgram(
  *  are skipped, because they may quote one. */
 function onlyWritten(
   files: ReadonlyMap<string, SavedFile>, wanted: string,
-): Found | undefined {
+): CodeResult | undefined {
   const written = [...files].flatMap(([name, file]) => {
     if (!TEXTS.test(name) || /^readme\b/i.test(name)) return [];
     const found = codeOf(name, file);

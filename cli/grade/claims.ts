@@ -8,14 +8,14 @@ import { copyName } from './copy-names.ts';
 import type { CopyName } from './copy-names.ts';
 import type { Folder, SavedFile } from './folder.ts';
 import { codeOf } from './found.ts';
-import type { Found, Look } from './found.ts';
+import type { CodeResult, SearchScope } from './found.ts';
 import { answeredBy } from './own-words.ts';
 import { programIn, PROGRAMS, TEXTS } from './written.ts';
 
 export interface Claimant {
   readonly name: string;
   readonly file: SavedFile;
-  readonly found: Found;
+  readonly found: CodeResult;
 }
 
 export interface Claims {
@@ -29,7 +29,7 @@ export interface Claims {
 /** Matches a folder's files to exercises. `taken` holds the exercises that
  *  already have an answer elsewhere. */
 export function claimsIn(
-  { files }: Folder, look: Look, taken: ReadonlySet<string> = new Set(),
+  { files }: Folder, look: SearchScope, taken: ReadonlySet<string> = new Set(),
 ): Claims {
   const all = [...files].flatMap(([name, file]) => {
     if (!isProgram(name) && !TEXTS.test(name)
@@ -62,7 +62,7 @@ export function isProgram(name: string): boolean {
 
 /** Whether a file is code that matches no exercise in the course. Answers to
  *  exercises that are not being graded are expected, and not reported. */
-function isUnused({ name, found }: Claimant, look: Look): boolean {
+function isUnused({ name, found }: Claimant, look: SearchScope): boolean {
   if (!('text' in found)) return false;
   return (isProgram(name) || programIn(found.text) !== undefined)
     && !/^readme\b/i.test(name)
@@ -70,7 +70,9 @@ function isUnused({ name, found }: Claimant, look: Look): boolean {
     && namedPlaces(name, look.course, look).length === 0;
 }
 
-function claimedBy({ name, found }: Claimant, look: Look): readonly Place[] {
+function claimedBy(
+  { name, found }: Claimant, look: SearchScope,
+): readonly Place[] {
   const isWhole = 'text' in found && !/^readme\b/i.test(name)
     && (isProgram(name) || programIn(found.text) === found.text);
   const answered = isWhole ? answeredBy(found.text, look.places) : [];
@@ -85,7 +87,7 @@ function claimedBy({ name, found }: Claimant, look: Look): readonly Place[] {
 /** Lists the exercises whose slug or number matches a file name, or else those
  *  whose expected file name does. */
 function namedPlaces(
-  name: string, among: readonly Place[], look: Look,
+  name: string, among: readonly Place[], look: SearchScope,
 ): readonly Place[] {
   const own = among.filter((place) => name.replace(/\.[^.]*$/, '')
     === place.number || copyName(name, `${place.slug}.ts`) !== undefined);
@@ -96,7 +98,7 @@ function namedPlaces(
 /** Like `copyName`, but returns undefined if `name` is exactly the file that
  *  another exercise expects. */
 export function copyOf(
-  name: string, wanted: string, { files }: Pick<Look, 'files'>,
+  name: string, wanted: string, { files }: Pick<SearchScope, 'files'>,
 ): CopyName | undefined {
   const lower = name.toLowerCase();
   return lower !== wanted && files.has(lower)
@@ -104,7 +106,7 @@ export function copyOf(
 }
 
 /** Matches a file name that has a prefix, such as Lab3_keep-one.ts. */
-function namedBehind(name: string, look: Look): readonly Place[] {
+function namedBehind(name: string, look: SearchScope): readonly Place[] {
   for (const { index, 0: between } of name.matchAll(/ - |[-_ ]/g)) {
     const named = namedPlaces(name.slice(index + between.length), look.places,
       look);

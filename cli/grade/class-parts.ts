@@ -4,9 +4,9 @@
 
 import { WORK } from '../progress/learner-folder.ts';
 import type { Folder, SavedFile } from './folder.ts';
-import type { Look } from './found.ts';
+import type { SearchScope } from './found.ts';
 import { FOREIGN, handedIn } from './handed-in.ts';
-import type { HandedIn } from './handed-in.ts';
+import type { LearnerWork } from './handed-in.ts';
 import { isHandedIn, loneFile } from './lone-file.ts';
 import { senderOf } from './mail.ts';
 import { isFromSystem, sentFiles } from './sent-files.ts';
@@ -19,7 +19,7 @@ const DEPTH_MAX = 2;
 
 /** Returns the subfolders and zips that hold groups of learners, by name. */
 export function partsIn(
-  folder: Folder, look: Look,
+  folder: Folder, look: SearchScope,
 ): ReadonlyMap<string, Folder> {
   return new Map(containersIn(folder)
     .filter(([name, each]) => isPart(name, each, look, 0)));
@@ -43,7 +43,7 @@ function unzipped(name: string, file: SavedFile): [string, Folder][] {
 }
 
 function isPart(
-  name: string, folder: Folder, look: Look, depth: number,
+  name: string, folder: Folder, look: SearchScope, depth: number,
 ): boolean {
   // A clone of the course has many subfolders, but belongs to one learner.
   if (folder.folders.has(WORK) || folder.files.has('package.json')) {
@@ -58,13 +58,16 @@ function isPart(
 /** Whether two people in the folder answered the same exercise, or just one if
  *  the folder is named like a group. A person is an email's sender, a subfolder
  *  that is not named after the work, or a file in a group's folder. */
-function hasPeople(folder: Folder, look: Look, isGroup: boolean): boolean {
-  const senders = new Map<string, HandedIn>();
+function hasPeople(
+  folder: Folder, look: SearchScope, isGroup: boolean,
+): boolean {
+  const senders = new Map<string, LearnerWork>();
   const { sent, others } = sentFiles(folder.files, look);
-  const named: [string, HandedIn][] = [
+  const named: [string, LearnerWork][] = [
     ...[...folder.folders].filter(([name]) => !FOREIGN.includes(name))
-      .map(([name, each]): [string, HandedIn] => [name, handedIn(each, look)]),
-    ...[...sent].map(([name, { files }]): [string, HandedIn] =>
+      .map(([name, each]): [string, LearnerWork] =>
+        [name, handedIn(each, look)]),
+    ...[...sent].map(([name, { files }]): [string, LearnerWork] =>
       [name, handedIn(files, look)]),
   ];
   for (const [name, file] of others) {
@@ -79,12 +82,12 @@ function hasPeople(folder: Folder, look: Look, isGroup: boolean): boolean {
   if (senders.size > 1) return true;
   const people = [...senders.values(), ...named.map(([, own]) => own)];
   return look.places.some(({ slug }) => {
-    const isDone = (own: HandedIn): boolean => answers(own).includes(slug);
+    const isDone = (own: LearnerWork): boolean => answers(own).includes(slug);
     return people.filter(isDone).length > (isGroup ? 0 : 1)
       && named.every(([name, own]) => !isDone(own) || !isOfWork(name, look));
   });
 }
 
-function answers({ found }: HandedIn): readonly string[] {
+function answers({ found }: LearnerWork): readonly string[] {
   return [...found].flatMap(([slug, one]) => ('text' in one ? [slug] : []));
 }

@@ -6,7 +6,7 @@ import type { SavedFile } from './folder.ts';
 import { bytesOf, sentenceOf } from './unreadable.ts';
 import { fencedIn, PROGRAMS } from './written.ts';
 
-export type Found =
+export type CodeResult =
   | {
     readonly text: string;
     /** The source file's name for messages, such as keep-one.ts or lab.zip. */
@@ -22,10 +22,10 @@ export type Found =
   }
   | { readonly problem: string };
 
-export type Code = Extract<Found, { readonly text: string }>;
+export type Code = Extract<CodeResult, { readonly text: string }>;
 
 /** The context for searching submissions: which exercises to look for. */
-export interface Look {
+export interface SearchScope {
   /** The exercises being graded. */
   readonly places: readonly Place[];
   /** All exercises in the course, since a file may answer an ungraded one. */
@@ -38,7 +38,7 @@ export interface Look {
 
 const BYTES_MAX = 1_000_000;
 
-export function codeOf(name: string, file: SavedFile): Found {
+export function codeOf(name: string, file: SavedFile): CodeResult {
   try {
     const text = sourceText(bytesOf(file, BYTES_MAX));
     if (text === undefined) return { problem: `${name} ${NO_TEXT}` };

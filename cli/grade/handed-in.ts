@@ -23,7 +23,7 @@ import { whyClosed } from './closed-files.ts';
 import { copyName } from './copy-names.ts';
 import { byName } from './folder.ts';
 import type { Folder, SavedFile } from './folder.ts';
-import type { Found, Look } from './found.ts';
+import type { CodeResult, SearchScope } from './found.ts';
 import { fromFolders } from './inner-folders.ts';
 import { foundIn, joined } from './joined.ts';
 import { mailIn } from './mail.ts';
@@ -31,9 +31,9 @@ import { isStarter } from './own-words.ts';
 import { bytesOf, sentenceOf, Unreadable } from './unreadable.ts';
 import { zipFolder } from './zip.ts';
 
-export interface HandedIn {
+export interface LearnerWork {
   /** The search result for each exercise, by slug. */
-  readonly found: ReadonlyMap<string, Found>;
+  readonly found: ReadonlyMap<string, CodeResult>;
   /** Messages about files that could not be read or matched. */
   readonly problems: readonly string[];
   /** Source files that were not used for any exercise. */
@@ -53,8 +53,8 @@ const COURSE = [
 ];
 
 export function handedIn(
-  stamped: Folder, look: Look, depth = 0,
-): HandedIn {
+  stamped: Folder, look: SearchScope, depth = 0,
+): LearnerWork {
   const folder = withoutStamps(stamped);
   const named = byNote(folder, look);
   if (named !== undefined) return named;
@@ -76,7 +76,7 @@ export function handedIn(
 
 /** Merges answers from subfolders with those from top-level files. A top-level
  *  file wins, unless it is the unchanged starter. */
-function withFolders(all: HandedIn, inner: HandedIn): HandedIn {
+function withFolders(all: LearnerWork, inner: LearnerWork): LearnerWork {
   const done = withCode(all);
   const both = joined([all, { ...inner, found: new Map([...inner.found]
     .filter(([slug]) => !done.has(slug))) }]);
@@ -93,7 +93,7 @@ function withFolders(all: HandedIn, inner: HandedIn): HandedIn {
 }
 
 /** Returns the slugs of the exercises with code other than the starter. */
-function withCode({ found }: HandedIn): ReadonlySet<string> {
+function withCode({ found }: LearnerWork): ReadonlySet<string> {
   return new Set([...found].flatMap(([slug, one]) =>
     ('text' in one && one.isStarter !== true ? [slug] : [])));
 }
@@ -101,8 +101,8 @@ function withCode({ found }: HandedIn): ReadonlySet<string> {
 /** Searches the subfolders that are not named after an exercise. `isAll` means
  *  that no answer was found outside them. */
 function inFolders(
-  folder: Folder, look: Look, depth: number, isAll: boolean,
-): HandedIn {
+  folder: Folder, look: SearchScope, depth: number, isAll: boolean,
+): LearnerWork {
   const isCourse = ['engine', 'exercises', 'grader'].every((name) =>
     folder.folders.has(name));
   const inner = [...folder.folders]
@@ -130,7 +130,7 @@ function withoutStamps({ files, folders, links }: Folder): Folder {
 }
 
 /** If only one exercise is being graded, uses the only source file for it. */
-function byChance(folder: Folder, look: Look): HandedIn {
+function byChance(folder: Folder, look: SearchScope): LearnerWork {
   const [place, ...others] = look.places;
   const found = place === undefined || others.length > 0
     ? undefined : onlyProgram(folder, place, look);
@@ -140,8 +140,8 @@ function byChance(folder: Folder, look: Look): HandedIn {
 
 /** Extracts the work from a zip, an email or a progress export. */
 export function packedIn(
-  name: string, file: SavedFile, look: Look, depth = 0,
-): HandedIn {
+  name: string, file: SavedFile, look: SearchScope, depth = 0,
+): LearnerWork {
   const closed = whyClosed(name);
   if (closed !== undefined) return { found: new Map(), problems: [closed] };
   try {
@@ -168,7 +168,9 @@ export function packedIn(
 
 /** Extracts the work from an email and notes its sender, because email clients
  *  name a saved message after its subject. */
-function byMail(file: SavedFile, look: Look, depth: number): HandedIn {
+function byMail(
+  file: SavedFile, look: SearchScope, depth: number,
+): LearnerWork {
   const { folder, sender } = mailIn(bytesOf(file, ZIP_BYTES_MAX));
   if (depth === DEPTH_MAX) return NOTHING;
   const { found, ...others } = handedIn(folder, look, depth + 1);
@@ -182,10 +184,10 @@ function byMail(file: SavedFile, look: Look, depth: number): HandedIn {
   })) };
 }
 
-const NOTHING: HandedIn = { found: new Map(), problems: [] };
+const NOTHING: LearnerWork = { found: new Map(), problems: [] };
 
 /** Uses the exercise named in exercise.txt, which overrides all other rules. */
-function byNote(folder: Folder, look: Look): HandedIn | undefined {
+function byNote(folder: Folder, look: SearchScope): LearnerWork | undefined {
   const { places } = look;
   const note = folder.files.get('exercise.txt');
   if (note === undefined || note.bytes > BYTES_MAX) return undefined;
@@ -205,9 +207,9 @@ function byNote(folder: Folder, look: Look): HandedIn | undefined {
 /** Finds code in folders named after exercises, allowing for names that were
  *  altered by zipping or downloading. */
 function byExercise(
-  folder: Folder, look: Look,
-): ReadonlyMap<string, Found> {
-  return new Map(look.places.flatMap((place): [string, Found][] => {
+  folder: Folder, look: SearchScope,
+): ReadonlyMap<string, CodeResult> {
+  return new Map(look.places.flatMap((place): [string, CodeResult][] => {
     const named = [...folder.folders].flatMap(([name, each]) => {
       const copy = copyName(name, place.slug);
       return copy === undefined ? []
@@ -232,17 +234,17 @@ function byExercise(
   }));
 }
 
-function inFolder(name: string, found: Found): Found {
+function inFolder(name: string, found: CodeResult): CodeResult {
   return 'problem' in found ? found
     : { ...found, from: `${name}/${found.from}` };
 }
 
 function byFile(
-  folder: Folder, look: Look, taken: ReadonlySet<string>,
-): HandedIn {
+  folder: Folder, look: SearchScope, taken: ReadonlySet<string>,
+): LearnerWork {
   const { bySlug, unclear, unused } = claimsIn(folder, look, taken);
   return {
-    found: new Map(look.places.flatMap((place): [string, Found][] => {
+    found: new Map(look.places.flatMap((place): [string, CodeResult][] => {
       const own = bySlug.get(place.slug);
       return own === undefined ? [] : [[place.slug, chosen(own, place, look)]];
     })),
@@ -255,11 +257,11 @@ function byFile(
 }
 
 function byProgress(
-  from: string, file: SavedFile, { places }: Look,
-): HandedIn {
+  from: string, file: SavedFile, { places }: SearchScope,
+): LearnerWork {
   const progress = progressIn(bytesOf(file, FILE_BYTES_MAX));
   if (progress === undefined) return NOTHING;
-  const found = places.flatMap((place): [string, Found][] => {
+  const found = places.flatMap((place): [string, CodeResult][] => {
     const { slug } = place;
     const { text, savedAt } = Object.hasOwn(progress.exercises, slug)
       ? progress.exercises[slug]! : {};

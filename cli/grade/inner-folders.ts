@@ -1,8 +1,8 @@
 // Picks a learner's answers out of subfolders such as "week 1", "src" or "v2".
 
 import { byWorth, choiceNote } from './choice.ts';
-import type { Code, Found } from './found.ts';
-import type { HandedIn } from './handed-in.ts';
+import type { Code, CodeResult } from './found.ts';
+import type { LearnerWork } from './handed-in.ts';
 
 type InFolder = Code & { readonly name: string };
 
@@ -10,10 +10,10 @@ type InFolder = Code & { readonly name: string };
  *  the newest wins when they are surely one learner's (`isOne`, or names like
  *  "Version 2"). Otherwise they may be different people's, so none is used. */
 export function fromFolders(
-  folders: readonly (readonly [string, HandedIn])[], isOne: boolean,
-): ReadonlyMap<string, Found> {
+  folders: readonly (readonly [string, LearnerWork])[], isOne: boolean,
+): ReadonlyMap<string, CodeResult> {
   const bySlug = new Map<string, InFolder[]>();
-  const unclear = new Map<string, Found>();
+  const unclear = new Map<string, CodeResult>();
   for (const [name, { found }] of folders) {
     for (const [slug, one] of found) {
       if (!('text' in one)) {
@@ -36,7 +36,7 @@ function areVersions(all: readonly InFolder[]): boolean {
 
 const BY_NUMBER = new Intl.Collator('en', { numeric: true });
 
-function oneOf(all: readonly InFolder[], isOne: boolean): Found {
+function oneOf(all: readonly InFolder[], isOne: boolean): CodeResult {
   const [first, ...others] = all.toSorted((a, b) =>
     byWorth(a, b) || BY_NUMBER.compare(b.name, a.name));
   const { name, ...found } = first!;

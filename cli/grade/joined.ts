@@ -2,11 +2,11 @@
 // The most recently saved code is graded, and a note names the rest.
 
 import { byWorth, choiceNote } from './choice.ts';
-import type { Code, Found } from './found.ts';
-import type { HandedIn } from './handed-in.ts';
+import type { Code, CodeResult } from './found.ts';
+import type { LearnerWork } from './handed-in.ts';
 
 /** Merges submissions. An exercise's problem is kept only if none has code. */
-export function joined(parts: readonly HandedIn[]): HandedIn {
+export function joined(parts: readonly LearnerWork[]): LearnerWork {
   const slugs = new Set(parts.flatMap(({ found }) => [...found.keys()]));
   return {
     found: new Map([...slugs].map((slug) => [slug, oneOf(parts
@@ -17,7 +17,7 @@ export function joined(parts: readonly HandedIn[]): HandedIn {
   };
 }
 
-function oneOf(all: readonly Found[]): Found {
+function oneOf(all: readonly CodeResult[]): CodeResult {
   const codes = all.filter((one): one is Code => 'text' in one);
   if (codes.length === 0) return all[0]!;
   const first = codes.reduce((best, one) =>
@@ -34,9 +34,10 @@ function oneOf(all: readonly Found[]): Found {
 /** Rewrites the file names in a result to be relative to the enclosing folder,
  *  zip or email. */
 export function foundIn(
-  { found, problems, unused = [] }: HandedIn, rename: (from: string) => string,
-): HandedIn {
-  const renamed = [...found].map(([slug, one]): [string, Found] =>
+  { found, problems, unused = [] }: LearnerWork,
+  rename: (from: string) => string,
+): LearnerWork {
+  const renamed = [...found].map(([slug, one]): [string, CodeResult] =>
     [slug, 'problem' in one ? one : { ...one, from: rename(one.from) }]);
   // A zip's or email's files all get its name, so keep unused ones distinct.
   const left = unused.map((each) => {

@@ -9,7 +9,7 @@ import { places } from '../course/course.ts';
 import type { Place } from '../course/course.ts';
 import { labelled, verdictLines } from '../terminal/verdict-text.ts';
 import { hanging } from '../terminal/wrap.ts';
-import { WrittenTexts } from './written-texts.ts';
+import { FeedbackFolder } from './written-texts.ts';
 
 const PLAIN = { width: 100, ink: (_: unknown, text: string) => text };
 
@@ -18,7 +18,7 @@ const PLAIN = { width: 100, ink: (_: unknown, text: string) => text };
 export function writeLearners(
   out: string, all: readonly Graded[], isWhole: boolean,
 ): void {
-  const written = new WrittenTexts(out);
+  const written = new FeedbackFolder(out);
   const bySlug = new Map(places().map((place) => [place.slug, place]));
   const nameOf = fileNames();
   const learners = grouped(all, ({ submission }) => submission);

@@ -3,7 +3,7 @@
 
 import { UsageError } from '../terminal/arguments.ts';
 import { addressColumn, guessCells, guessLearner } from './list-guess.ts';
-import type { Listed } from './list-guess.ts';
+import type { RosterEntry } from './list-guess.ts';
 import { isClearAddress, rowsOf, separatorsOf } from './list-rows.ts';
 import type { Row } from './list-rows.ts';
 import { findHeader, Table } from './list-table.ts';
@@ -22,7 +22,7 @@ export function listedIn(
   text: string,
   path: string,
   note: (message: string) => void = () => {},
-): Listed[] {
+): RosterEntry[] {
   const all = rowsOf(text);
   const rows = all.filter((row) => !row.startsWithHash);
   const first = firstAddressRow(rows);
@@ -81,7 +81,7 @@ function withoutTitles(rows: readonly Row[]): Row[] {
 
 /** Collects learners under names that are valid and distinct folder names. */
 class Roster {
-  readonly learners: Listed[] = [];
+  readonly learners: RosterEntry[] = [];
   /** Line of each name so far, by the name in lowercase. */
   readonly #lines = new Map<string, number>();
   readonly #path: string;
@@ -97,7 +97,7 @@ class Roster {
       + `looks like ${what}`);
   }
 
-  add(row: Row, found: Listed | undefined): void {
+  add(row: Row, found: RosterEntry | undefined): void {
     if (found === undefined) throw new UsageError(unreadable(this.#path, row));
     const address = found.address.replace(/\/+$/, '');
     if (address === '' && (found.name === '' || TOTAL.test(found.name))) {

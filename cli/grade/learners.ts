@@ -15,9 +15,9 @@ import { attemptsIn, inAttempts } from './attempts.ts';
 import { containersIn, partsIn } from './class-parts.ts';
 import { byName, DiskFolder } from './folder.ts';
 import type { Folder, SavedFile } from './folder.ts';
-import type { Look } from './found.ts';
+import type { SearchScope } from './found.ts';
 import { handedIn } from './handed-in.ts';
-import type { HandedIn } from './handed-in.ts';
+import type { LearnerWork } from './handed-in.ts';
 import { joined } from './joined.ts';
 import { isHandedIn, isProgramText, loneFile } from './lone-file.ts';
 import { senderOf } from './mail.ts';
@@ -28,7 +28,7 @@ import { isFromSystem, sentFiles } from './sent-files.ts';
 import { isOfClass, isOfWork } from './work-names.ts';
 import { ZipError, zipFolder } from './zip.ts';
 
-export interface Learner extends HandedIn {
+export interface Learner extends LearnerWork {
   readonly name: string;
   /** The names of the submitted files, to list if no answer was found. */
   readonly others: readonly string[];
@@ -37,7 +37,7 @@ export interface Learner extends HandedIn {
 }
 
 /** The options for searching a whole class's submissions. */
-export interface ClassLook extends Look {
+export interface ClassScope extends SearchScope {
   /** Whether the teacher named the exercises to grade. */
   readonly isNamed: boolean;
   readonly skip: (sentence: string) => void;
@@ -47,7 +47,7 @@ export interface ClassLook extends Look {
 const PARTS_DEPTH_MAX = 2;
 
 export function learnersIn(
-  path: string, out: string | undefined, look: ClassLook,
+  path: string, out: string | undefined, look: ClassScope,
 ): readonly Learner[] {
   const found = lstatSync(path, { throwIfNoEntry: false });
   const name = basename(resolve(path));
@@ -73,7 +73,7 @@ export function learnersIn(
 /** Lists the learners in the top-level folder. A single learner's repository or
  *  upload may have extra subfolders, which must not be taken for people. */
 function whoseIs(
-  folder: Folder, name: string, look: ClassLook, isClone: boolean,
+  folder: Folder, name: string, look: ClassScope, isClone: boolean,
 ): readonly Learner[] {
   const said: string[] = [];
   const skip = (sentence: string): void => void said.push(sentence);
@@ -103,7 +103,7 @@ function isShared(learners: readonly Learner[]): boolean {
 
 /** Lists the learners in the folder called `name`, descending into groups. */
 function learnersOf(
-  folder: Folder, name: string, look: ClassLook, depth: number,
+  folder: Folder, name: string, look: ClassScope, depth: number,
 ): readonly Learner[] {
   const parts = look.isOne || depth === PARTS_DEPTH_MAX
     ? new Map<string, Folder>() : partsIn(folder, look);
@@ -128,7 +128,7 @@ function learnersOf(
 
 /** Treats each subfolder and each file as one learner's submission. */
 function membersOf(
-  folder: Folder, name: string, look: ClassLook, depth: number,
+  folder: Folder, name: string, look: ClassScope, depth: number,
 ): readonly Learner[] {
   const { folders } = folder;
   const { sent, others } = sentFiles(folder.files, look);
@@ -175,7 +175,8 @@ function hasCode({ found }: Learner, mayBeShared = true): boolean {
  *  group as a prefix, since two may have an "ada". The prefix is omitted for
  *  unique LMS names, and for groups with a generic name such as "late". */
 function learnersInParts(
-  parts: readonly (readonly [string, Folder])[], look: ClassLook, depth: number,
+  parts: readonly (readonly [string, Folder])[],
+  look: ClassScope, depth: number,
 ): readonly Learner[] {
   const all = parts.flatMap(([file, own]) => {
     const part = file.replace(/\.zip$/i, '');
@@ -196,7 +197,7 @@ function learnersInParts(
 function loneLearners(
   files: readonly (readonly [string, SavedFile])[],
   folders: ReadonlyMap<string, Folder>,
-  look: ClassLook,
+  look: ClassScope,
   isOfFiles: boolean,
 ): readonly Learner[] {
   const left: string[] = [];
@@ -255,7 +256,7 @@ function isBesideFiles(
   return files !== name && folders.has(files);
 }
 
-function learnerIn(name: string, folder: Folder, look: Look): Learner {
+function learnerIn(name: string, folder: Folder, look: SearchScope): Learner {
   return { name, others: namesIn(folder), ...handedIn(folder, look) };
 }
 
@@ -263,7 +264,9 @@ function namesIn({ folders, files }: Folder): readonly string[] {
   return [...folders.keys(), ...files.keys()];
 }
 
-function learnerFrom(name: string, file: SavedFile, look: Look): Learner {
+function learnerFrom(
+  name: string, file: SavedFile, look: SearchScope,
+): Learner {
   return { name: stemOf(name), others: [name], ...loneFile(name, file, look) };
 }
 

@@ -6,7 +6,7 @@ import {
 } from './list-rows.ts';
 import type { Row } from './list-rows.ts';
 
-export interface Listed {
+export interface RosterEntry {
   readonly name: string;
   /** Empty if the list has no address for this learner. */
   readonly address: string;
@@ -23,7 +23,7 @@ export function guessCells(row: Row): string[] | undefined {
 }
 
 /** Returns undefined if the row cannot be a learner's. The name may be ''. */
-export function guessLearner(row: Row): Listed | undefined {
+export function guessLearner(row: Row): RosterEntry | undefined {
   const cells = guessCells(row)?.filter((cell) => cell !== '');
   const at = addressColumn(cells ?? []);
   if (cells !== undefined && at >= 0) {

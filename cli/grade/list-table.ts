@@ -2,7 +2,7 @@
 // and addresses from the columns that it describes.
 
 import { guessLearner, guessName, isNumberOrEmail } from './list-guess.ts';
-import type { Listed } from './list-guess.ts';
+import type { RosterEntry } from './list-guess.ts';
 import { addressRank, columnOf } from './list-headings.ts';
 import type { Column } from './list-headings.ts';
 import {
@@ -73,7 +73,7 @@ export class Table {
   }
 
   /** Returns undefined if the row cannot be a learner's. The name may be ''. */
-  learnerIn(row: Row): Listed | undefined {
+  learnerIn(row: Row): RosterEntry | undefined {
     const cells = cellsOf(row, this.#header.separator);
     const at = this.#addresses.find((i) => mayBeAddress(cells[i] ?? ''));
     if (at === undefined && this.#isMisaligned(cells)) return guessLearner(row);

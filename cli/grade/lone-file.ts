@@ -6,9 +6,9 @@ import { sourceText } from '../progress/text.ts';
 import { isDocument, whyClosed } from './closed-files.ts';
 import { copyName } from './copy-names.ts';
 import type { SavedFile } from './folder.ts';
-import type { Look } from './found.ts';
+import type { SearchScope } from './found.ts';
 import { handedIn, packedIn } from './handed-in.ts';
-import type { HandedIn } from './handed-in.ts';
+import type { LearnerWork } from './handed-in.ts';
 import { answeredBy } from './own-words.ts';
 import { bytesOf } from './unreadable.ts';
 import { programIn, TEXTS } from './written.ts';
@@ -35,7 +35,9 @@ function textIn(file: SavedFile): string {
   }
 }
 
-export function loneFile(name: string, file: SavedFile, look: Look): HandedIn {
+export function loneFile(
+  name: string, file: SavedFile, look: SearchScope,
+): LearnerWork {
   if (!/\.[tj]s$/i.test(name) && !TEXTS.test(name)) {
     return packedIn(name, file, look);
   }
@@ -57,7 +59,7 @@ export function loneFile(name: string, file: SavedFile, look: Look): HandedIn {
 /** Finds a file's exercise by its exports, or else by its name, in case it is
  *  named after the exercise instead of the learner. */
 function askedBy(
-  name: string, text: string, { places, files }: Look,
+  name: string, text: string, { places, files }: SearchScope,
 ): readonly Place[] {
   const answered = answeredBy(programIn(text) ?? text, places);
   if (answered.length === 1) return answered;

@@ -5,13 +5,13 @@ import { WORK } from '../progress/learner-folder.ts';
 import { hasNamed } from './chosen-file.ts';
 import { copyName } from './copy-names.ts';
 import type { Folder } from './folder.ts';
-import type { Look } from './found.ts';
+import type { SearchScope } from './found.ts';
 import { FOREIGN, handedIn, packedIn } from './handed-in.ts';
-import type { HandedIn } from './handed-in.ts';
+import type { LearnerWork } from './handed-in.ts';
 
 const EXPORT = /^clusterwright-progress/;
 
-interface Teller extends Look {
+interface Teller extends SearchScope {
   readonly skip: (sentence: string) => void;
 }
 
@@ -32,7 +32,7 @@ export function isOneLearners(
 
 /** Whether the folder is itself a submission: a work folder, a clone that
  *  contains one, or uploaded answer files. */
-function hasOwnWork(folder: Folder, look: Look): boolean {
+function hasOwnWork(folder: Folder, look: SearchScope): boolean {
   const { places } = look;
   const names = [...folder.files.keys()];
   // Several exports would be different people's, numbered by the browser.
@@ -49,16 +49,17 @@ function hasOwnWork(folder: Folder, look: Look): boolean {
 
 /** Lists the subfolders and archives that answer the most commonly answered
  *  exercise, and so might be other learners. */
-function othersWith(folder: Folder, look: Look): readonly string[] {
+function othersWith(folder: Folder, look: SearchScope): readonly string[] {
   const isOwn = (name: string): boolean => name === WORK
     || FOREIGN.includes(name)
     || look.places.some(({ slug }) => copyName(name, slug) !== undefined);
-  const all: [string, HandedIn][] = [
+  const all: [string, LearnerWork][] = [
     ...[...folder.folders].filter(([name]) => !isOwn(name))
-      .map(([name, each]): [string, HandedIn] => [name, handedIn(each, look)]),
+      .map(([name, each]): [string, LearnerWork] =>
+        [name, handedIn(each, look)]),
     ...[...folder.files].filter(([name]) => !EXPORT.test(name)
       && !isOwn(name.replace(/\.[^.]*$/, '')))
-      .map(([name, file]): [string, HandedIn] =>
+      .map(([name, file]): [string, LearnerWork] =>
         [name, packedIn(name, file, look)]),
   ];
   return look.places.map(({ slug }) => all.filter(([, { found }]) => {

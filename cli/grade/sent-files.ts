@@ -9,7 +9,7 @@
 import { copyName } from './copy-names.ts';
 import { byName } from './folder.ts';
 import type { Folder, SavedFile } from './folder.ts';
-import type { Look } from './found.ts';
+import type { SearchScope } from './found.ts';
 
 interface Sent {
   /** The learner's name with any LMS ID, since names alone are not unique. */
@@ -55,7 +55,7 @@ const SYSTEMS = [
 /** Groups files by the learner in their names, and returns the rest as
  *  `others`. */
 export function sentFiles(
-  files: ReadonlyMap<string, SavedFile>, look: Look,
+  files: ReadonlyMap<string, SavedFile>, look: SearchScope,
 ): { sent: ReadonlyMap<string, SentFolder>; others: [string, SavedFile][] } {
   const byLearner
     = new Map<string, { late: boolean; own: [string, SavedFile][] }>();
@@ -102,7 +102,7 @@ function dated(file: SavedFile, savedAt: number): SavedFile {
   };
 }
 
-function sentAs(packed: string, look: Look): Sent | undefined {
+function sentAs(packed: string, look: SearchScope): Sent | undefined {
   for (const form of FORMS) {
     const { learner, number, name, time = '', late }
       = form.exec(packed)?.groups ?? {};
@@ -128,7 +128,7 @@ export function timeIn(text: string): number | undefined {
   return Date.parse(plain) || undefined;
 }
 
-function byHand(packed: string, look: Look): Sent | undefined {
+function byHand(packed: string, look: SearchScope): Sent | undefined {
   const isWanted = (name: string): boolean =>
     [...look.files, ...look.places.map(({ slug }) => `${slug}.ts`)]
       .some((file) => copyName(name, file) !== undefined);

@@ -2,7 +2,7 @@
 // 'Lab 3 final' or 'late'.
 
 import { copyName } from './copy-names.ts';
-import type { Look } from './found.ts';
+import type { SearchScope } from './found.ts';
 
 /** Generic words that learners use in folder and file names. */
 const WORK_WORDS = wordsOf('answer answers archive assignment attempt '
@@ -33,7 +33,7 @@ function isOf(words: ReadonlySet<string>, name: string): boolean {
     .every((word) => word.length < 2 || words.has(word));
 }
 
-export function isOfWork(name: string, { places }: Look): boolean {
+export function isOfWork(name: string, { places }: SearchScope): boolean {
   return isOf(WORK_WORDS, name) || places.some(({ slug, spec }) =>
     [slug, spec.file].some((wanted) => copyName(name, wanted) !== undefined));
 }

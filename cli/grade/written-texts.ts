@@ -14,7 +14,7 @@ const LIST = '.written.json';
 /** The manifest: the hash of each feedback file, by file name. */
 const schema = z.record(z.string().regex(/^[^/\\]+\.txt$/), z.string());
 
-export class WrittenTexts {
+export class FeedbackFolder {
   readonly #folder: string;
   readonly #before: ReadonlyMap<string, string>;
   readonly #now = new Map<string, string>();

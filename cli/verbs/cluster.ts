@@ -4,7 +4,7 @@
 import { isIP } from 'node:net';
 import type { JournalEntry } from '@clusterwright/engine';
 import { cleanLine } from '@clusterwright/grader';
-import type { Learner } from '../cluster/learner.ts';
+import type { LearnerComponent } from '../cluster/learner.ts';
 import { startServer } from '../cluster/server.ts';
 import type { RunningServer, ServerOptions } from '../cluster/server.ts';
 import { bannerLines, row } from '../cluster/view/banner.ts';
@@ -43,7 +43,7 @@ export async function runCluster(
   const told = new Promise<void>((resolve) => { tell = () => resolve(); });
   // Listen before starting, so that an early Ctrl-C also cleans up.
   for (const signal of SIGNALS) process.on(signal, tell);
-  let learner: Learner | undefined;
+  let learner: LearnerComponent | undefined;
   try {
     learner = await learnerOf(read);
     await serve({ options, learner, hasPage: read.isOn('page'), told },
@@ -91,7 +91,7 @@ function numberOf(
     most}, found "${text}"`);
 }
 
-async function learnerOf(read: Read): Promise<Learner | undefined> {
+async function learnerOf(read: Read): Promise<LearnerComponent | undefined> {
   const exercise = read.text('with');
   if (exercise !== undefined) {
     // Import lazily: this loads a compiler, which most clusters do not need.
@@ -105,7 +105,7 @@ async function learnerOf(read: Read): Promise<Learner | undefined> {
 
 interface Run {
   readonly options: ServerOptions;
-  readonly learner: Learner | undefined;
+  readonly learner: LearnerComponent | undefined;
   readonly hasPage: boolean;
   /** Resolves on Ctrl-C or another termination signal. */
   readonly told: Promise<void>;

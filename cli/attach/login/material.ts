@@ -7,7 +7,7 @@ import { Unable } from '../unable.ts';
 import { pathFrom, textIn } from './entries.ts';
 import type { Entry } from './entries.ts';
 
-export interface Material {
+export interface SecretSource {
   read(): string;
   /** Drops the cached value, so that the next `read` rereads the file. */
   forget(): void;
@@ -15,7 +15,9 @@ export interface Material {
 
 /** Loads the base64 in `<field>-data`, or else the file whose path is in
  *  `<field>`. Throws `Unable` if the file cannot be read. */
-export function materialIn(entry: Entry, field: string): Material | undefined {
+export function materialIn(
+  entry: Entry, field: string,
+): SecretSource | undefined {
   const data = textIn(entry, `${field}-data`);
   if (data !== undefined) {
     const text = Buffer.from(data, 'base64').toString('utf8');
@@ -24,7 +26,7 @@ export function materialIn(entry: Entry, field: string): Material | undefined {
   return fileIn(entry, field);
 }
 
-export function fileIn(entry: Entry, field: string): Material | undefined {
+export function fileIn(entry: Entry, field: string): SecretSource | undefined {
   const path = textIn(entry, field);
   if (path === undefined) return undefined;
   return new MaterialFile(pathFrom(entry, path), field);
@@ -33,7 +35,7 @@ export function fileIn(entry: Entry, field: string): Material | undefined {
 /** How long a file is cached. As in client-go, a minute less a 10 s margin. */
 const FRESH_MS = 50_000;
 
-class MaterialFile implements Material {
+class MaterialFile implements SecretSource {
   readonly #path: string;
   #text: string;
   #readAt: number;

@@ -19,7 +19,7 @@ import type { Entry, Fields } from './entries.ts';
 import { pluginPolicy } from './plugin-policy.ts';
 import type { PluginPolicy } from './plugin-policy.ts';
 import { programAt, thisMachine, variable } from './program.ts';
-import type { Machine } from './program.ts';
+import type { Platform } from './program.ts';
 
 export interface PluginHost {
   readonly env: NodeJS.ProcessEnv;
@@ -90,7 +90,7 @@ interface Issued {
 class PluginLogin implements Login {
   readonly #plugin: Plugin;
   readonly #host: PluginHost;
-  readonly #machine: Machine;
+  readonly #machine: Platform;
   readonly #policy: PluginPolicy;
   #issued: Issued | undefined;
   /** The login in progress. Only one runs at a time, as it may prompt. */

@@ -8,7 +8,7 @@ import { Unable } from '../unable.ts';
 import { readKuberc } from './kuberc.ts';
 import type { Kuberc } from './kuberc.ts';
 import { programAt } from './program.ts';
-import type { Machine } from './program.ts';
+import type { Platform } from './program.ts';
 
 /** Returns the reason why a plugin may not run, or undefined if it may. `path`
  *  is the resolved path of its executable, if one was found. */
@@ -20,7 +20,7 @@ export type PluginPolicy = (
 /** Loads the policy from kuberc. Throws `Unable` if the settings are
  *  inconsistent or $KUBERC names a file that cannot be loaded. */
 export function pluginPolicy(
-  machine: Machine,
+  machine: Platform,
   say: (line: string) => void,
 ): PluginPolicy {
   const kuberc = readKuberc(machine.env, say);
@@ -41,7 +41,7 @@ const quoted = (text: string): string => JSON.stringify(text);
  *  not silently disable the policy. */
 function faultIn(
   { policy, allowlist }: Kuberc,
-  machine: Machine,
+  machine: Platform,
 ): string | undefined {
   const isKnown = ['', 'AllowAll', 'DenyAll', 'Allowlist'].includes(policy);
   if (!isKnown) return `unknown plugin policy: ${quoted(policy)}`;
@@ -72,7 +72,7 @@ function refusalOf(
   { policy, allowlist = [] }: Kuberc,
   command: string,
   path: string | undefined,
-  machine: Machine,
+  machine: Platform,
 ): string | undefined {
   if (policy === 'DenyAll') {
     return `plugin ${quoted(command)} not allowed: policy set to "DenyAll"`;
@@ -91,7 +91,7 @@ function refusalOf(
 }
 
 /** Normalizes a path like Go's filepath.Clean. */
-function cleaned(path: string, { isWindows }: Machine): string {
+function cleaned(path: string, { isWindows }: Platform): string {
   const { normalize, parse } = isWindows ? win32 : posix;
   const normal = normalize(path);
   return normal === parse(normal).root ? normal : normal.replace(/[\\/]$/, '');

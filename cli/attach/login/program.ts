@@ -6,14 +6,14 @@ import { accessSync, constants, statSync } from 'node:fs';
 import { posix, win32 } from 'node:path';
 
 /** The facts about the operating system that the lookup depends on. */
-export interface Machine {
+export interface Platform {
   readonly isWindows: boolean;
   readonly env: NodeJS.ProcessEnv;
   /** Whether an executable file exists at the path. */
   readonly isProgram: (path: string) => boolean;
 }
 
-export function thisMachine(env: NodeJS.ProcessEnv): Machine {
+export function thisMachine(env: NodeJS.ProcessEnv): Platform {
   const isWindows = process.platform === 'win32';
   return { isWindows, env, isProgram: isProgramHere };
 }
@@ -32,7 +32,7 @@ function isProgramHere(path: string): boolean {
  *  none, or if it was found through a relative PATH entry, which is unsafe. */
 export function programAt(
   command: string,
-  machine: Machine,
+  machine: Platform,
 ): string | undefined {
   const { isWindows } = machine;
   const path = isWindows ? win32 : posix;
@@ -52,7 +52,7 @@ export function programAt(
 /** Returns the executable at `file`, trying PATHEXT extensions on Windows. */
 function withEnding(
   file: string,
-  machine: Machine,
+  machine: Platform,
 ): string | undefined {
   const { isWindows, isProgram } = machine;
   if (!isWindows) return isProgram(file) ? file : undefined;
@@ -61,7 +61,7 @@ function withEnding(
     .find(isProgram);
 }
 
-function endings(machine: Machine): readonly string[] {
+function endings(machine: Platform): readonly string[] {
   const listed = variable('PATHEXT', machine) || '.com;.exe;.bat;.cmd';
   return listed.toLowerCase().split(';').filter((ending) => ending !== '')
     .map((ending) => (ending.startsWith('.') ? ending : `.${ending}`));
@@ -71,7 +71,7 @@ function endings(machine: Machine): readonly string[] {
  *  which a plain copy of process.env does not handle by itself. */
 export function variable(
   name: string,
-  { isWindows, env }: Pick<Machine, 'isWindows' | 'env'>,
+  { isWindows, env }: Pick<Platform, 'isWindows' | 'env'>,
 ): string | undefined {
   if (!isWindows) return env[name];
   const own = Object.keys(env).find((each) => each.toUpperCase() === name);

@@ -8,7 +8,7 @@ import type { Credential, KeyPair, Login } from './credential.ts';
 import { textIn } from './entries.ts';
 import type { Entry } from './entries.ts';
 import { fileIn, materialIn } from './material.ts';
-import type { Material } from './material.ts';
+import type { SecretSource } from './material.ts';
 
 /** Returns the user's static login, or undefined if it has no credentials.
  *  Throws `Unable` if they are unreadable, incomplete or conflicting. */
@@ -43,20 +43,20 @@ function basicOf(user: Entry): string | undefined {
 }
 
 function pairOf(
-  cert: Material | undefined,
-  key: Material | undefined,
+  cert: SecretSource | undefined,
+  key: SecretSource | undefined,
 ): KeyPair | undefined {
   if (cert === undefined || key === undefined) return undefined;
   return { cert: cert.read(), key: key.read() };
 }
 
 class StoredLogin implements Login {
-  readonly #materials: readonly (Material | undefined)[];
+  readonly #materials: readonly (SecretSource | undefined)[];
   readonly #read: () => Credential;
   #credential: Credential;
 
   constructor(
-    materials: readonly (Material | undefined)[],
+    materials: readonly (SecretSource | undefined)[],
     read: () => Credential,
   ) {
     this.#materials = materials;

@@ -4,7 +4,7 @@
 import type { Kernel, Step } from '../../../engine/entry/machine.ts';
 import type { HostClock } from '../wall-clock.ts';
 
-export interface FollowerOptions {
+export interface RealTimeOptions {
   readonly kernel: Kernel<object>;
   readonly clock: HostClock;
   /** Called after each run, while the kernel is idle. */
@@ -18,13 +18,13 @@ interface Job {
   readonly done: () => void;
 }
 
-export class Follower {
-  readonly #options: FollowerOptions;
+export class RealTimeRunner {
+  readonly #options: RealTimeOptions;
   readonly #jobs: Job[] = [];
   #wake = (): void => {};
   #isOver = false;
 
-  constructor(options: FollowerOptions) {
+  constructor(options: RealTimeOptions) {
     this.#options = options;
     // Start simulated time at the clock's current reading.
     options.kernel.now = options.clock.now();

@@ -14,7 +14,7 @@ import type { Wire } from '../wall-host.ts';
 
 const AGAIN: Micros = 1_000_000;
 
-export class LastingWatch {
+export class RetryWatch {
   readonly #request: ApiRequest;
   readonly #listener: WatchListener;
   #version: string | undefined;

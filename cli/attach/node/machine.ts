@@ -11,7 +11,7 @@ import {
   faultText, TIMERS_MAX, TOO_MANY_REQUESTS, TOO_MANY_TIMERS, UNDER_WAY_MAX,
 } from '../wall-host.ts';
 import type { Host, HostEnd, HostOptions } from '../wall-host.ts';
-import { Follower } from './follower.ts';
+import { RealTimeRunner } from './follower.ts';
 import { Gateway } from './gateway.ts';
 
 export interface MachineOptions {
@@ -32,7 +32,7 @@ export class Machine {
   readonly #kubelet: string;
   readonly #kernel: Kernel<object>;
   readonly #journal: Builder['kernel']['journal'];
-  readonly #follower: Follower;
+  readonly #follower: RealTimeRunner;
   readonly #gateway: Gateway;
   /** The index of the first journal entry that has not been reported yet. */
   #told = 0;
@@ -67,7 +67,7 @@ export class Machine {
     builder.add(registry);
     const own = builder.addNode(node)
       .map(({ name }) => name).filter((name) => name !== this.#kubelet);
-    this.#follower = new Follower({
+    this.#follower = new RealTimeRunner({
       kernel: this.#kernel, clock,
       rested: () => this.#rested(),
       failed: (error) => this.#host?.end({

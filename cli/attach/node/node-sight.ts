@@ -5,7 +5,7 @@ import type { ApiObject, WatchEvent } from '@clusterwright/engine';
 import { fieldsOf } from '../../../engine/entry/client.ts';
 import type { ApiRequest } from '../../../engine/entry/client.ts';
 
-export class NodeSight {
+export class NodeTracker {
   readonly #name: string;
   readonly #changed: (uid: string | undefined) => void;
   #uid: string | undefined;

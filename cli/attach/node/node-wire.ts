@@ -8,15 +8,15 @@ import { readAsked } from '../asked.ts';
 import type { Patience } from '../connection.ts';
 import type { HostClock } from '../wall-clock.ts';
 import type { Wire } from '../wall-host.ts';
-import { LastingWatch } from './lasting-watch.ts';
+import { RetryWatch } from './lasting-watch.ts';
 import { saysNothing, virtualNode, withoutAddresses } from './node-object.ts';
-import type { NodeSight } from './node-sight.ts';
+import type { NodeTracker } from './node-sight.ts';
 
 export interface NodeWireOptions {
   readonly inner: Wire;
   readonly clock: HostClock;
   readonly isDry: boolean;
-  readonly sight: NodeSight;
+  readonly sight: NodeTracker;
 }
 
 export class NodeWire implements Wire {
@@ -67,7 +67,7 @@ export class NodeWire implements Wire {
     const { request } = asked;
     if (request.resource !== 'configmaps' || !isOfCertificate(request)) {
       const { clock, sight } = this.#options;
-      const watch = new LastingWatch(request, {
+      const watch = new RetryWatch(request, {
         opened: listener.opened,
         deliver(items) {
           sight.heard(request, items);

@@ -6,10 +6,10 @@
 import type { v1 } from '@clusterwright/engine';
 import { fieldsOf, textOf } from '../../../engine/entry/client.ts';
 import type { ApiRequest } from '../../../engine/entry/client.ts';
-import type { Net } from '../last-net.ts';
+import type { WriteGuard } from '../last-net.ts';
 import { hasAddress, isVirtual, without } from './node-object.ts';
 
-export class OwnNode implements Net {
+export class KubeletGuard implements WriteGuard {
   readonly #name: string;
   /** False if the Node with this name was last seen without attach's label. */
   #isOurs = true;

@@ -13,7 +13,7 @@ import { turnstile } from '../turnstile.ts';
 import type { HostClock } from '../wall-clock.ts';
 import type { Host, HostOptions } from '../wall-host.ts';
 import { Machine } from './machine.ts';
-import { NodeSight } from './node-sight.ts';
+import { NodeTracker } from './node-sight.ts';
 import { NodeWire } from './node-wire.ts';
 import { Removal } from './removal.ts';
 
@@ -54,9 +54,9 @@ export class VirtualNode {
 
   /** Returns a tracker for the Node. A kubelet creates its Node only when it
    *  starts, so the user is warned if the Node is deleted. */
-  #sight(): NodeSight {
+  #sight(): NodeTracker {
     const { name, report, owns } = this.#options;
-    return new NodeSight(name, (uid) => {
+    return new NodeTracker(name, (uid) => {
       owns(uid === undefined
         ? undefined : { apiVersion: 'v1', kind: 'Node', name, uid });
       if (uid !== undefined) return;

@@ -13,7 +13,7 @@ import {
 import type { LoadOptions } from './load-log.ts';
 import { lock, LOCK } from './lock.ts';
 import { checkVersion, VERSION } from './records.ts';
-import type { Saved } from './records.ts';
+import type { Snapshot } from './records.ts';
 import { BACKUP_NAME } from './recovery.ts';
 import { StoreFile } from './store-file.ts';
 import { watermarkPath } from './watermark.ts';
@@ -49,7 +49,7 @@ export interface DataFolder {
   readonly settings: Settings | undefined;
   readonly store: StoreFile;
   /** Returns the saved store contents once, then drops them to free memory. */
-  takeSaved(): Saved | undefined;
+  takeSaved(): Snapshot | undefined;
   keep(settings: Settings): void;
   close(): void;
 }

@@ -7,7 +7,7 @@ import { UsageError } from '../../terminal/arguments.ts';
 import { counted } from '../../terminal/wrap.ts';
 import { readIfThere, replaceFile } from './files.ts';
 import { Damage, Lines, linesOf, readRecords } from './records.ts';
-import type { Read, Saved } from './records.ts';
+import type { ParsedLog, Snapshot } from './records.ts';
 import { recoverLog } from './recovery.ts';
 import {
   isCovered, readWatermark, revisionOnly, watermarkPath,
@@ -24,12 +24,12 @@ export interface LoadOptions {
   readonly warn?: ((message: string) => void) | undefined;
 }
 
-export interface LoadedLog extends Read {
+export interface LoadedLog extends ParsedLog {
   /** CRC-32 of the whole file. */
   readonly checksum: number;
 }
 
-const EMPTY: Saved = { revision: 0, at: 0, keys: [] };
+const EMPTY: Snapshot = { revision: 0, at: 0, keys: [] };
 
 /** Throws a UsageError, and changes no file, if confirmed writes are gone. */
 export function loadLog(path: string, options: LoadOptions): LoadedLog {
@@ -95,7 +95,7 @@ function watermarkOf(
 function checkComplete(
   path: string,
   bytes: Buffer,
-  { saved: { revision }, length }: Read,
+  { saved: { revision }, length }: ParsedLog,
   watermark: Watermark,
 ): void {
   const isBehind = revision < watermark.revision;

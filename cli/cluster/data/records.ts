@@ -28,15 +28,15 @@ export interface Head {
 }
 
 /** A snapshot of the store at one revision. */
-export interface Saved {
+export interface Snapshot {
   readonly revision: Revision;
   /** The cluster's clock at that revision, as Unix time in milliseconds. */
   readonly at: number;
   readonly keys: readonly KeyValue[];
 }
 
-export interface Read {
-  readonly saved: Saved;
+export interface ParsedLog {
+  readonly saved: Snapshot;
   /** The size in bytes of the header and the snapshot. */
   readonly base: number;
   /** The offset in bytes of the end of the last complete commit. */
@@ -59,7 +59,7 @@ export function checksummed(json: string): Buffer {
   return Buffer.from(`${sumOf(json)} ${json}\n`);
 }
 
-export function* linesOf({ revision, at, keys }: Saved): Generator<Buffer> {
+export function* linesOf({ revision, at, keys }: Snapshot): Generator<Buffer> {
   yield lineOf({ version: VERSION, revision, at, keys: keys.length });
   for (const each of keys) yield lineOf(each);
 }
@@ -77,7 +77,7 @@ export function checkVersion(version: number, folder: string): void {
  * shows that synced data is unreadable or missing. Only the watermark can show
  * whether the end of the log is complete.
  */
-export function readRecords(bytes: Buffer, path: string): Read {
+export function readRecords(bytes: Buffer, path: string): ParsedLog {
   const lines = new Lines(bytes);
   const damaged = (at: number): Damage =>
     new Damage(`${path} is damaged at byte ${at}`);

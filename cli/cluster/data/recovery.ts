@@ -6,7 +6,7 @@ import type { KeyValue } from '../../../engine/entry/serving.ts';
 import { counted } from '../../terminal/wrap.ts';
 import { readIfThere, replaceFile, syncFolder } from './files.ts';
 import { applyCommit, checkVersion, Lines, linesOf } from './records.ts';
-import type { Commit, Head, Saved } from './records.ts';
+import type { Commit, Head, Snapshot } from './records.ts';
 import {
   readWatermark, revisionOnly, saveWatermark, watermarkPath,
 } from './watermark.ts';
@@ -31,7 +31,7 @@ export function recoverLog(path: string): string {
 }
 
 /** Applies every intact record, including those that come after the damage. */
-function salvage(bytes: Buffer, path: string): Saved {
+function salvage(bytes: Buffer, path: string): Snapshot {
   const keys = new Map<string, KeyValue>();
   const commits: Commit[] = [];
   let revision = 0;

@@ -9,7 +9,7 @@ import { inFolder, replaceFile, writeAll } from './files.ts';
 import { loadLog } from './load-log.ts';
 import type { LoadedLog, LoadOptions } from './load-log.ts';
 import { lineOf, linesOf } from './records.ts';
-import type { Commit, Saved } from './records.ts';
+import type { Commit, Snapshot } from './records.ts';
 import { advanceWatermark, revisionOnly, saveWatermark } from './watermark.ts';
 import type { Watermark } from './watermark.ts';
 
@@ -42,7 +42,7 @@ export class StoreFile {
   static open(
     path: string,
     { slackBytes = SLACK_BYTES, ...options }: OpenOptions = {},
-  ): { file: StoreFile; saved: Saved | undefined } {
+  ): { file: StoreFile; saved: Snapshot | undefined } {
     return inFolder(dirname(path), () => {
       const log = loadLog(path, options);
       const { saved } = log;
@@ -78,7 +78,7 @@ export class StoreFile {
   /** Writes the queued commits without syncing, so that they survive a process
    *  crash. `at` is the cluster's clock, and `present` returns a snapshot of
    *  the store for compaction. */
-  write(at: number, present: () => Omit<Saved, 'at'>): void {
+  write(at: number, present: () => Omit<Snapshot, 'at'>): void {
     if (this.#waiting.length === 0) return;
     const commits = this.#waiting.splice(0);
     if (this.#length > 2 * this.#base + this.#slackBytes) {
@@ -126,7 +126,7 @@ export class StoreFile {
     this.#checksum = crc32(bytes, this.#checksum);
   }
 
-  #replace(saved: Saved): void {
+  #replace(saved: Snapshot): void {
     // A crash can leave either log, so the watermark must accept both.
     this.sync();
     saveWatermark(this.#path, revisionOnly(this.#revision));

@@ -11,7 +11,7 @@ import { authenticate, isMaster } from '../access/authentication.ts';
 import { whyForeign } from '../access/origin.ts';
 import { Sender } from '../access/sender.ts';
 import type { Gateway } from '../gateway.ts';
-import type { Encoder, Plugs, Route } from '../plugs.ts';
+import type { Encoder, ServerHooks, Route } from '../plugs.ts';
 import { Refusal, responseTo, timedOut, tooMany } from '../refusal.ts';
 import { refuseUpgrade, writeAnswer } from './answer.ts';
 import { decodeText, readBody } from './body.ts';
@@ -23,7 +23,7 @@ import { WatchStream } from './watch-stream.ts';
 
 export interface HandlerOptions {
   readonly gateway: Gateway;
-  readonly plugs: Plugs;
+  readonly plugs: ServerHooks;
   readonly limits: Limits;
   /** The host names and addresses of this server. */
   readonly hosts: readonly string[];

@@ -4,19 +4,19 @@ import { cleanLine } from '@clusterwright/grader';
 import type { Look } from '../../terminal/terminal.ts';
 import { counted } from '../../terminal/wrap.ts';
 import { isLoopback, LOOPBACK } from '../http/listener.ts';
-import type { Learner } from '../learner.ts';
+import type { LearnerComponent } from '../learner.ts';
 import type { RunningServer, ServerOptions } from '../server.ts';
 
-export interface Shown {
+export interface BannerInfo {
   readonly server: RunningServer;
   readonly options: ServerOptions;
-  readonly learner: Learner | undefined;
+  readonly learner: LearnerComponent | undefined;
   readonly pageUrl: string | undefined;
 }
 
 const LABEL_WIDTH = 12;
 
-export function bannerLines(shown: Shown, look: Look): string[] {
+export function bannerLines(shown: BannerInfo, look: Look): string[] {
   const { server, options, learner, pageUrl } = shown;
   const { address = LOOPBACK, speed = 1, without = [], data } = options;
   const { url, kubeconfig, cluster } = server;

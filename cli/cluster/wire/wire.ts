@@ -3,7 +3,7 @@
 
 import type { IncomingMessage } from 'node:http';
 import { parseUrl, requestInfo } from '../../../engine/entry/client.ts';
-import type { Plugs } from '../plugs.ts';
+import type { ServerHooks } from '../plugs.ts';
 import { emptyKindRoute } from './empty-kinds.ts';
 import { followLog } from './streams/log.ts';
 import { proxyRoute } from './streams/proxy.ts';
@@ -16,19 +16,19 @@ const OPEN_API = /^\/openapi\/(v2$|v3\/apis?\/)/;
 
 const protobuf = () => import('./protobuf/media.ts');
 
-export const decode: Required<Plugs>['decode'] = ({ headers }, bytes) => (
+export const decode: Required<ServerHooks>['decode'] = ({ headers }, bytes) => (
   headers['content-type']?.startsWith(PROTOBUF) === true
     ? protobuf().then(({ decodeBody }) => decodeBody(bytes)) : undefined);
 
 /** Uses protobuf only if the client does not accept JSON, which is cheaper. */
-export const encoder: Required<Plugs>['encoder'] = (request) => {
+export const encoder: Required<ServerHooks>['encoder'] = (request) => {
   const { accept = '' } = request.headers;
   if (!accept.includes(PROTOBUF) || TAKES_JSON.test(accept)) return undefined;
   return protobuf().then(({ encoderFor }) =>
     encoderFor(accept, requestInfo('GET', urlOf(request))));
 };
 
-export const route: Required<Plugs>['route'] = (request) => {
+export const route: Required<ServerHooks>['route'] = (request) => {
   const proxy = proxyRoute(request);
   if (proxy !== undefined || request.method !== 'GET') return proxy;
   const url = urlOf(request);
@@ -47,7 +47,7 @@ export const route: Required<Plugs>['route'] = (request) => {
     : emptyKindRoute(about, url.path);
 };
 
-export const upgrade: Required<Plugs>['upgrade'] = async (...given) => {
+export const upgrade: Required<ServerHooks>['upgrade'] = async (...given) => {
   const { serveStreams } = await import('./streams/upgrade.ts');
   await serveStreams(...given);
 };

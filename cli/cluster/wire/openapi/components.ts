@@ -6,7 +6,7 @@
 import { rootOf, structOf, valuesOf } from '../../../../engine/entry/wire.ts';
 import type { Struct } from '../../../../engine/entry/wire.ts';
 import { layoutOf } from '../protobuf/layout.ts';
-import type { Slot } from '../protobuf/layout.ts';
+import type { FieldLayout } from '../protobuf/layout.ts';
 import { messageIn, messageOf, META } from '../protobuf/messages.ts';
 import type { KindName, Message } from '../protobuf/messages.ts';
 import { described, markersOf } from './comments.ts';
@@ -119,7 +119,7 @@ export class Components {
         : [[slot.name, this.#property(slot, struct)] as const])));
   }
 
-  #property(slot: Slot, outer: Struct | undefined): Schema {
+  #property(slot: FieldLayout, outer: Struct | undefined): Schema {
     const { field, message, struct, own, name = '' } = slot;
     const one = message === undefined ? SCALARS[field.type]!
       : message.name === 'ExtraValue' ? { type: 'array', items: TEXT }

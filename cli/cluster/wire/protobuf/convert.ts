@@ -5,7 +5,7 @@ import type { Struct } from '../../../../engine/entry/wire.ts';
 import { FORMS } from './forms.ts';
 import type { Fields } from './forms.ts';
 import { layoutOf } from './layout.ts';
-import type { Slot } from './layout.ts';
+import type { FieldLayout } from './layout.ts';
 import type { Message } from './messages.ts';
 
 export function toJson(
@@ -28,7 +28,9 @@ export function toJson(
   return form === undefined ? fields : form.toValue(fields);
 }
 
-function valueOf({ field, message, struct }: Slot, one: unknown): unknown {
+function valueOf(
+  { field, message, struct }: FieldLayout, one: unknown,
+): unknown {
   if (message !== undefined) {
     return toJson(message, struct, (one ?? {}) as Fields);
   }
@@ -59,7 +61,7 @@ export function fromJson(
 
 /** Maps over a field's single value, or over each value in its list or map. */
 function eachOf(
-  { field }: Slot,
+  { field }: FieldLayout,
   value: unknown,
   change: (one: unknown) => unknown,
 ): unknown {

@@ -8,7 +8,7 @@ export type Fields = Readonly<Record<string, unknown>>;
 
 /** Converts between a message's fields, each already in JSON form, and the
  *  single JSON value that represents the message. */
-export interface Form {
+export interface JsonForm {
   toValue(fields: Fields): unknown;
   toFields(value: unknown): Fields;
 }
@@ -17,7 +17,7 @@ const NANOS_PER_MS = 1_000_000;
 
 /** Returns the form of a timestamp with this many fractional digits. Go's zero
  *  time is an empty message, and is omitted from JSON. */
-function time(digits: 0 | 6): Form {
+function time(digits: 0 | 6): JsonForm {
   return {
     toValue({ seconds, nanos = 0 }) {
       if (seconds === undefined) return undefined;
@@ -36,7 +36,7 @@ function time(digits: 0 | 6): Form {
 }
 
 /** Returns the form of a message whose only field holds JSON text as bytes. */
-function embedded(name: string): Form {
+function embedded(name: string): JsonForm {
   return {
     toValue(fields) {
       const text = Buffer.from(String(fields[name] ?? ''), 'base64').toString();
@@ -47,14 +47,14 @@ function embedded(name: string): Form {
   };
 }
 
-const LIST: Form = {
+const LIST: JsonForm = {
   toValue: ({ items = [] }) => items,
   toFields: (items) => ({ items }),
 };
 
 /** Returns the form of a message with one schema, or a list of them in
  *  `many`. */
-function schemaOr(many: string): Form {
+function schemaOr(many: string): JsonForm {
   return {
     toValue: (fields) => fields[many] ?? fields['schema'],
     toFields: (value) => ({ [Array.isArray(value) ? many : 'schema']: value }),
@@ -62,7 +62,7 @@ function schemaOr(many: string): Form {
 }
 
 /** The special JSON forms, by message name. */
-export const FORMS: ReadonlyMap<string, Form> = new Map<string, Form>([
+export const FORMS: ReadonlyMap<string, JsonForm> = new Map<string, JsonForm>([
   ['Time', time(0)],
   ['MicroTime', time(6)],
   ['Duration', {

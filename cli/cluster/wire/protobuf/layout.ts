@@ -8,7 +8,7 @@ import type { Field, Struct, Type } from '../../../../engine/entry/wire.ts';
 import { messageAt } from './messages.ts';
 import type { Message } from './messages.ts';
 
-export interface Slot {
+export interface FieldLayout {
   readonly field: protobuf.Field;
   /** The JSON name, or undefined if the field is inlined into its parent. */
   readonly name: string | undefined;
@@ -22,13 +22,15 @@ export interface Slot {
   readonly struct: Struct | undefined;
 }
 
-const layouts = new Map<Message, Map<Struct | undefined, readonly Slot[]>>();
+const layouts =
+  new Map<Message, Map<Struct | undefined, readonly FieldLayout[]>>();
 
 export function layoutOf(
   message: Message,
   struct: Struct | undefined,
-): readonly Slot[] {
-  const known = layouts.get(message) ?? new Map<Struct | undefined, Slot[]>();
+): readonly FieldLayout[] {
+  const known = layouts.get(message)
+    ?? new Map<Struct | undefined, FieldLayout[]>();
   layouts.set(message, known);
   const layout = known.get(struct)
     ?? message.fieldsArray.map((field) => slotOf(field, struct));
@@ -44,7 +46,7 @@ function isInlined({ fieldsArray }: Message, { fields }: Struct): boolean {
   return fieldsArray.some(({ name }) => fields.has(name));
 }
 
-function slotOf(field: protobuf.Field, outer: Struct | undefined): Slot {
+function slotOf(field: protobuf.Field, outer: Struct | undefined): FieldLayout {
   const message = messageAt(field);
   const own = outer && fieldLike(outer, field.name);
   if (outer && own === undefined && message && isInlined(message, outer)) {

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { v1 } from '#cluster';
-import { LessImportant } from '../../../../cli/attach/less-important.ts';
+import { PreemptionGuard } from '../../../../cli/attach/less-important.ts';
 import { loadExercise } from '../../../../cli/course/exercises.ts';
 import {
   ChildSandboxes,
@@ -69,7 +69,7 @@ test('a Pod that no node can take gets the room of a less important one',
   });
 
 test('nobody leaves for a Pod that has no right to it', () => {
-  const net = new LessImportant(FERRY);
+  const net = new PreemptionGuard(FERRY);
   const see = (name: string, spec: Partial<v1.PodSpec>): void => net.see(
     { verb: 'list', resource: 'pods', group: '' } as ApiRequest,
     { metadata: { name, namespace: 'default', uid: name }, spec, status: {} });

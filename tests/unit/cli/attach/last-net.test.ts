@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LastNet } from '../../../../cli/attach/last-net.ts';
+import { ControllerGuard } from '../../../../cli/attach/last-net.ts';
 import type { ApiRequest }
   from '../../../../engine/machinery/contract/request.ts';
 
@@ -19,7 +19,7 @@ function ready(status: string): object {
 /** Time that a test sets, in seconds. */
 class Bench {
   now = 0;
-  readonly net = new LastNet({
+  readonly net = new ControllerGuard({
     now: () => this.now * 1_000_000, wall: () => 0, after: () => () => {},
   });
 

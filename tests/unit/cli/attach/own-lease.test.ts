@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { coordinationv1 } from '#engine';
-import { OwnLease } from '../../../../cli/attach/own-lease.ts';
+import { LeaseHolder } from '../../../../cli/attach/own-lease.ts';
 import { leaseOf } from '../../../../cli/attach/rights.ts';
 import { loadExercise } from '../../../../cli/course/exercises.ts';
 import {
@@ -75,7 +75,7 @@ test('the second one is told who is there, and follows at once', async () => {
     const told: string[] = [];
     let isHeld = false;
     const { connection, time: { clock } } = run;
-    const second = new OwnLease({
+    const second = new LeaseHolder({
       connection, clock, identity: 'b@lab', lease: leaseOf(SLOT),
       waits: ({ why }) => told.push(why), lost() {},
     });
@@ -144,7 +144,7 @@ test('who was killed is told as such, and waited for once', async () => {
     const told: unknown[] = [];
     let isHeld = false;
     const { connection, time: { clock } } = run;
-    const next = new OwnLease({
+    const next = new LeaseHolder({
       connection, clock, identity: 'b@lab', lease: leaseOf(SLOT),
       waits: (hindrance) => told.push(hindrance), lost() {},
     });

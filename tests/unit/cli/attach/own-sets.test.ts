@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { OwnSets } from '../../../../cli/attach/own-sets.ts';
+import { ReplicaSetGuard } from '../../../../cli/attach/own-sets.ts';
 import type { ApiRequest }
   from '../../../../engine/machinery/contract/request.ts';
 
@@ -18,8 +18,10 @@ function ownerOf(kind: string, uid: string): object {
 }
 
 /** Knows a set web that asks for two Pods and has those with these names. */
-function netWith(names: readonly string[], metadata: object = {}): OwnSets {
-  const net = new OwnSets();
+function netWith(
+  names: readonly string[], metadata: object = {},
+): ReplicaSetGuard {
+  const net = new ReplicaSetGuard();
   net.see(SETS, {
     metadata: { name: 'web', namespace: 'n', uid: 'web', ...metadata },
     spec: { replicas: 2 },
@@ -28,24 +30,26 @@ function netWith(names: readonly string[], metadata: object = {}): OwnSets {
   return net;
 }
 
-function seePod(net: OwnSets, name: string, ownerReferences: object[]): void {
+function seePod(
+  net: ReplicaSetGuard, name: string, ownerReferences: object[],
+): void {
   net.see({ ...PODS, verb: 'list' }, {
     metadata: { name, namespace: 'n', uid: name, ownerReferences },
     spec: {}, status: { phase: 'Running' },
   });
 }
 
-function create(net: OwnSets, uid = 'web'): string {
+function create(net: ReplicaSetGuard, uid = 'web'): string {
   const ownerReferences = [ownerOf('ReplicaSet', uid)];
   const body = { metadata: { ownerReferences } };
   return net.objection({ ...PODS, verb: 'create', body } as ApiRequest) ?? '';
 }
 
-function remove(net: OwnSets, name: string): string {
+function remove(net: ReplicaSetGuard, name: string): string {
   return net.objection({ ...PODS, verb: 'delete', name } as ApiRequest) ?? '';
 }
 
-function patch(net: OwnSets, name: string, body: object): string {
+function patch(net: ReplicaSetGuard, name: string, body: object): string {
   const request = { ...PODS, verb: 'patch', name, body };
   return net.objection(request as ApiRequest) ?? '';
 }

@@ -3,9 +3,9 @@ import { test } from 'node:test';
 import { batchArguments, isBatchFile }
   from '../../../../cli/attach/login/batch-file.ts';
 import { programAt } from '../../../../cli/attach/login/program.ts';
-import type { Machine } from '../../../../cli/attach/login/program.ts';
+import type { Platform } from '../../../../cli/attach/login/program.ts';
 
-function windows(files: string[], env: NodeJS.ProcessEnv = {}): Machine {
+function windows(files: string[], env: NodeJS.ProcessEnv = {}): Platform {
   // Names differ by more than their capital letters there.
   const there = new Set(files.map((file) => file.toLowerCase()));
   return {
@@ -14,7 +14,7 @@ function windows(files: string[], env: NodeJS.ProcessEnv = {}): Machine {
   };
 }
 
-function unix(files: string[], PATH?: string): Machine {
+function unix(files: string[], PATH?: string): Platform {
   return {
     isWindows: false, env: PATH === undefined ? {} : { PATH },
     isProgram: (path) => files.includes(path),
@@ -22,7 +22,7 @@ function unix(files: string[], PATH?: string): Machine {
 }
 
 test('Windows finds a command by what its file\'s name may end in', () => {
-  const cases: [string, Machine, string | undefined][] = [
+  const cases: [string, Platform, string | undefined][] = [
     ['login', windows(['D:\\more\\login.cmd']), 'D:\\more\\login.cmd'],
     ['login', windows(['C:\\tools\\login.bat', 'C:\\tools\\login.exe']),
       'C:\\tools\\login.exe'],
