@@ -1,6 +1,7 @@
 // Generates the files that let an editor type-check a learner's code: the
 // exercise's contract.ts, a tsconfig.json that points to the engine's types,
-// and declarations of the globals. The grader reads none of them.
+// and declarations that flag globals missing from the sandbox. The grader reads
+// none of them.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
