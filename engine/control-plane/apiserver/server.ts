@@ -15,7 +15,7 @@ import { textOf } from '../../machinery/contract/flags.ts';
 import type { ApiMessage, ApiRequest }
   from '../../machinery/contract/request.ts';
 import { cachedReads } from './verbs/admission-reads.ts';
-import { Births } from './verbs/births.ts';
+import { RandomSources } from './verbs/births.ts';
 import { Bookmarks } from './cache/bookmarks.ts';
 import { bootstrap } from './bootstrap.ts';
 import { Caches } from './cache/caches.ts';
@@ -74,7 +74,7 @@ export function apiServer(
   const registry: Registry = {
     clock,
     random,
-    births: new Births(random.fork('births')),
+    births: new RandomSources(random.fork('births')),
     store: replica?.storeFor(caches) ?? new PatientStore(storage, clock),
     kinds,
     caches,

@@ -17,18 +17,18 @@ import type { ComponentContext, PodClient }
 import type { Informer } from '../../machinery/cache/informer.ts';
 
 /** Handlers for Pod changes. Each receives the key of the Pod's owner. */
-export interface PodNews {
+export interface PodHandlers {
   added(owner: Key, pod: v1.Pod): void;
   updated(owner: Key, before: v1.Pod, pod: v1.Pod): void;
   deleted(owner: Key, pod: v1.Pod): void;
 }
 
-export class PodsOf {
+export class PodsByOwner {
   readonly #client: PodClient;
   readonly #informer: Informer<v1.Pod>;
   readonly #byOwner: Index<v1.Pod>;
 
-  constructor(ctx: ComponentContext, kind: string, news: PodNews) {
+  constructor(ctx: ComponentContext, kind: string, news: PodHandlers) {
     const ownerKeyOf = (pod: v1.Pod): Key | undefined => {
       const owner = controllerOf(pod);
       return owner?.kind === kind

@@ -12,7 +12,7 @@ interface Waiting<T> {
   outcome?: T;
 }
 
-export class Awaited<T> {
+export class WaitList<T> {
   readonly #clock: Clock;
   readonly #waiting = new Map<string, Waiting<T>>();
 

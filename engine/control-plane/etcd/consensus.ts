@@ -13,7 +13,7 @@ import type { ServerStream } from '../../machinery/contract/component.ts';
 import type {
   LeaseId, StorageAnswer, WatchRequest,
 } from '../apiserver/store/storage.ts';
-import { Awaited } from './awaited.ts';
+import { WaitList } from './awaited.ts';
 import type {
   Entry, Index, MemberId, Membership, Read, Snapshot, Status,
 } from './raft/index.ts';
@@ -62,10 +62,10 @@ export class Consensus implements Applier {
    *  a restart. */
   readonly #life: string;
   #ids = 0;
-  readonly #answers: Awaited<StorageAnswer>;
-  readonly #vouched: Awaited<Index>;
+  readonly #answers: WaitList<StorageAnswer>;
+  readonly #vouched: WaitList<Index>;
   /** Requests blocked in until(). `#conditions` holds their predicates. */
-  readonly #held: Awaited<true>;
+  readonly #held: WaitList<true>;
   readonly #conditions = new Map<string, () => boolean>();
   readonly #watches = new Set<ServerStream>();
   #applied: Index;
@@ -80,9 +80,9 @@ export class Consensus implements Applier {
     this.#ctx = ctx;
     this.#snapshotCount = snapshotCount;
     this.#life = `${ctx.name}/${ctx.random.integer(0, 0x7fffffff)}`;
-    this.#answers = new Awaited(clock);
-    this.#vouched = new Awaited(clock);
-    this.#held = new Awaited(clock);
+    this.#answers = new WaitList(clock);
+    this.#vouched = new WaitList(clock);
+    this.#held = new WaitList(clock);
     this.#leaderSeenAt = clock.now();
     const stored = recover(ctx.disk, first, ctx.log);
     this.replica = this.#replicaOf(stored.snapshot);

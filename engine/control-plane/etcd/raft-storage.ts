@@ -6,12 +6,12 @@
 import type { Call } from '../../kernel/call.ts';
 import type { Disk } from '../../machinery/contract/disk.ts';
 import type {
-  Ballot, Entry, Index, Membership, Ready, Snapshot, Stored,
+  HardState, Entry, Index, Membership, Ready, Snapshot, Stored,
 } from './raft/index.ts';
 import { readRecords, seal } from './records.ts';
 
 export type RaftRecord =
-  | { readonly snapshot: Snapshot } | { readonly ballot: Ballot }
+  | { readonly snapshot: Snapshot } | { readonly ballot: HardState }
   | { readonly entry: Entry } | { readonly commit: Index };
 
 const LOG = 'wal';
@@ -34,7 +34,7 @@ export function storedIn(
   records: readonly RaftRecord[], membership: Membership,
 ): Stored {
   let snapshot: Snapshot = { index: 0, term: 0, membership };
-  let ballot: Ballot = { term: 0 };
+  let ballot: HardState = { term: 0 };
   let commit = 0;
   const entries: Entry[] = [];
   for (const record of records) {

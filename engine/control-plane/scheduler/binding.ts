@@ -21,10 +21,10 @@ import { WaitingPod } from './waiting-pods.ts';
 
 /** Why a Pod was not bound. `refusedBy` names the rejecting plugins, and is
  *  empty after an error. */
-export interface Unbound extends Report {
+export interface BindFailure extends Report {
   readonly refusedBy: ReadonlySet<string>;
 }
-type Failed = (queued: QueuedPod, why: Unbound) => void;
+type Failed = (queued: QueuedPod, why: BindFailure) => void;
 
 interface Attempt {
   readonly queued: QueuedPod;
@@ -148,7 +148,7 @@ export class Binder {
 }
 
 /** Builds the result for an error, as opposed to a rejection by a plugin. */
-export function schedulerError(said: string): Unbound {
+export function schedulerError(said: string): BindFailure {
   return {
     reason: 'SchedulerError', nominatedNodeName: null, message: said,
     refusedBy: new Set(),

@@ -9,7 +9,7 @@ import {
   poddisruptionbudgets, WORKLOADS,
 } from '../../machinery/api/resource.ts';
 import { configuredScheduler } from './config/configured-scheduler.ts';
-import type { Surroundings } from './config/configured-scheduler.ts';
+import type { FixedOptions } from './config/configured-scheduler.ts';
 import { OWN_PLUGINS } from './config/plugins.ts';
 import { optionsOf } from './config/profiles.ts';
 import { readConfiguration } from './config/read.ts';
@@ -18,7 +18,7 @@ import type { SchedulerPlugin } from './config/user-plugin.ts';
 import type { SchedulerOptions } from './scheduler.ts';
 
 /** Kinds that it knows beside Pods and nodes. */
-const SURROUNDINGS: Surroundings = {
+const SURROUNDINGS: FixedOptions = {
   spread: WORKLOADS.filter(({ workload }) => workload.isSpread),
   budgets: poddisruptionbudgets,
 };

@@ -11,14 +11,14 @@ import type { ComponentContext } from '../../machinery/contract/component.ts';
 import type { Informer } from '../../machinery/cache/informer.ts';
 import type { Knowledge } from './profile.ts';
 
-export interface Known extends Knowledge {
+export interface ClusterListers extends Knowledge {
   /** The informers that must sync before the first Pod is scheduled. */
   readonly informers: readonly Pick<Informer<never>, 'synced'>[];
 }
 
 /** An empty implementation, for a scheduler whose plugins need no such
  *  state. */
-export const NOTHING_KNOWN: Known = {
+export const NOTHING_KNOWN: ClusterListers = {
   informers: [], namespaceLabels: () => undefined, selectorsOf: () => [],
 };
 
@@ -27,7 +27,7 @@ export const NOTHING_KNOWN: Known = {
 export function knowledgeOf(
   ctx: ComponentContext,
   spread: readonly Resource[],
-): Known {
+): ClusterListers {
   const namespaces = ctx.informer(resources.namespaces);
   const owners = new Map(spread.map((resource) =>
     [resource.kind, ctx.informer(resource)]));

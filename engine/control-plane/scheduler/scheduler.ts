@@ -15,7 +15,7 @@ import type {
 import type { Informer } from '../../machinery/cache/informer.ts';
 import type { Workqueue } from '../../machinery/workqueue/workqueue.ts';
 import { Binder, schedulerError } from './binding.ts';
-import type { Unbound } from './binding.ts';
+import type { BindFailure } from './binding.ts';
 import { Cache } from './cache.ts';
 import type { Change } from './changes.ts';
 import { SchedulingCycle } from './cycle.ts';
@@ -189,7 +189,7 @@ class Scheduler {
 
   /** Looks first whether the Pod has gone meanwhile, or got a node from
    *  somebody else. */
-  #unbound(queued: QueuedPod, why: Unbound): void {
+  #unbound(queued: QueuedPod, why: BindFailure): void {
     const pod = this.#pods.get(queued.info.key);
     // Spares a new Pod of the same name, which has attempts of its own.
     if (pod?.metadata.uid !== queued.info.uid || isAssigned(pod)) return;
@@ -198,7 +198,7 @@ class Scheduler {
 
   #refused(
     queued: QueuedPod,
-    { refusedBy, ...why }: Unbound,
+    { refusedBy, ...why }: BindFailure,
     pod: v1.Pod = queued.info.pod,
   ): void {
     const { info } = queued;

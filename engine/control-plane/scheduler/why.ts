@@ -69,7 +69,7 @@ export function explain(
 }
 
 /** Runs a profile's filters on a node. It can be called any number of times. */
-export type Ask = (node: NodeInfo) => readonly FilterVerdict[];
+export type RunFilters = (node: NodeInfo) => readonly FilterVerdict[];
 
 /** Returns a function that filters nodes for a Pod, taking nominated Pods into
  *  account. */
@@ -77,7 +77,7 @@ export function asking(
   { filters }: Profile,
   pod: PodInfo,
   snapshot: Snapshot,
-): Ask {
+): RunFilters {
   for (const plugin of filters) {
     const reason = plugin.preFilter?.(pod);
     if (reason === undefined) continue;

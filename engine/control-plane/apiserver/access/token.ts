@@ -11,7 +11,7 @@ import { namespaces, pods, secrets, serviceaccounts }
   from '../../../machinery/api/resource.ts';
 import type { Resource } from '../../../machinery/api/resource.ts';
 import type { AdmissionReads } from '../admission/index.ts';
-import type { Holder } from '../kinds/access.ts';
+import type { TokenResult } from '../kinds/access.ts';
 import type { Registry, TokenSigner } from '../verbs/registry.ts';
 import { accountUser } from './users.ts';
 
@@ -53,7 +53,7 @@ export function holderOf(
   registry: Registry,
   nowMs: number,
   token: string,
-): Holder {
+): TokenResult {
   const [head = '', body = '', signed = ''] = token.split('.');
   if (!signerOf(registry).verifies(`${head}.${body}`, signed)) {
     return 'invalid bearer token';

@@ -9,20 +9,20 @@ import type { Place } from '../validation/place.ts';
 const LEVELS = ['privileged', 'baseline', 'restricted'] as const;
 export type Level = (typeof LEVELS)[number];
 
-export interface Demand {
+export interface LevelVersion {
   readonly level: Level;
   /** The policy version, such as 'latest' or 'v1.25'. */
   readonly version: string;
 }
 export interface Policy {
-  readonly enforce: Demand;
-  readonly warn: Demand;
+  readonly enforce: LevelVersion;
+  readonly warn: LevelVersion;
 }
 type Labels = Readonly<Record<string, string>>;
 
 const PREFIX = 'pod-security.kubernetes.io/';
 const LATEST = 'latest';
-const NOTHING: Demand = { level: 'privileged', version: LATEST };
+const NOTHING: LevelVersion = { level: 'privileged', version: LATEST };
 const VERSION = /^v1\.(\d|[1-9]\d*)$/;
 const MODES = ['enforce', 'audit', 'warn'] as const;
 
@@ -51,7 +51,7 @@ function demandOf(
   labels: Labels,
   mode: string,
   otherwise: Level,
-): Demand {
+): LevelVersion {
   const level = labels[PREFIX + mode];
   const version = labels[`${PREFIX}${mode}-version`] ?? LATEST;
   return {
@@ -65,17 +65,17 @@ function isLevel(text: string | undefined): text is Level {
   return (LEVELS as readonly (string | undefined)[]).includes(text);
 }
 
-export function isStricter(a: Demand, b: Demand): boolean {
+export function isStricter(a: LevelVersion, b: LevelVersion): boolean {
   return LEVELS.indexOf(a.level) > LEVELS.indexOf(b.level);
 }
 
 /** Formats a level and version, such as 'restricted:latest'. */
-export function demandText({ level, version }: Demand): string {
+export function demandText({ level, version }: LevelVersion): string {
   return `${level}:${version}`;
 }
 
 /** Returns the minor version whose rules apply, or Infinity for 'latest'. */
-export function minorOf({ version }: Demand): number {
+export function minorOf({ version }: LevelVersion): number {
   return version === LATEST ? Infinity : Number(version.slice('v1.'.length));
 }
 

@@ -16,7 +16,7 @@ import type { Check, Finding, PodLike } from './pod-security-finding.ts';
 import {
   checkPolicy, demandText, isStricter, minorOf, policyOf,
 } from './pod-security-policy.ts';
-import type { Demand } from './pod-security-policy.ts';
+import type { LevelVersion } from './pod-security-policy.ts';
 import { RESTRICTED } from './pod-security-restricted.ts';
 import { nameOf, refuse } from './request.ts';
 import type { AdmissionReads, AdmissionRequest, Plugin } from './request.ts';
@@ -102,7 +102,7 @@ function templateOf(
 
 function tell(
   { warn }: AdmissionRequest,
-  demand: Demand,
+  demand: LevelVersion,
   pod: PodLike,
 ): void {
   if (warn === undefined) return;
@@ -113,7 +113,7 @@ function tell(
 
 /** Lists the Pod's violations of a level, in the order of the level's
  *  checks. */
-function findings(demand: Demand, pod: PodLike): readonly Finding[] {
+function findings(demand: LevelVersion, pod: PodLike): readonly Finding[] {
   if (demand.level === 'privileged') return [];
   const minor = minorOf(demand);
   const further = demand.level === 'restricted'
@@ -169,7 +169,7 @@ function checkNamespace(
 /** Warns about existing Pods that violate a new level. Pods with the same
  *  violations share one warning. */
 function warnOfPods(
-  demand: Demand,
+  demand: LevelVersion,
   all: readonly v1.Pod[],
   { namespace, warn }: {
     readonly namespace: string;

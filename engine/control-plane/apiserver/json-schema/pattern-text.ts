@@ -6,12 +6,12 @@
 import { charactersIn } from './pattern-class.ts';
 import { one, PatternError, TextReader } from './pattern-reader.ts';
 
-export type Place = 'text start' | 'text end' | 'line start' | 'line end'
+export type Anchor = 'text start' | 'text end' | 'line start' | 'line end'
   | 'border' | 'no border';
 
 export type Node =
   | { readonly kind: 'one'; readonly test: RegExp }
-  | { readonly kind: 'place'; readonly place: Place }
+  | { readonly kind: 'place'; readonly place: Anchor }
   | { readonly kind: 'row' | 'either'; readonly of: readonly Node[] }
   | Repeated;
 
@@ -27,7 +27,7 @@ export function readPattern(text: string): Node {
   return new Reader(text).read();
 }
 
-const PLACES: Readonly<Record<string, Place>> = {
+const PLACES: Readonly<Record<string, Anchor>> = {
   '\\A': 'text start', '\\z': 'text end', '\\b': 'border', '\\B': 'no border',
 };
 const REPEAT_MAX = 1000;

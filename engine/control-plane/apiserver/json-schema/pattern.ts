@@ -5,13 +5,13 @@
 // syntax. Here, strings longer than 65,536 characters never match.
 
 import { readPattern } from './pattern-text.ts';
-import type { Node, Place, Repeated } from './pattern-text.ts';
+import type { Node, Anchor, Repeated } from './pattern-text.ts';
 
 /** An instruction of a compiled pattern. `go` forks to each instruction index
  *  in `to`. */
 type Step =
   | { readonly op: 'one'; readonly test: RegExp }
-  | { readonly op: 'place'; readonly place: Place }
+  | { readonly op: 'place'; readonly place: Anchor }
   | { readonly op: 'found' }
   | { readonly op: 'go'; readonly to: number[] };
 
@@ -112,7 +112,7 @@ function isFound(steps: readonly Step[], text: string): boolean {
 /** Whether an anchor, such as ^ or \b, matches between two characters. `before`
  *  and `after` are undefined at the ends of the string. */
 function isAt(
-  place: Place,
+  place: Anchor,
   before: string | undefined,
   after: string | undefined,
 ): boolean {

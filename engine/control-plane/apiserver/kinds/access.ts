@@ -37,7 +37,7 @@ export interface Rights {
 
 /** The user that a token authenticates, or an error message if the token is
  *  invalid. */
-export type Holder =
+export type TokenResult =
   | { readonly user: UserInfo; readonly audiences: readonly string[] }
   | string;
 
@@ -48,7 +48,7 @@ export interface Access {
   readonly now: string;
   decide(user: UserInfo, action: Action): Decision;
   rightsOf(user: UserInfo, namespace: string): Rights;
-  holderOf(token: string): Holder;
+  holderOf(token: string): TokenResult;
 }
 
 /** Spread into kinds that the API server never stores, such as reviews. */

@@ -15,7 +15,7 @@ import { horizontalPodAutoscaler } from './horizontal-pod-autoscaler.ts';
 import { defineKind } from './kind.ts';
 import { keepSpec, keepStatus } from './prepare.ts';
 import { newMetric, oldMetric } from './old-metrics.ts';
-import type { Fields } from './old-metrics.ts';
+import type { RawMetric } from './old-metrics.ts';
 
 type Autoscaler = autoscalingv2.HorizontalPodAutoscaler;
 
@@ -78,7 +78,7 @@ function stored(object: OldAutoscaler): Autoscaler {
   const { metadata: { annotations = {}, ...metadata }, spec, status } = object;
   const noted = <T>(name: string): T | undefined =>
     read(annotations[PREFIX + name]) as T | undefined;
-  const others = (noted<Fields[]>('metrics') ?? []).map(newMetric);
+  const others = (noted<RawMetric[]>('metrics') ?? []).map(newMetric);
   const { targetCPUUtilizationPercentage: asked, ...rest } = spec;
   const target = asked ?? (others.length === 0 ? USUAL : undefined);
   const kept = Object.entries(annotations)
@@ -107,7 +107,7 @@ function stored(object: OldAutoscaler): Autoscaler {
       lastScaleTime: status.lastScaleTime,
       currentReplicas: status.currentReplicas || undefined,
       desiredReplicas: status.desiredReplicas,
-      currentMetrics: noted<Fields[]>('current-metrics')?.map(newMetric),
+      currentMetrics: noted<RawMetric[]>('current-metrics')?.map(newMetric),
       conditions: noted('conditions'),
     }),
   }) as unknown as Autoscaler;
@@ -154,9 +154,9 @@ function isCpuShare({ resource: own }: autoscalingv2.MetricSpec): boolean {
   return own?.name === 'cpu' && own.target.averageUtilization !== undefined;
 }
 
-function listOf(metrics: readonly object[]): readonly Fields[] | undefined {
+function listOf(metrics: readonly object[]): readonly RawMetric[] | undefined {
   return metrics.length === 0 ? undefined
-    : metrics.map((each) => oldMetric(each as Fields));
+    : metrics.map((each) => oldMetric(each as RawMetric));
 }
 
 /** Parses a JSON annotation. As upstream, invalid JSON is ignored. */

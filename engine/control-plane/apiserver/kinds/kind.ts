@@ -34,7 +34,7 @@ export interface Scaling {
 }
 
 /** Extra properties of a kind that a CustomResourceDefinition defines. */
-export interface Custom {
+export interface CustomKindInfo {
   readonly listKind: string;
   /** When the CRD became Established and the kind was first served. */
   readonly establishedAt?: Time | undefined;
@@ -72,7 +72,7 @@ export interface Kind<T extends ApiObject = ApiObject> {
    *  Pod template warnings. `old` is set on updates. */
   warningsOf?(object: T, old?: T): readonly string[];
 
-  readonly custom?: Custom;
+  readonly custom?: CustomKindInfo;
 
   /** Computes the response to a create request. Only review kinds, which are
    *  never stored, define this. */

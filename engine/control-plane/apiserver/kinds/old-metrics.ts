@@ -1,7 +1,7 @@
 // Converts HPA metrics between autoscaling/v1 and autoscaling/v2.
 // Upstream: pkg/apis/autoscaling/v1/conversion.go. Same fields.
 
-export type Fields = Readonly<Record<string, unknown>>;
+export type RawMetric = Readonly<Record<string, unknown>>;
 
 /** For each metric source, maps v1 field names to v2 paths. A capitalized name
  *  takes the prefix `target` in a spec and `current` in a status. */
@@ -28,7 +28,7 @@ const TYPES = {
   Object: 'object', External: 'external',
 } as const;
 
-function sourceOf({ type }: Fields): string | undefined {
+function sourceOf({ type }: RawMetric): string | undefined {
   return (TYPES as Readonly<Record<string, string>>)[type as string];
 }
 
@@ -45,24 +45,24 @@ function pairs(source: string, amounts: 'current' | 'target') {
   });
 }
 
-export function oldMetric(metric: Fields): Fields {
+export function oldMetric(metric: RawMetric): RawMetric {
   const source = sourceOf(metric);
   if (source === undefined) return metric;
-  const own = metric[source] as Fields;
+  const own = metric[source] as RawMetric;
   const amounts = own['current'] === undefined ? 'target' : 'current';
   const found: Record<string, unknown> = {};
   for (const [old, path] of pairs(source, amounts)) {
     const value = path.reduce<unknown>((at, step) =>
-      (at as Fields | undefined)?.[step], own);
+      (at as RawMetric | undefined)?.[step], own);
     if (value !== undefined) found[old] = value;
   }
   return { type: metric['type'], [source]: found };
 }
 
-export function newMetric(metric: Fields): never {
+export function newMetric(metric: RawMetric): never {
   const source = sourceOf(metric);
   if (source === undefined) return metric as never;
-  const own = metric[source] as Fields;
+  const own = metric[source] as RawMetric;
   const isMeasured = Object.keys(own).some((name) => name.startsWith('curr'));
   const amounts = isMeasured ? 'current' : 'target';
   const found: Record<string, Record<string, unknown> | unknown> = {};
@@ -72,7 +72,7 @@ export function newMetric(metric: Fields): never {
       : { ...found[first] as object, [second]: own[old] };
   }
   if (!isMeasured) {
-    const target = found['target'] as Fields | undefined;
+    const target = found['target'] as RawMetric | undefined;
     const type = target?.['averageUtilization'] !== undefined ? 'Utilization'
       : target?.['averageValue'] === undefined ? 'Value' : 'AverageValue';
     found['target'] = { type, ...target };

@@ -12,19 +12,19 @@ import type { FieldSet, Step } from './field-set.ts';
 import { shapeAt, shapeOfItems, stepTo } from './shape.ts';
 import type { Shape } from './shape.ts';
 
-export interface Fields {
+export interface ParsedFields {
   readonly set: FieldSet;
   /** One error message per invalid field, including its path. */
   readonly complaints: readonly string[];
 }
 
-export function fieldsOf(value: unknown, shape: Shape): Fields {
+export function fieldsOf(value: unknown, shape: Shape): ParsedFields {
   const reader = new Reader();
   reader.read(value, shape, [], reader.set);
   return reader;
 }
 
-class Reader implements Fields {
+class Reader implements ParsedFields {
   readonly set: FieldSet = {};
   readonly complaints: string[] = [];
 

@@ -11,7 +11,7 @@ import type { Resource } from '../../../machinery/api/resource.ts';
  *  long-running cluster would otherwise accumulate them without bound. */
 const SOURCES_MAX = 20_000;
 
-export class Births {
+export class RandomSources {
   #random: Random;
   /** Generators keyed by resource and, for generated names, by namespace and
    *  generateName. */

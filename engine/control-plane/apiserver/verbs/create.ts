@@ -16,7 +16,7 @@ import { admit, mutate } from '../admission/index.ts';
 import type { AdmissionRequest } from '../admission/index.ts';
 import { applyDefaults } from '../defaulting/index.ts';
 import { readsFor } from './admission-reads.ts';
-import type { Custom, Kind } from '../kinds/kind.ts';
+import type { CustomKindInfo, Kind } from '../kinds/kind.ts';
 import {
   decodeOptions, isDryRun, outcome, put, readLatest,
 } from './registry.ts';
@@ -85,7 +85,7 @@ const SETTLE_MS = 2_000;
 function* mayBegin(
   { clock }: Registry,
   { kind: { resource } }: Target,
-  { establishedAt, isTerminating: isOver }: Custom,
+  { establishedAt, isTerminating: isOver }: CustomKindInfo,
 ): Process {
   const since = establishedAt === undefined
     ? 0 : parseTime(clock.date()) - parseTime(establishedAt);

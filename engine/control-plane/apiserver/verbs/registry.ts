@@ -16,7 +16,7 @@ import type { ApiMessage, ApiRequest, RequestOptions }
   from '../../../machinery/contract/request.ts';
 import type { AdmissionReads, AdmissionRequest, Plugin }
   from '../admission/index.ts';
-import type { Births } from './births.ts';
+import type { RandomSources } from './births.ts';
 import type { Followed, Follower } from './guards.ts';
 import type { Bookmarks } from '../cache/bookmarks.ts';
 import type { Caches } from '../cache/caches.ts';
@@ -126,7 +126,7 @@ export interface Replica {
 export interface Registry {
   readonly clock: Clock;
   readonly random: Random;
-  readonly births: Births;
+  readonly births: RandomSources;
   readonly store: PatientStore;
   /** What is served now: another one when a definition has changed. */
   kinds: Kinds;

@@ -22,7 +22,7 @@ export interface Timetable {
   readonly zone: TimeZone;
 }
 
-export interface Missed {
+export interface MissedTimes {
   /** The most recent scheduled time that has passed without a Job. */
   readonly latest: Millis | undefined;
   readonly isMany: boolean;
@@ -35,7 +35,7 @@ export function missedTimes(
   { schedule, zone }: Timetable,
   now: Millis,
   earliest = -Infinity,
-): Missed {
+): MissedTimes {
   const since = Math.max(earliest,
     parseTime(status.lastScheduleTime ?? metadata.creationTimestamp));
   const after = (time: Millis): Millis =>

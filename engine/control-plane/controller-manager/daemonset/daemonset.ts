@@ -18,7 +18,7 @@ import type { Component, ComponentContext, ReconcileResult }
 import type { Informer } from '../../../machinery/cache/informer.ts';
 import { Expectations } from '../expectations.ts';
 import { PodControl, podFrom } from '../pod-control.ts';
-import { PodsOf } from '../pods-of.ts';
+import { PodsByOwner } from '../pods-of.ts';
 import { isAvailable, untilAvailable } from '../replicaset/status.ts';
 import { POD_HASH, Revisions } from '../revisions.ts';
 import { forNode, nodeNameOf, placeOn } from './placement.ts';
@@ -58,7 +58,7 @@ class DaemonSetController {
   /** The latest failure, by DaemonSet key and then by node name. */
   readonly #failures = new Map<Key, Map<string, Failure>>();
   /** Set when the first DaemonSet appears. */
-  #pods: PodsOf | undefined;
+  #pods: PodsByOwner | undefined;
   #revisions: Revisions | undefined;
 
   constructor(ctx: ComponentContext) {
@@ -93,9 +93,9 @@ class DaemonSetController {
     this.#ctx.reconcile(this.#queue, WORKERS, (key) => this.#reconcile(key));
   }
 
-  #watchPods(): PodsOf {
+  #watchPods(): PodsByOwner {
     const wake = (set: Key): void => this.#queue.add(set);
-    return new PodsOf(this.#ctx, 'DaemonSet', {
+    return new PodsByOwner(this.#ctx, 'DaemonSet', {
       added: (set) => {
         this.#expectations.creationObserved(set);
         wake(set);

@@ -24,7 +24,7 @@ function toleration(name: string, effect: v1.TaintEffect): v1.Toleration {
   return { key: `node.kubernetes.io/${name}`, operator: 'Exists', effect };
 }
 
-export interface Place {
+export interface NodeEligibility {
   /** Whether a new Pod should be created on the node. */
   readonly mayCome: boolean;
   /** Whether a Pod that is already on the node may keep running. */
@@ -34,7 +34,7 @@ export interface Place {
 export function placeOn(
   { spec: { template } }: appsv1.DaemonSet,
   node: v1.Node,
-): Place {
+): NodeEligibility {
   const { spec } = template;
   const isElsewhere = spec.nodeName !== undefined
     && spec.nodeName !== node.metadata.name;

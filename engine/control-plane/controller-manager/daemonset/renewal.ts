@@ -36,7 +36,7 @@ export function allowsSurge(set: appsv1.DaemonSet): boolean {
 }
 
 /** A node and the DaemonSet's Pods on it. */
-export interface Place {
+export interface NodePods {
   readonly node: string;
   /** True if the DaemonSet wants a Pod on the node. */
   readonly isWanted: boolean;
@@ -64,7 +64,7 @@ function freshBy(hash: string): Test {
   return ({ metadata: { labels } }) => labels?.[POD_HASH] === hash;
 }
 
-function pairOf({ pods }: Place, hash: string): Pair | undefined {
+function pairOf({ pods }: NodePods, hash: string): Pair | undefined {
   const present = pods.filter((pod) => !isTerminating(pod));
   const isFresh = freshBy(hash);
   const [fresh, ...more] = present.filter(isFresh);
@@ -74,7 +74,7 @@ function pairOf({ pods }: Place, hash: string): Pair | undefined {
 
 export function renewalPlan(
   bounds: Bounds,
-  places: readonly Place[],
+  places: readonly NodePods[],
   hash: string,
   isAvailable: Test,
 ): Plan {
@@ -88,7 +88,7 @@ export function renewalPlan(
  *  Unavailable old Pods are deleted first. */
 function insteadOfOld(
   most: number,
-  places: readonly Place[],
+  places: readonly NodePods[],
   hash: string,
   isAvailable: Test,
 ): Plan {
@@ -114,7 +114,7 @@ function insteadOfOld(
  *  maxSurge. */
 function besideOld(
   most: number,
-  places: readonly Place[],
+  places: readonly NodePods[],
   hash: string,
   isAvailable: Test,
 ): Plan {

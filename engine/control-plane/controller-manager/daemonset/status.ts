@@ -7,7 +7,7 @@ import { defined } from '../../../machinery/api/defined.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 
 /** The state of a DaemonSet on one node. */
-export interface Seen {
+export interface NodePodState {
   readonly isWanted: boolean;
   /** The DaemonSet's oldest Pod on the node, if any. */
   readonly pod: v1.Pod | undefined;
@@ -18,10 +18,13 @@ export interface Seen {
 
 export function statusOf(
   { metadata, status }: appsv1.DaemonSet,
-  nodes: readonly Seen[],
+  nodes: readonly NodePodState[],
 ): appsv1.DaemonSetStatus {
   const wanted = nodes.filter(({ isWanted }) => isWanted);
-  const count = (list: readonly Seen[], test: (each: Seen) => boolean) =>
+  const count = (
+    list: readonly NodePodState[],
+    test: (each: NodePodState) => boolean,
+  ) =>
     list.filter((each) => each.pod !== undefined && test(each)).length;
   const available = count(wanted, ({ isAvailable }) => isAvailable);
   const updated = count(wanted, ({ isFresh }) => isFresh);

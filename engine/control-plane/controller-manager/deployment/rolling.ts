@@ -16,7 +16,7 @@ export interface SetNow {
 /** The replica counts of the old ReplicaSets, oldest first. */
 type Sizes = readonly number[];
 
-export interface Sized {
+export interface StepSizes {
   readonly newSet: number;
   /** Successive replica counts for the old ReplicaSets, written one after the
    *  other. */
@@ -29,7 +29,7 @@ export type RollingStep = (
   deployment: appsv1.Deployment,
   newSet: SetNow | undefined,
   oldSets: readonly SetNow[],
-) => Sized;
+) => StepSizes;
 
 const NONE: SetNow = { replicas: 0, available: 0 };
 

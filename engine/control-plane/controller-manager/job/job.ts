@@ -25,7 +25,7 @@ import type { Informer } from '../../../machinery/cache/informer.ts';
 import { Expectations } from '../expectations.ts';
 import { OwnWrites } from '../own-writes.ts';
 import { PodControl } from '../pod-control.ts';
-import { PodsOf } from '../pods-of.ts';
+import { PodsByOwner } from '../pods-of.ts';
 import { backoffAfter, waitAfter } from './backoff.ts';
 import type { Backoff } from './backoff.ts';
 import { indexesText } from './indexes.ts';
@@ -36,7 +36,7 @@ import { counts, hasFailed, isIndexed, isTracked, tallyOf, TRACKING }
   from './tally.ts';
 import type { Tally } from './tally.ts';
 import { INTERIM, outcomeOf, verdictOn } from './verdict.ts';
-import type { Verdict } from './verdict.ts';
+import type { JobOutcome } from './verdict.ts';
 
 const WORKERS = 5;
 const BURST = 500;
@@ -65,7 +65,7 @@ class JobController {
   readonly #writes = new OwnWrites();
   readonly #backoffs = new Map<Key, Backoff>();
   /** Set when the first Job appears. */
-  #pods: PodsOf | undefined;
+  #pods: PodsByOwner | undefined;
 
   constructor(ctx: ComponentContext) {
     this.#ctx = ctx;
@@ -88,9 +88,9 @@ class JobController {
     this.#ctx.reconcile(this.#queue, WORKERS, (key) => this.#reconcile(key));
   }
 
-  #watchPods(): PodsOf {
+  #watchPods(): PodsByOwner {
     const soon = (job: Key): void => this.#queue.addAfter(job, BATCH_MS);
-    return new PodsOf(this.#ctx, 'Job', {
+    return new PodsByOwner(this.#ctx, 'Job', {
       added: (job) => {
         this.#expectations.creationObserved(job);
         soon(job);
@@ -146,7 +146,7 @@ class JobController {
   #next(
     job: batchv1.Job,
     tally: Tally,
-    verdict: Verdict | undefined,
+    verdict: JobOutcome | undefined,
   ): ReconcileResult | undefined {
     const { spec, status } = job;
     if (verdict !== undefined || spec.suspend) return undefined;
@@ -176,7 +176,7 @@ class JobController {
   *#scale(
     job: batchv1.Job,
     tally: Tally,
-    verdict: Verdict | undefined,
+    verdict: JobOutcome | undefined,
   ): Process<Change> {
     if (verdict !== undefined) {
       yield* this.#control.delete(job, tally.active);
@@ -234,7 +234,7 @@ class JobController {
     job: batchv1.Job,
     tally: Tally,
     change: Change,
-    verdict: Verdict | undefined,
+    verdict: JobOutcome | undefined,
     isScaled: boolean,
   ): Process {
     const ended = endedIn(job, tally, verdict);
@@ -300,7 +300,7 @@ class JobController {
   #withCondition(
     { status }: batchv1.Job,
     type: string,
-    { reason, message }: Pick<Verdict, 'reason' | 'message'>,
+    { reason, message }: Pick<JobOutcome, 'reason' | 'message'>,
     isTrue = true,
   ): readonly batchv1.JobCondition[] {
     const now = this.#ctx.clock.date();
@@ -328,7 +328,7 @@ class JobController {
 function endedIn(
   job: batchv1.Job,
   { tracked, retried }: Tally,
-  verdict: Verdict | undefined,
+  verdict: JobOutcome | undefined,
 ): readonly v1.Pod[] {
   if (verdict !== undefined || isTerminating(job)) return tracked;
   const kept = new Set(retried.values());
@@ -341,7 +341,7 @@ function endedIn(
 function failedAmong(
   job: batchv1.Job,
   ended: readonly v1.Pod[],
-  verdict: Verdict | undefined,
+  verdict: JobOutcome | undefined,
 ): readonly v1.Pod[] {
   return ended.filter((pod) => pod.status.phase !== 'Succeeded'
     && (verdict?.type === 'Failed' || hasFailed(job, pod))

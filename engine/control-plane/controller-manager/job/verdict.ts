@@ -12,14 +12,14 @@ import { indexesIn } from './indexes.ts';
 import { counts, hasFailed, isIndexed } from './tally.ts';
 import type { Tally } from './tally.ts';
 
-export interface Verdict {
+export interface JobOutcome {
   readonly type: 'Complete' | 'Failed';
   readonly reason: string;
   readonly message: string;
 }
 
 /** Returns 'Complete' or 'Failed', or undefined if the Job has not finished. */
-export function outcomeOf(job: batchv1.Job): Verdict['type'] | undefined {
+export function outcomeOf(job: batchv1.Job): JobOutcome['type'] | undefined {
   return (['Complete', 'Failed'] as const).find((type) =>
     conditionOf(job, type)?.status === 'True');
 }
@@ -28,7 +28,7 @@ export function outcomeOf(job: batchv1.Job): Verdict['type'] | undefined {
  *  running. */
 export const INTERIM = {
   Complete: 'SuccessCriteriaMet', Failed: 'FailureTarget',
-} as const satisfies Record<Verdict['type'], string>;
+} as const satisfies Record<JobOutcome['type'], string>;
 
 /** Returns the Job's outcome and its reason, or undefined if it should keep
  *  running. `now` is wall-clock time. */
@@ -37,7 +37,7 @@ export function verdictOn(
   pods: readonly v1.Pod[],
   tally: Tally,
   now: Millis,
-): Verdict | undefined {
+): JobOutcome | undefined {
   for (const type of ['Complete', 'Failed'] as const) {
     const { status, reason = '', message = '' }
       = conditionOf(job, INTERIM[type]) ?? {};
@@ -47,7 +47,7 @@ export function verdictOn(
     ?? byIndexes(job, tally) ?? bySuccess(job, tally);
 }
 
-function failed(reason: string, message: string): Verdict {
+function failed(reason: string, message: string): JobOutcome {
   return { type: 'Failed', reason, message };
 }
 
@@ -55,7 +55,7 @@ function byFailure(
   job: batchv1.Job,
   pods: readonly v1.Pod[],
   { failedBefore, newlyFailed, active }: Tally,
-): Verdict | undefined {
+): JobOutcome | undefined {
   for (const pod of job.spec.podFailurePolicy === undefined ? [] : pods) {
     const match = hasFailed(job, pod) ? failureMatch(job, pod) : undefined;
     if (match?.action === 'FailJob') {
@@ -86,7 +86,7 @@ function hasRestartedTooOften(
 function byDeadline(
   { spec: { activeDeadlineSeconds, suspend }, status }: batchv1.Job,
   now: Millis,
-): Verdict | undefined {
+): JobOutcome | undefined {
   const { startTime } = status;
   if (activeDeadlineSeconds === undefined || startTime === undefined
     || suspend === true) return undefined;
@@ -98,7 +98,7 @@ function byDeadline(
 function byIndexes(
   { spec: { maxFailedIndexes = Infinity, completions = 0 } }: batchv1.Job,
   { indexes, failedIndexes }: Tally,
-): Verdict | undefined {
+): JobOutcome | undefined {
   const count = failedIndexes?.size ?? 0;
   if (count > maxFailedIndexes) {
     return failed('MaxFailedIndexesExceeded',
@@ -108,7 +108,7 @@ function byIndexes(
     ? failed('FailedIndexes', 'Job has failed indexes') : undefined;
 }
 
-function bySuccess(job: batchv1.Job, tally: Tally): Verdict | undefined {
+function bySuccess(job: batchv1.Job, tally: Tally): JobOutcome | undefined {
   const { completions, successPolicy: { rules = [] } = {} } = job.spec;
   const rule = isIndexed(job) ? rules.findIndex((each) =>
     isMet(each, tally.indexes, completions)) : -1;

@@ -20,7 +20,7 @@ import type { Component, ComponentContext }
 import { durationOf, numberOf } from '../../../machinery/contract/flags.ts';
 import { proposalsOf } from './metric-proposals.ts';
 import { readScale, writeScale } from './scale-client.ts';
-import type { Found } from './scale-client.ts';
+import type { ScaleTarget } from './scale-client.ts';
 import { ScaleHistory } from './scale-history.ts';
 import { StatusDraft } from './status-draft.ts';
 
@@ -46,7 +46,7 @@ interface Decision {
 interface Sync {
   readonly autoscaler: HorizontalPodAutoscaler;
   readonly draft: StatusDraft;
-  readonly found: Found;
+  readonly found: ScaleTarget;
   readonly current: number;
   readonly history: ScaleHistory;
 }

@@ -2,6 +2,6 @@
 
 export { horizontalPodAutoscalerController } from './horizontal.ts';
 export { replicasFor } from './replica-calculator.ts';
-export type { PodMetric, Question } from './replica-calculator.ts';
+export type { PodMetric, ReplicaQuery } from './replica-calculator.ts';
 export { ScaleHistory } from './scale-history.ts';
-export type { Wish } from './scale-history.ts';
+export type { ScaleRequest } from './scale-history.ts';

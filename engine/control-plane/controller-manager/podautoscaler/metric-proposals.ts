@@ -20,7 +20,7 @@ type MetricSpec = autoscalingv2.MetricSpec;
 type MetricStatus = autoscalingv2.MetricStatus;
 
 /** The inputs shared by all metrics of one HPA sync. */
-export interface Surroundings {
+export interface MetricContext {
   readonly client: Client;
   readonly autoscaler: Autoscaler;
   /** The target's current spec.replicas. */
@@ -64,7 +64,7 @@ const UNKNOWN: MetricStatus = { type: '' };
 
 /** Evaluates all metrics. If some fail, the others may scale up but not
  *  down. */
-export function* proposalsOf(around: Surroundings): Process<Proposals> {
+export function* proposalsOf(around: MetricContext): Process<Proposals> {
   const statuses: MetricStatus[] = [];
   const failures: Failure[] = [];
   let best: Success | undefined;
@@ -86,7 +86,7 @@ export function* proposalsOf(around: Surroundings): Process<Proposals> {
 }
 
 function* proposalOf(
-  around: Surroundings,
+  around: MetricContext,
   spec: MetricSpec,
 ): Process<Success | Failure> {
   const { resource, containerResource: one } = spec;
@@ -106,7 +106,7 @@ function* proposalOf(
 
 /** Evaluates a resource metric. Returns an error message if that fails. */
 function* measured(
-  around: Surroundings,
+  around: MetricContext,
   { name: resource, target }: autoscalingv2.ResourceMetricSource,
   container: string | undefined,
 ): Process<Success | string> {

@@ -21,7 +21,7 @@ interface Item {
 }
 
 /** A query for the metrics of a set of Pods. */
-export interface Wanted {
+export interface MetricsQuery {
   readonly namespace: string;
   /** A label selector string, such as 'app=web'. */
   readonly selector: string;
@@ -33,7 +33,7 @@ export interface Wanted {
 /** Fetches Pod metrics. Returns an error message if there are none. */
 export function* readMetrics(
   client: Client,
-  wanted: Wanted,
+  wanted: MetricsQuery,
 ): Process<PodMetrics | string> {
   const { namespace, selector } = wanted;
   const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${namespace}/pods`
@@ -56,7 +56,7 @@ export function* readMetrics(
  *  resource. */
 function valueOf(
   { timestamp, window, containers }: Item,
-  { resource, container }: Wanted,
+  { resource, container }: MetricsQuery,
 ): PodMetric | undefined {
   const amounts = containers
     .filter(({ name }) => container === undefined || name === container)

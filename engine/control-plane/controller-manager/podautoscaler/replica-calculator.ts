@@ -30,7 +30,7 @@ export interface Tolerances {
   readonly scaleUp: number;
 }
 
-export interface Question {
+export interface ReplicaQuery {
   /** The Pods that match the target's selector. */
   readonly pods: readonly v1.Pod[];
   readonly metrics: PodMetrics;
@@ -72,7 +72,7 @@ interface Usage extends Omit<Proposal, 'replicas'> {
 }
 
 /** Computes the desired replica count, or returns an error message. */
-export function replicasFor(question: Question): Proposal | string {
+export function replicasFor(question: ReplicaQuery): Proposal | string {
   const { pods, metrics, replicas, tolerances, target } = question;
   if (pods.length === 0) {
     return 'no pods returned by selector while calculating replica count';
@@ -122,7 +122,7 @@ function isWithin(
 
 /** Returns the conservative usage to assume for a Pod without metrics when
  *  scaling down. */
-function fullUse(request: number, target: Question['target']): number {
+function fullUse(request: number, target: ReplicaQuery['target']): number {
   return 'value' in target ? target.value
     : Math.trunc(request * Math.max(100, target.utilization) / 100);
 }
@@ -130,7 +130,7 @@ function fullUse(request: number, target: Question['target']): number {
 function usageOf(
   amounts: Amounts,
   requests: Amounts,
-  target: Question['target'],
+  target: ReplicaQuery['target'],
 ): Usage | string {
   if ('value' in target) {
     const value = Math.trunc(sum([...amounts.values()]) / amounts.size);
@@ -162,7 +162,7 @@ interface Groups {
   readonly ignored: readonly string[];
 }
 
-function groupsOf(question: Question): Groups {
+function groupsOf(question: ReplicaQuery): Groups {
   const groups = {
     ready: 0, unready: [] as string[], missing: [] as string[],
     ignored: [] as string[],
@@ -184,7 +184,7 @@ function groupsOf(question: Question): Groups {
 function isStarting(
   pod: v1.Pod,
   metric: PodMetric,
-  { now, initializationMs, readinessDelayMs }: Question,
+  { now, initializationMs, readinessDelayMs }: ReplicaQuery,
 ): boolean {
   const ready = conditionOf(pod, 'Ready');
   const { startTime } = pod.status;
@@ -200,7 +200,7 @@ function isStarting(
 /** Returns each Pod's request in milli-units, or an error message if a Pod
  *  lacks one. */
 function requestsOf(
-  { pods, resource, container }: Question,
+  { pods, resource, container }: ReplicaQuery,
 ): Amounts | string {
   const requests: Amounts = new Map();
   for (const pod of pods) {

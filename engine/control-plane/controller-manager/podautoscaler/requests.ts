@@ -8,14 +8,17 @@ import { isApiError } from '../../../machinery/api/errors.ts';
 import type { Client, HttpRequest }
   from '../../../machinery/contract/component.ts';
 
-export interface Answer {
+export interface RestResult {
   readonly code: number;
   readonly body: unknown;
   /** The error message, if the request failed. */
   readonly problem?: string;
 }
 
-export function* send(client: Client, request: HttpRequest): Process<Answer> {
+export function* send(
+  client: Client,
+  request: HttpRequest,
+): Process<RestResult> {
   try {
     const { code, body } = yield* client.request(request);
     if (code < 400) return { code, body };

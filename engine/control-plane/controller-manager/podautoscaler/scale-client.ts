@@ -15,7 +15,7 @@ export interface Scale {
 }
 
 /** An object's Scale, and the URL path that it was read from. */
-export interface Found {
+export interface ScaleTarget {
   readonly path: string;
   readonly scale: Scale;
 }
@@ -30,7 +30,7 @@ export function* readScale(
   client: Client,
   namespace: string,
   { apiVersion = '', kind, name }: autoscalingv2.CrossVersionObjectReference,
-): Process<Found | string> {
+): Process<ScaleTarget | string> {
   const parts = apiVersion.split('/');
   if (parts.length > 2) {
     return `unexpected GroupVersion string: ${apiVersion}`;
@@ -51,7 +51,7 @@ export function* readScale(
 export function* writeScale(
   client: Client,
   wait: () => Process,
-  { path, scale }: Found,
+  { path, scale }: ScaleTarget,
   replicas: number,
 ): Process<string | undefined> {
   let latest = scale;

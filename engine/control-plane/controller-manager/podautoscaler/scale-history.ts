@@ -26,7 +26,7 @@ interface ScaleEvent {
   readonly change: number;
 }
 
-export interface Wish {
+export interface ScaleRequest {
   readonly now: Millis;
   readonly current: number;
   readonly desired: number;
@@ -42,7 +42,7 @@ export interface Reason {
   readonly message: string;
 }
 
-export interface Verdict {
+export interface ScaleDecision {
   readonly replicas: number;
   /** Reason for the condition AbleToScale. */
   readonly able: Reason;
@@ -106,7 +106,7 @@ export class ScaleHistory {
 
   /** Records a recommendation and returns the replica count after stabilization
    *  and limits. */
-  judge(wish: Wish): Verdict {
+  judge(wish: ScaleRequest): ScaleDecision {
     const steady = wish.behavior === undefined
       ? this.#steadied(wish, 0, wish.downWindowMs)
       : this.#steadied(wish, windowOf(wish.behavior.scaleUp) ?? 0,
@@ -134,7 +134,7 @@ export class ScaleHistory {
   }
 
   #steadied(
-    { now, current, desired, behavior }: Wish,
+    { now, current, desired, behavior }: ScaleRequest,
     upMs: Millis,
     downMs: Millis,
   ): number {
@@ -152,7 +152,10 @@ export class ScaleHistory {
       : Math.min(Math.max(current, least), most);
   }
 
-  #range({ now, current, min, max, behavior }: Wish, steady: number): Range {
+  #range(
+    { now, current, min, max, behavior }: ScaleRequest,
+    steady: number,
+  ): Range {
     const range = { from: min, to: max, tooFew: TOO_FEW, tooMany: TOO_MANY };
     if (behavior === undefined) {
       const limit = Math.max(2 * current, SCALE_UP_MIN);

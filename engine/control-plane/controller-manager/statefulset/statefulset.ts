@@ -21,7 +21,7 @@ import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext, ReconcileResult }
   from '../../../machinery/contract/component.ts';
 import type { Informer } from '../../../machinery/cache/informer.ts';
-import { PodsOf } from '../pods-of.ts';
+import { PodsByOwner } from '../pods-of.ts';
 import { isAvailable, untilAvailable } from '../replicaset/status.ts';
 import { POD_HASH, Revisions } from '../revisions.ts';
 import { Claims } from './claims.ts';
@@ -54,7 +54,7 @@ class StatefulSetController {
   readonly #sets: Informer<appsv1.StatefulSet>;
   readonly #claims: Claims;
   /** Set when the first StatefulSet appears. */
-  #pods: PodsOf | undefined;
+  #pods: PodsByOwner | undefined;
   #revisions: Revisions | undefined;
 
   constructor(ctx: ComponentContext) {
@@ -67,7 +67,7 @@ class StatefulSetController {
   start(): void {
     const wake = (set: Key): void => this.#queue.add(set);
     this.#sets.onAdd((set) => {
-      this.#pods ??= new PodsOf(this.#ctx, 'StatefulSet', {
+      this.#pods ??= new PodsByOwner(this.#ctx, 'StatefulSet', {
         added: wake, updated: wake, deleted: wake,
       });
       this.#revisions ??= new Revisions(this.#ctx,

@@ -3,7 +3,7 @@
 // Upstream: none; this file only re-exports.
 
 export type {
-  Ballot, Entry, Index, MemberId, Membership, Message, Read, Snapshot, Term,
+  HardState, Entry, Index, MemberId, Membership, Message, Read, Snapshot, Term,
 } from './messages.ts';
 export { Raft } from './raft.ts';
 export type { Ready, Status } from './raft.ts';

@@ -37,7 +37,7 @@ export interface Snapshot extends Position {
 }
 
 /** A member's current term and vote, which must survive a restart. */
-export interface Ballot {
+export interface HardState {
   readonly term: Term;
   /** The candidate that this member voted for in this term, if any. */
   readonly vote?: MemberId;

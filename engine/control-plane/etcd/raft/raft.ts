@@ -9,7 +9,7 @@ import {
 } from './election.ts';
 import { takeAppend, takeHeartbeat, takeSnapshot } from './follower.ts';
 import type {
-  Ballot, Entry, Index, MemberId, Membership, Message, Read, Snapshot, Term,
+  HardState, Entry, Index, MemberId, Membership, Message, Read, Snapshot, Term,
 } from './messages.ts';
 import { State } from './state.ts';
 import type { Config, Role, Stored } from './state.ts';
@@ -22,7 +22,7 @@ export interface Ready {
   /** A snapshot that replaces everything on disk. If it is set, the next three
    *  fields hold the full state instead of changes. */
   readonly snapshot: Snapshot | undefined;
-  readonly ballot: Ballot | undefined;
+  readonly ballot: HardState | undefined;
   /** Entries to persist. They replace any stored entries from their first index
    *  on. */
   readonly entries: readonly Entry[];
@@ -54,7 +54,7 @@ const OF_LEADER: readonly Message['type'][] = [
 export class Raft {
   readonly #state: State;
   /** The state as of the last Ready that was handed out. */
-  #ballot: Ballot;
+  #ballot: HardState;
   #snapshot: Snapshot;
   #commit: Index;
   #applied: Index;

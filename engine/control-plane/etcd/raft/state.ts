@@ -7,7 +7,7 @@ import { assert } from '../../../kernel/assert.ts';
 import type { Leader } from './leader.ts';
 import { Log } from './log.ts';
 import type {
-  Ballot, Body, Entry, Index, MemberId, Message, Read, Snapshot, Term,
+  HardState, Body, Entry, Index, MemberId, Message, Read, Snapshot, Term,
 } from './messages.ts';
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
@@ -27,7 +27,7 @@ export interface Config {
  *  snapshot at index 0 that lists them all. A member that joins later starts
  *  with an empty membership. */
 export interface Stored {
-  readonly ballot: Ballot;
+  readonly ballot: HardState;
   readonly snapshot: Snapshot;
   readonly entries: readonly Entry[];
   readonly commit: Index;

@@ -4,13 +4,13 @@
 
 import { qualifiedName } from '../../../machinery/api/names.ts';
 import { requirementOf } from '../../../machinery/api/selectors.ts';
-import type { Complaints } from './complaints.ts';
+import type { ErrorList } from './complaints.ts';
 import type {
   Args, BalancedArgs, FitArgs, NodeAffinityArgs, PodAffinityArgs,
   PreemptionArgs, ResourceSpec, ShapePoint, SpreadArgs,
 } from './configuration.ts';
 
-type Check = (args: Args, path: string, complaints: Complaints) => void;
+type Check = (args: Args, path: string, complaints: ErrorList) => void;
 
 /** Validates a built-in plugin's arguments. Custom plugins validate their
  *  own. */
@@ -69,7 +69,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
 function checkLabelName(
   value: string,
   path: string,
-  complaints: Complaints,
+  complaints: ErrorList,
 ): void {
   for (const text of qualifiedName(value)) {
     complaints.invalid(path, value, text);
@@ -79,7 +79,7 @@ function checkLabelName(
 function checkAddedAffinity(
   args: Args,
   path: string,
-  complaints: Complaints,
+  complaints: ErrorList,
 ): void {
   const {
     requiredDuringSchedulingIgnoredDuringExecution: required,
@@ -101,7 +101,7 @@ function checkAddedAffinity(
 const STRATEGIES =
   ['LeastAllocated', 'MostAllocated', 'RequestedToCapacityRatio'];
 
-function checkFit(args: Args, path: string, complaints: Complaints): void {
+function checkFit(args: Args, path: string, complaints: ErrorList): void {
   const {
     ignoredResources = [], ignoredResourceGroups = [], scoringStrategy,
   } = args as FitArgs;
@@ -138,7 +138,7 @@ function checkFit(args: Args, path: string, complaints: Complaints): void {
 function checkWeights(
   resources: readonly ResourceSpec[],
   path: string,
-  complaints: Complaints,
+  complaints: ErrorList,
 ): void {
   for (const [i, { name, weight = 1 }] of resources.entries()) {
     if (weight >= 0 && weight <= 100) continue;
@@ -150,7 +150,7 @@ function checkWeights(
 function checkShape(
   shape: readonly ShapePoint[],
   path: string,
-  complaints: Complaints,
+  complaints: ErrorList,
 ): void {
   if (shape.length === 0) {
     complaints.required(path, 'at least one point must be specified');
@@ -168,7 +168,7 @@ function checkShape(
   }
 }
 
-function checkSpread(args: Args, path: string, complaints: Complaints): void {
+function checkSpread(args: Args, path: string, complaints: ErrorList): void {
   const { defaultConstraints = [], defaultingType = 'System' }
     = args as SpreadArgs;
   const typePath = `${path}.defaultingType`;

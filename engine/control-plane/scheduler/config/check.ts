@@ -3,7 +3,7 @@
 // Upstream: pkg/scheduler/apis/config/validation/validation.go. Same messages.
 
 import { checkArgs } from './check-args.ts';
-import { Complaints } from './complaints.ts';
+import { ErrorList } from './complaints.ts';
 import type {
   PluginSet, ProfileConfiguration, SchedulerConfiguration,
 } from './configuration.ts';
@@ -12,7 +12,7 @@ import type {
 export function checkConfiguration(
   configuration: SchedulerConfiguration,
 ): void {
-  const complaints = new Complaints();
+  const complaints = new ErrorList();
   const {
     extenders = [], parallelism = 1, percentageOfNodesToScore: percent,
     podInitialBackoffSeconds: first = 1, podMaxBackoffSeconds: most = 10,
@@ -40,7 +40,7 @@ export function checkConfiguration(
 
 function checkProfiles(
   profiles: readonly ProfileConfiguration[],
-  complaints: Complaints,
+  complaints: ErrorList,
 ): void {
   const names = new Set<string>();
   for (const [i, profile] of profiles.entries()) {
@@ -63,7 +63,7 @@ function checkProfiles(
 function checkPercent(
   path: string,
   percent: number | undefined,
-  complaints: Complaints,
+  complaints: ErrorList,
 ): void {
   if (percent === undefined || (percent >= 0 && percent <= 100)) return;
   complaints.invalid(path, percent, 'not in valid range [0-100]');
@@ -72,7 +72,7 @@ function checkPercent(
 function checkPluginConfig(
   { pluginConfig = [] }: ProfileConfiguration,
   path: string,
-  complaints: Complaints,
+  complaints: ErrorList,
 ): void {
   const names = new Set<string>();
   for (const [i, { name, args = {} }] of pluginConfig.entries()) {
@@ -86,7 +86,7 @@ function checkPluginConfig(
 /** All profiles share one queue, so they must use the same QueueSort plugin. */
 function checkQueueSort(
   profiles: readonly ProfileConfiguration[],
-  complaints: Complaints,
+  complaints: ErrorList,
 ): void {
   const [first, ...others] = profiles.map(({ plugins }) => plugins?.queueSort);
   const count = first?.enabled?.length ?? 0;

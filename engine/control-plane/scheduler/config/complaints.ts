@@ -2,7 +2,7 @@
 // be reported together.
 // Upstream: apimachinery/pkg/util/validation/field/errors.go. Same messages.
 
-export class Complaints {
+export class ErrorList {
   readonly #found: string[] = [];
 
   invalid(path: string, value: unknown, detail: string): void {

@@ -33,12 +33,12 @@ export const POINTS = [
   'preFilter', 'filter', 'postFilter', 'reserve', 'preScore', 'score',
   'preBind', 'bind', 'postBind', 'permit', 'preEnqueue', 'queueSort',
 ] as const;
-export type Point = typeof POINTS[number];
+export type ExtensionPoint = typeof POINTS[number];
 
 /** Plugins by extension point. A plugin under 'multiPoint' applies to every
  *  point that it implements. */
 export type PluginSets = Partial<Readonly<
-  Record<Point | 'multiPoint', PluginSet>>>;
+  Record<ExtensionPoint | 'multiPoint', PluginSet>>>;
 export interface PluginSet {
   readonly enabled?: readonly Plugin[];
   readonly disabled?: readonly Plugin[];

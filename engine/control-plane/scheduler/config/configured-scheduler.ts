@@ -14,11 +14,11 @@ import type { SchedulerPlugin } from './user-plugin.ts';
 import { registered } from './user-plugins.ts';
 
 /** The scheduler options that the configuration file does not control. */
-export type Surroundings = Pick<SchedulerOptions, 'spread' | 'budgets'>;
+export type FixedOptions = Pick<SchedulerOptions, 'spread' | 'budgets'>;
 
 export function configuredScheduler(
   documentsIn: ReadDocuments,
-  surroundings: Surroundings,
+  surroundings: FixedOptions,
   plugins: readonly SchedulerPlugin[],
 ): CheckedComponent {
   const registry = new Map(Object.entries(OWN_PLUGINS));

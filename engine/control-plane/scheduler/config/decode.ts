@@ -4,11 +4,11 @@
 // fields, and our own for other errors. A wrongly capitalized field also gets a
 // hint.
 
-import type { Fields, Form } from './fields.ts';
+import type { FieldSchema, FieldType } from './fields.ts';
 
 /** Returns the value without its null fields, which count as absent. Throws a
  *  readable Error if it is invalid. */
-export function decoded(value: unknown, fields: Fields): unknown {
+export function decoded(value: unknown, fields: FieldSchema): unknown {
   const unknown: string[] = [];
   const result = read(value, fields, '', unknown);
   if (unknown.length === 0) return result;
@@ -17,7 +17,7 @@ export function decoded(value: unknown, fields: Fields): unknown {
 
 function read(
   value: unknown,
-  form: Form,
+  form: FieldType,
   path: string,
   unknown: string[],
 ): unknown {
@@ -47,11 +47,11 @@ function read(
   return found;
 }
 
-function isListForm(form: Form): form is readonly [Form] {
+function isListForm(form: FieldType): form is readonly [FieldType] {
   return Array.isArray(form);
 }
 
-const WORDS: Readonly<Record<Form & string, string>> = {
+const WORDS: Readonly<Record<FieldType & string, string>> = {
   text: 'text', whole: 'a whole number of 32 bits', number: 'a number',
   flag: 'true or false', anything: 'anything',
 };
@@ -59,7 +59,9 @@ const WORDS: Readonly<Record<Form & string, string>> = {
 /** The largest int32. */
 const WHOLE_MAX = 2 ** 31 - 1;
 
-const FITS: Readonly<Record<Form & string, (value: unknown) => boolean>> = {
+const FITS: Readonly<
+  Record<FieldType & string, (value: unknown) => boolean>
+> = {
   text: (value) => typeof value === 'string',
   whole: (value) => Number.isInteger(value)
     && Math.abs(value as number) <= WHOLE_MAX,
@@ -68,7 +70,7 @@ const FITS: Readonly<Record<Form & string, (value: unknown) => boolean>> = {
   anything: () => true,
 };
 
-function unknownField(at: string, name: string, fields: Fields): string {
+function unknownField(at: string, name: string, fields: FieldSchema): string {
   const meant = sameLetters(name, Object.keys(fields));
   return `unknown field "${at}"${
     meant === undefined ? '' : ` (it is written ${meant})`}`;

@@ -6,17 +6,17 @@
 import { POINTS } from './configuration.ts';
 
 /** The type of a field. A one-element array means a list of that type. */
-export type Form = 'text' | 'whole' | 'number' | 'flag' | 'anything'
-  | readonly [Form] | Fields;
-export interface Fields {
-  readonly [name: string]: Form;
+export type FieldType = 'text' | 'whole' | 'number' | 'flag' | 'anything'
+  | readonly [FieldType] | FieldSchema;
+export interface FieldSchema {
+  readonly [name: string]: FieldType;
 }
 
-const TYPE: Fields = { apiVersion: 'text', kind: 'text' };
-const PLUGINS: Form = [{ name: 'text', weight: 'whole' }];
-const PLUGIN_SET: Form = { enabled: PLUGINS, disabled: PLUGINS };
+const TYPE: FieldSchema = { apiVersion: 'text', kind: 'text' };
+const PLUGINS: FieldType = [{ name: 'text', weight: 'whole' }];
+const PLUGIN_SET: FieldType = { enabled: PLUGINS, disabled: PLUGINS };
 
-export const CONFIGURATION: Fields = {
+export const CONFIGURATION: FieldSchema = {
   ...TYPE,
   parallelism: 'whole',
   leaderElection: {
@@ -45,17 +45,17 @@ export const CONFIGURATION: Fields = {
   extenders: ['anything'],
 };
 
-const RESOURCES: Form = [{ name: 'text', weight: 'whole' }];
-const SHAPE: Form = [{ utilization: 'whole', score: 'whole' }];
-const REQUIREMENTS: Form = [{
+const RESOURCES: FieldType = [{ name: 'text', weight: 'whole' }];
+const SHAPE: FieldType = [{ utilization: 'whole', score: 'whole' }];
+const REQUIREMENTS: FieldType = [{
   key: 'text', operator: 'text', values: ['text'],
 }];
-const NODE_TERM: Form = {
+const NODE_TERM: FieldType = {
   matchExpressions: REQUIREMENTS, matchFields: REQUIREMENTS,
 };
 
 /** The argument schema of each plugin that takes arguments, by plugin name. */
-export const ARGS: Readonly<Record<string, Fields>> = {
+export const ARGS: Readonly<Record<string, FieldSchema>> = {
   DefaultPreemption: {
     ...TYPE, minCandidateNodesPercentage: 'whole',
     minCandidateNodesAbsolute: 'whole',

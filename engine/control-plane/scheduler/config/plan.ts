@@ -7,12 +7,12 @@
 import { sameLetters } from './decode.ts';
 import { POINTS } from './configuration.ts';
 import type {
-  Args, Plugin, PluginSet, PluginSets, Point, ProfileConfiguration,
+  Args, Plugin, PluginSet, PluginSets, ExtensionPoint, ProfileConfiguration,
 } from './configuration.ts';
 
 export interface Plan {
   readonly schedulerName: string;
-  readonly at: Readonly<Record<Point, readonly string[]>>;
+  readonly at: Readonly<Record<ExtensionPoint, readonly string[]>>;
   readonly weights: ReadonlyMap<string, number>;
   readonly args: ReadonlyMap<string, Args>;
   readonly percentageOfNodesToScore?: number;
@@ -20,7 +20,7 @@ export interface Plan {
 
 /** The extension points that each registered plugin implements, by plugin
  *  name. */
-export type Known = ReadonlyMap<string, readonly Point[]>;
+export type PointsByPlugin = ReadonlyMap<string, readonly ExtensionPoint[]>;
 
 /** The default plugins of a profile, with their score weights. */
 export const DEFAULT_PLUGINS: readonly Plugin[] = [
@@ -48,7 +48,10 @@ const ALL = '*';
 
 /** Resolves a profile's plugins. Throws a readable Error if the combination is
  *  invalid. */
-export function planOf(profile: ProfileConfiguration, known: Known): Plan {
+export function planOf(
+  profile: ProfileConfiguration,
+  known: PointsByPlugin,
+): Plan {
   const {
     schedulerName = 'default-scheduler', plugins = {}, pluginConfig = [],
     percentageOfNodesToScore,
@@ -60,7 +63,7 @@ export function planOf(profile: ProfileConfiguration, known: Known): Plan {
   };
   const at = Object.fromEntries(POINTS.map((point) =>
     [point, pluginsAt(point, plugins, multiPoint, known, fail)],
-  )) as Record<Point, readonly string[]>;
+  )) as Record<ExtensionPoint, readonly string[]>;
   if (at.queueSort.length !== 1) {
     fail('only one queue sort plugin required for profile with scheduler name '
       + `"${schedulerName}", but got ${at.queueSort.length}`);
@@ -100,15 +103,15 @@ function merged(
  *  and under `multiPoint`, in the point's order, then the other `multiPoint`
  *  plugins, then the rest. */
 function pluginsAt(
-  point: Point,
+  point: ExtensionPoint,
   plugins: PluginSets,
   multiPoint: readonly Plugin[],
-  known: Known,
+  known: PointsByPlugin,
   fail: (text: string) => never,
 ): readonly string[] {
   const type = `${point.charAt(0).toUpperCase()}${point.slice(1)}Plugin`;
   const { enabled = [], disabled = [] } = plugins[point] ?? {};
-  const pointsOf = (name: string): readonly Point[] => known.get(name)
+  const pointsOf = (name: string): readonly ExtensionPoint[] => known.get(name)
     ?? fail(`${type} "${name}" does not exist${meant(name, known)}`);
   const own = new Set<string>();
   const add = (names: Set<string>, name: string): void => {
@@ -137,7 +140,7 @@ function pluginsAt(
   ];
 }
 
-function meant(name: string, known: Known): string {
+function meant(name: string, known: PointsByPlugin): string {
   const found = sameLetters(name, known.keys());
   return found === undefined ? '' : ` (it is written ${found})`;
 }

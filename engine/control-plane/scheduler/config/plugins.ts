@@ -32,12 +32,12 @@ import type { Resources } from '../resources.ts';
 import { withAddedAffinity } from './added-affinity.ts';
 import { balancedScoreBy, fitScoreBy } from './scoring.ts';
 import type {
-  Args, BalancedArgs, FitArgs, NodeAffinityArgs, PodAffinityArgs, Point,
-  PreemptionArgs, SpreadArgs,
+  Args, BalancedArgs, FitArgs, NodeAffinityArgs, PodAffinityArgs,
+  ExtensionPoint, PreemptionArgs, SpreadArgs,
 } from './configuration.ts';
 
 /** A plugin's implementation of each extension point. */
-export interface Parts {
+export interface PluginHooks {
   readonly preEnqueue?: PreEnqueuePlugin;
   readonly queueSort?: QueueSortPlugin;
   /** Rejects a Pod before any node is examined. Absent if `filter` covers
@@ -54,32 +54,35 @@ export interface Parts {
   readonly postBind?: PostBindPlugin;
 }
 
-export interface Registered {
-  readonly points: readonly Point[];
-  readonly make: (given: Given) => Parts;
+export interface PluginEntry {
+  readonly points: readonly ExtensionPoint[];
+  readonly make: (given: PluginInputs) => PluginHooks;
 }
 /** The inputs to a plugin's factory. */
-export interface Given {
+export interface PluginInputs {
   /** The plugin's arguments, or undefined if none are configured. */
   readonly args: Args | undefined;
   readonly knowledge: Knowledge;
   readonly host: PluginHost;
   /** Whether the plugin is enabled at an extension point. */
-  readonly isOn: (point: Point) => boolean;
+  readonly isOn: (point: ExtensionPoint) => boolean;
 }
 
-const FILTERS: readonly Point[] = ['preFilter', 'filter'];
-const SCORES: readonly Point[] = ['preScore', 'score'];
+const FILTERS: readonly ExtensionPoint[] = ['preFilter', 'filter'];
+const SCORES: readonly ExtensionPoint[] = ['preScore', 'score'];
 
-function noEffect(...points: readonly Point[]): Registered {
+function noEffect(...points: readonly ExtensionPoint[]): PluginEntry {
   return { points, make: () => ({}) };
 }
 
-function filterAlone(filter: FilterPlugin, ...points: Point[]): Registered {
+function filterAlone(
+  filter: FilterPlugin,
+  ...points: ExtensionPoint[]
+): PluginEntry {
   return { points: [...points, 'filter'], make: () => ({ filter }) };
 }
 
-export const OWN_PLUGINS: Readonly<Record<string, Registered>> = {
+export const OWN_PLUGINS: Readonly<Record<string, PluginEntry>> = {
   SchedulingGates: {
     points: ['preEnqueue'], make: () => ({ preEnqueue: schedulingGates }),
   },

@@ -5,11 +5,13 @@
 import type { Profile } from '../framework.ts';
 import type { ProfilesOf, SchedulerOptions } from '../scheduler.ts';
 import { planOf } from './plan.ts';
-import type { Known, Plan } from './plan.ts';
-import type { Given, Parts, Registered } from './plugins.ts';
-import type { Point, SchedulerConfiguration } from './configuration.ts';
+import type { PointsByPlugin, Plan } from './plan.ts';
+import type { PluginInputs, PluginHooks, PluginEntry } from './plugins.ts';
+import type {
+  ExtensionPoint, SchedulerConfiguration,
+} from './configuration.ts';
 
-export type Registry = ReadonlyMap<string, Registered>;
+export type Registry = ReadonlyMap<string, PluginEntry>;
 
 /** Converts a configuration to scheduler options. Throws a readable Error if
  *  its plugins are incompatible. */
@@ -20,8 +22,8 @@ export function optionsOf(
   }: SchedulerConfiguration,
   registry: Registry,
 ): Pick<SchedulerOptions, 'profiles' | 'backoff'> {
-  const known: Known = new Map([...registry].map(([name, { points }]) =>
-    [name, points]));
+  const known: PointsByPlugin = new Map([...registry]
+    .map(([name, { points }]) => [name, points]));
   const plans = (profiles.length === 0 ? [{}] : profiles)
     .map((profile) => planOf(
       { percentageOfNodesToScore: percentageOfNodesToScore ?? 0, ...profile },
@@ -57,10 +59,10 @@ function profilesBy(
 function profileOf(
   { schedulerName, at, weights, args, percentageOfNodesToScore = 0 }: Plan,
   registry: Registry,
-  given: Pick<Given, 'knowledge' | 'host'>,
+  given: Pick<PluginInputs, 'knowledge' | 'host'>,
 ): Profile {
-  const made = new Map<string, Parts>();
-  const partsOf = (name: string): Parts => {
+  const made = new Map<string, PluginHooks>();
+  const partsOf = (name: string): PluginHooks => {
     let parts = made.get(name);
     if (parts === undefined) {
       parts = registry.get(name)!.make({
@@ -71,10 +73,10 @@ function profileOf(
     }
     return parts;
   };
-  const all = <K extends Point & keyof Parts>(
+  const all = <K extends ExtensionPoint & keyof PluginHooks>(
     point: K,
     names = at[point],
-  ): readonly NonNullable<Parts[K]>[] => names.flatMap((name) => {
+  ): readonly NonNullable<PluginHooks[K]>[] => names.flatMap((name) => {
     const part = partsOf(name)[point];
     return part === undefined ? [] : [part];
   });

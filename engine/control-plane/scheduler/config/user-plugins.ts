@@ -10,18 +10,19 @@ import type { NodeInfo } from '../node-info.ts';
 import { orFailure, PluginFailure } from '../plugin-failure.ts';
 import type { PodInfo } from '../pod-info.ts';
 import { POINTS } from './configuration.ts';
-import type { Args, Point } from './configuration.ts';
-import type { Given, Parts, Registered } from './plugins.ts';
+import type { Args, ExtensionPoint } from './configuration.ts';
+import type { PluginInputs, PluginHooks, PluginEntry } from './plugins.ts';
 import type {
   PluginHandle, PluginNode, QueuedPod, SchedulerPlugin,
 } from './user-plugin.ts';
 
 /** Creates the registry entry for a custom plugin. Throws a readable Error if
  *  it implements no extension point. */
-export function registered(plugin: SchedulerPlugin): Registered {
-  const methods: Partial<Readonly<Record<Point | 'unreserve', unknown>>> =
-    plugin;
-  const has = (method: Point | 'unreserve'): boolean =>
+export function registered(plugin: SchedulerPlugin): PluginEntry {
+  const methods: Partial<
+    Readonly<Record<ExtensionPoint | 'unreserve', unknown>>
+  > = plugin;
+  const has = (method: ExtensionPoint | 'unreserve'): boolean =>
     typeof methods[method] === 'function';
   const points = POINTS.filter((point) =>
     has(point) || (point === 'reserve' && has('unreserve')));
@@ -32,7 +33,7 @@ export function registered(plugin: SchedulerPlugin): Registered {
   return { points, make: (given) => partsOf(plugin, given) };
 }
 
-function partsOf(plugin: SchedulerPlugin, given: Given): Parts {
+function partsOf(plugin: SchedulerPlugin, given: PluginInputs): PluginHooks {
   const { name } = plugin;
   const handle = handleFor(name, given.host, given.args ?? {});
   return {
@@ -122,7 +123,7 @@ function nodeOf({ node, pods }: NodeInfo): PluginNode {
 function filtersOf(
   plugin: SchedulerPlugin,
   handle: PluginHandle,
-): Pick<Parts, 'preFilter' | 'filter' | 'postFilter'> {
+): Pick<PluginHooks, 'preFilter' | 'filter' | 'postFilter'> {
   const { name } = plugin;
   const general = { name, isHelpedBy: () => true };
   return {
@@ -194,7 +195,7 @@ function scorerOf(
 function reserveOf(
   plugin: SchedulerPlugin,
   handle: PluginHandle,
-  isOn: Given['isOn'],
+  isOn: PluginInputs['isOn'],
 ): PreBindPlugin {
   const { name } = plugin;
   return {

@@ -164,7 +164,7 @@ export class AffinitySums {
 }
 
 /** An LRU cache of the sums for recently scheduled Pod shapes. */
-export class KeptSums {
+export class SumsCache {
   readonly #terms: TermsOf;
   readonly #wantedWeight: number;
   #kept: readonly AffinitySums[] = [];

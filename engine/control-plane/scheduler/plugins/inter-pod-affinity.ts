@@ -9,7 +9,7 @@ import type {
 } from '../framework.ts';
 import { MAX_NODE_SCORE } from '../framework.ts';
 import type { NodeInfo } from '../node-info.ts';
-import { KeptSums } from './affinity-sums.ts';
+import { SumsCache } from './affinity-sums.ts';
 import type { DomainSums } from './affinity-sums.ts';
 import { TermsOf } from './affinity-terms.ts';
 import type { NamespaceLabels, Term } from './affinity-terms.ts';
@@ -39,7 +39,7 @@ export function interPodAffinity(
   }: OthersSay = {},
 ): FilterPlugin & ScorePlugin {
   const terms = new TermsOf(labelsOf);
-  const kept = new KeptSums(terms, hardPodAffinityWeight);
+  const kept = new SumsCache(terms, hardPodAffinityWeight);
   return {
     name: NAME,
     scope: 'cluster',
@@ -61,7 +61,7 @@ function affinityFilter(
   pod: v1.Pod,
   snapshot: Snapshot,
   terms: TermsOf,
-  kept: KeptSums,
+  kept: SumsCache,
 ): NodeFilter | undefined {
   const sums = kept.of(pod, snapshot);
   if (sums === undefined) return undefined;

@@ -22,12 +22,12 @@ import type { Candidate } from './victims.ts';
 const NAME = 'DefaultPreemption';
 
 /** How many candidate nodes to find before choosing one. */
-export interface Enough {
+export interface CandidateLimits {
   readonly least: number;
   /** A percentage of the nodes, used if that is more than `least`. */
   readonly percent: number;
 }
-const ENOUGH: Enough = { least: 100, percent: 10 };
+const ENOUGH: CandidateLimits = { least: 100, percent: 10 };
 
 const NOT_HELPFUL: Rejection = {
   plugin: NAME,
@@ -120,7 +120,7 @@ function isLeavingForAnother({ pod }: PodInfo): boolean {
 /** Tries nodes from a random offset, and stops once it has enough
  *  candidates. */
 export const findCandidate = (
-  { least, percent }: Enough = ENOUGH,
+  { least, percent }: CandidateLimits = ENOUGH,
 ): FindCandidate => (pod, rejections, cycle, host) => {
   const potential = [...rejections]
     .filter(([, { isResolvable }]) => isResolvable).map(([node]) => node);

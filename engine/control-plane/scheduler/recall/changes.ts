@@ -12,7 +12,7 @@ import { missingLabels, hardTaints, taintText } from './node-words.ts';
 import { lessAsked } from './less-asked.ts';
 import { fewerPods } from './fewer-pods.ts';
 import { withNodeObject, withOther } from './world.ts';
-import type { World } from './world.ts';
+import type { WhatIf } from './world.ts';
 
 export type ChangeKind =
   | 'request' | 'pods-gone' | 'toleration' | 'uncordon' | 'ready' | 'label'
@@ -24,20 +24,20 @@ export interface Change {
   readonly text: string;
   /** Ranks changes of the same kind. Smaller is better. */
   readonly size: number;
-  readonly world: World;
+  readonly world: WhatIf;
 }
 
 /** Matches the taints that Kubernetes adds and removes automatically. */
 const OWN_TAINT = /^node\.kubernetes\.io\//;
 
-export function changesTo(world: World): readonly Change[] {
+export function changesTo(world: WhatIf): readonly Change[] {
   return [
     ...lessAsked(world), ...fewerPods(world), ...tolerated(world),
     ...opened(world), ...labelled(world), ...joined(world),
   ];
 }
 
-function tolerated(world: World): readonly Change[] {
+function tolerated(world: WhatIf): readonly Change[] {
   const { pod: { pod }, node: { node } } = world;
   const taints = hardTaints(pod, node);
   const own = taints.filter(({ key }) => OWN_TAINT.test(key));
@@ -65,7 +65,7 @@ function tolerated(world: World): readonly Change[] {
   }];
 }
 
-function opened(world: World): readonly Change[] {
+function opened(world: WhatIf): readonly Change[] {
   const { node } = world.node;
   if (!node.spec?.unschedulable) return [];
   return [{
@@ -79,7 +79,7 @@ function opened(world: World): readonly Change[] {
   }];
 }
 
-function labelled(world: World): readonly Change[] {
+function labelled(world: WhatIf): readonly Change[] {
   const { pod: { pod }, node: { node } } = world;
   const wanted = missingLabels(pod, node);
   const terms = pod.spec.affinity?.nodeAffinity
@@ -124,7 +124,7 @@ function labelFor(
 
 /** Proposes adding a Pod to the node that satisfies this Pod's required
  *  affinity. */
-function joined(world: World): readonly Change[] {
+function joined(world: WhatIf): readonly Change[] {
   const { pod } = world.pod;
   const terms = pod.spec.affinity?.podAffinity
     ?.requiredDuringSchedulingIgnoredDuringExecution ?? [];

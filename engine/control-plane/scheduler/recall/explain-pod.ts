@@ -14,9 +14,9 @@ import { SCHEDULER } from './attempts.ts';
 import { withOneScheduler } from './one-scheduler.ts';
 import type { Attempt } from './attempts.ts';
 import { situationsIn } from './explanations.ts';
-import type { Situation } from './explanations.ts';
+import type { AttemptState } from './explanations.ts';
 import { roomOf, whyNot } from './node-words.ts';
-import { Recollection } from './recollection.ts';
+import { SchedulerReplay } from './recollection.ts';
 import { sentencesOf } from './sentences.ts';
 import { whyUntried } from './untried.ts';
 import { waysFor } from './ways.ts';
@@ -91,7 +91,7 @@ export function explainPod(
       : { ...explanation, why: [...explanation.why, end] };
   }
   if (last !== undefined) return last;
-  const { schedulerNames } = new Recollection(scheduler);
+  const { schedulerNames } = new SchedulerReplay(scheduler);
   const known = journal.filter((entry) => isBefore(entry, attempt));
   return {
     pod: key, attempts: 0, attempt: 0, nodes: [], message: '', victims: [],
@@ -192,7 +192,7 @@ function isBefore(
 /** Adds the plain-language explanation and, for an unschedulable Pod, the
  *  suggested fixes. */
 export function explained(
-  { explanation, profile, pod, recollection: { cache } }: Situation,
+  { explanation, profile, pod, recollection: { cache } }: AttemptState,
 ): PodExplanation {
   const infos = new Map(cache.nodes.map((node) => [node.name, node]));
   const nodes = explanation.nodes.map((verdict): ExplainedNode => {

@@ -16,8 +16,8 @@ import { explain } from '../why.ts';
 import type { NodeVerdict } from '../why.ts';
 import type { Attempt } from './attempts.ts';
 import { momentsIn } from './moments.ts';
-import type { Moment } from './moments.ts';
-import { Recollection } from './recollection.ts';
+import type { HistoryEvent } from './moments.ts';
+import { SchedulerReplay } from './recollection.ts';
 
 /** The details of one scheduling attempt for one Pod. */
 export interface Explanation {
@@ -50,11 +50,11 @@ export interface Explanation {
 
 /** An explanation together with the scheduler's state at that attempt, for
  *  further analysis. */
-export interface Situation {
+export interface AttemptState {
   readonly explanation: Explanation;
   readonly profile: Profile;
   readonly pod: PodInfo;
-  readonly recollection: Recollection;
+  readonly recollection: SchedulerReplay;
 }
 
 export interface RecallOptions {
@@ -70,7 +70,7 @@ export interface RecallOptions {
 export function* situationsIn(
   entries: Iterable<JournalEntry>,
   { scheduler, wanted = (all) => all }: RecallOptions,
-): Generator<Situation> {
+): Generator<AttemptState> {
   const journal = [...entries];
   const moments = momentsIn(journal);
   const all = moments.flatMap((moment) =>
@@ -78,10 +78,10 @@ export function* situationsIn(
   const left = new Set(wanted(all));
   const lives = new Lives(journal);
   const evictions = journal.filter(isEviction);
-  let recollection = new Recollection(scheduler);
+  let recollection = new SchedulerReplay(scheduler);
   for (const moment of moments) {
     if (left.size === 0) return;
-    if (moment.kind === 'ended') recollection = new Recollection(scheduler);
+    if (moment.kind === 'ended') recollection = new SchedulerReplay(scheduler);
     if (moment.kind === 'tried' && left.delete(moment.attempt)) {
       const { attempt } = moment;
       const pod = recollection.pod(attempt.pod);
@@ -109,7 +109,7 @@ export function* situationsIn(
  *  attempt in between. */
 function failureOf(
   { pod, at }: Attempt,
-  moments: readonly Moment[],
+  moments: readonly HistoryEvent[],
 ): Pick<Explanation, 'failure'> {
   const next = moments.find((moment) => moment.at > at
     && (moment.kind === 'tried' ? moment.attempt.pod === pod
@@ -120,7 +120,7 @@ function failureOf(
 
 function explanationOf(
   attempt: Attempt,
-  { profile, pod, recollection }: Omit<Situation, 'explanation'>,
+  { profile, pod, recollection }: Omit<AttemptState, 'explanation'>,
   evictions: readonly EntryOf<'stored'>[],
 ): Omit<Explanation, 'attempt' | 'attempts'> {
   const { at, index, nodeName, message = '', nominatedNodeName } = attempt;

@@ -7,14 +7,14 @@ import type { NodeInfo } from '../node-info.ts';
 import type { PodInfo } from '../pod-info.ts';
 import type { Change } from './changes.ts';
 import { distance, withOther } from './world.ts';
-import type { World } from './world.ts';
+import type { WhatIf } from './world.ts';
 
 /** The maximum number of Pods on other nodes to try removing. */
 const ELSEWHERE_MAX = 200;
 
-export function fewerPods(world: World): readonly Change[] {
+export function fewerPods(world: WhatIf): readonly Change[] {
   const before = distance(world);
-  const without = (node: NodeInfo, pods: readonly PodInfo[]): World =>
+  const without = (node: NodeInfo, pods: readonly PodInfo[]): WhatIf =>
     withOther(world, (other) => {
       for (const { uid } of pods) other.remove(uid);
     }, node);

@@ -7,7 +7,7 @@ import type { Resources } from '../resources.ts';
 import type { Change } from './changes.ts';
 import { cpuText, memoryText } from './node-words.ts';
 import { distance } from './world.ts';
-import type { World } from './world.ts';
+import type { WhatIf } from './world.ts';
 
 interface Amount {
   readonly of: (requests: Resources) => number;
@@ -34,7 +34,7 @@ const STORAGE: Amount = {
   text: (bytes) => `${memoryText(bytes)} of its disk`, step: MEBI,
 };
 
-export function lessAsked(world: World): readonly Change[] {
+export function lessAsked(world: WhatIf): readonly Change[] {
   const { requests } = world.pod.shape;
   const others = [...requests.others.keys()].map((name): Amount => ({
     of: (all) => all.others.get(name) ?? 0,
@@ -57,7 +57,7 @@ export function lessAsked(world: World): readonly Change[] {
 
 /** Returns the largest request that gets the Pod further through the filters,
  *  or 0 if no positive amount does. */
-function mostOf(world: World, amount: Amount, asked: number): number {
+function mostOf(world: WhatIf, amount: Amount, asked: number): number {
   const before = distance(world);
   const helps = (steps: number): boolean => distance({
     ...world, pod: asking(world.pod, amount, steps * amount.step),

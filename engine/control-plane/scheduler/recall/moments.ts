@@ -15,7 +15,7 @@ import type { ApiRequest } from '../../../machinery/contract/request.ts';
 import { Attempts, SCHEDULER } from './attempts.ts';
 import type { Attempt } from './attempts.ts';
 
-export type Moment = { readonly at: Micros } & (
+export type HistoryEvent = { readonly at: Micros } & (
   | { readonly kind: 'ended' }
   | {
     readonly kind: 'listed';
@@ -35,8 +35,10 @@ export type Moment = { readonly at: Micros } & (
 const ENDS: ReadonlySet<string> = new Set([...CRASHES, 'stop', 'replace']);
 
 /** Returns the scheduler's history, sorted by time. */
-export function momentsIn(entries: Iterable<JournalEntry>): readonly Moment[] {
-  const moments: Moment[] = [];
+export function momentsIn(
+  entries: Iterable<JournalEntry>,
+): readonly HistoryEvent[] {
+  const moments: HistoryEvent[] = [];
   const attempts = new Attempts();
   const lists = new Lists();
   for (const entry of entries) {
@@ -67,7 +69,7 @@ export function momentsIn(entries: Iterable<JournalEntry>): readonly Moment[] {
     }
   }
   // At equal times, observations sort before the attempts that depend on them.
-  const rank = ({ kind }: Moment): number => (kind === 'tried' ? 1 : 0);
+  const rank = ({ kind }: HistoryEvent): number => (kind === 'tried' ? 1 : 0);
   return moments.sort((a, b) => a.at - b.at || rank(a) - rank(b));
 }
 
@@ -90,7 +92,7 @@ class Lists {
 
   /** Returns the listed objects once the following watch reveals their
    *  resourceVersion. */
-  answered({ request, code, sentAt }: Asked): Moment | undefined {
+  answered({ request, code, sentAt }: Asked): HistoryEvent | undefined {
     const resource = resourceOf(request);
     if (request.verb === 'list' && code === 200) {
       this.#answered.add(resource);

@@ -27,11 +27,11 @@ import { WaitingPods } from '../waiting-pods.ts';
 import { isAssigned, watchNodes, watchPods } from '../watches.ts';
 import { SCHEDULER } from './attempts.ts';
 import type { Attempt } from './attempts.ts';
-import type { Moment } from './moments.ts';
+import type { HistoryEvent } from './moments.ts';
 
 const NOTHING = (): void => {};
 
-export class Recollection {
+export class SchedulerReplay {
   readonly cache = new Cache();
   readonly #realm = new Realm(NOTHING, apiErrors);
   readonly #informers = new Map<string, SharedInformer<ApiObject>>();
@@ -77,7 +77,7 @@ export class Recollection {
   }
 
   /** Applies the next step of the scheduler's history. */
-  live(moment: Moment): void {
+  live(moment: HistoryEvent): void {
     switch (moment.kind) {
       case 'ended': return;
       case 'listed':

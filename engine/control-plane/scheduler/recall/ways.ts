@@ -9,7 +9,7 @@ import type { PodInfo } from '../pod-info.ts';
 import { changesTo } from './changes.ts';
 import type { Change, ChangeKind } from './changes.ts';
 import { distance } from './world.ts';
-import type { World } from './world.ts';
+import type { WhatIf } from './world.ts';
 
 /** A suggestion that would make a Pod schedulable. */
 export interface Way {
@@ -62,7 +62,7 @@ function sizeOf(changes: readonly Change[]): number {
 }
 
 /** Returns the shortest lists of changes that make the Pod fit on this node. */
-function waysOn(world: World, most: number): readonly (readonly Change[])[] {
+function waysOn(world: WhatIf, most: number): readonly (readonly Change[])[] {
   const before = distance(world);
   if (before === 0) return [[]];
   if (most === 0) return [];
@@ -77,7 +77,7 @@ function waysOn(world: World, most: number): readonly (readonly Change[])[] {
 /** Suggests adding a node, by testing an empty, uncordoned copy of each
  *  existing one. */
 function newNode(
-  { profile, pod, snapshot }: Omit<World, 'node'>,
+  { profile, pod, snapshot }: Omit<WhatIf, 'node'>,
 ): readonly Way[] {
   for (const like of snapshot.nodes.slice(0, NODES_MAX)) {
     const name = `another-${like.name}`;

@@ -9,7 +9,7 @@ import type { PodInfo } from '../pod-info.ts';
 import { asking, isPassed } from '../why.ts';
 import { withNode } from '../with-node.ts';
 
-export interface World {
+export interface WhatIf {
   readonly profile: Profile;
   readonly pod: PodInfo;
   /** The node under test, which is one of the snapshot's nodes. */
@@ -20,7 +20,7 @@ export interface World {
 /** Measures how far a Pod is from fitting on the node, where 0 means that it
  *  fits. Each filter not yet passed outweighs any number of rejection
  *  reasons. */
-export function distance({ profile, pod, node, snapshot }: World): number {
+export function distance({ profile, pod, node, snapshot }: WhatIf): number {
   const verdicts = asking(profile, pod, snapshot)(node);
   if (isPassed(verdicts)) return 0;
   const { plugin, reasons } = verdicts.at(-1)!;
@@ -31,10 +31,10 @@ export function distance({ profile, pod, node, snapshot }: World): number {
 /** Returns a scenario in which `change` has modified a copy of the node or its
  *  Pod list. */
 export function withOther(
-  world: World,
+  world: WhatIf,
   change: (node: NodeInfo) => void,
   which: NodeInfo = world.node,
-): World {
+): WhatIf {
   const other = which.copy();
   change(other);
   return {
@@ -45,8 +45,8 @@ export function withOther(
 
 /** Returns a scenario with a modified Node object and the same Pods. */
 export function withNodeObject(
-  world: World,
+  world: WhatIf,
   change: (node: v1.Node) => v1.Node,
-): World {
+): WhatIf {
   return withOther(world, (node) => node.setNode(change(node.node)));
 }

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import type { v1 } from '@clusterwright/engine';
 import { replicasFor } from
   '../../../../engine/control-plane/controller-manager/podautoscaler/index.ts';
-import type { PodMetric, Question } from
+import type { PodMetric, ReplicaQuery } from
   '../../../../engine/control-plane/controller-manager/podautoscaler/index.ts';
 
 const NOW = Date.parse('2026-01-01T01:00:00Z');
@@ -45,9 +45,9 @@ function podOf(text: string, index: number) {
 
 function ask(
   pods: readonly string[],
-  target: Question['target'],
+  target: ReplicaQuery['target'],
   replicas = pods.length,
-  more: Partial<Question> = {},
+  more: Partial<ReplicaQuery> = {},
 ) {
   const made = pods.map(podOf);
   return replicasFor({

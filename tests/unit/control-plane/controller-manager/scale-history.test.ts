@@ -5,10 +5,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ScaleHistory } from
   '../../../../engine/control-plane/controller-manager/podautoscaler/index.ts';
-import type { Wish } from
+import type { ScaleRequest } from
   '../../../../engine/control-plane/controller-manager/podautoscaler/index.ts';
 
-type Behavior = NonNullable<Wish['behavior']>;
+type Behavior = NonNullable<ScaleRequest['behavior']>;
 
 const UP = {
   stabilizationWindowSeconds: 0, selectPolicy: 'Max', policies: [

@@ -3,11 +3,11 @@ import { test } from 'node:test';
 import { createRandom } from '#cluster';
 import type { ApiObject } from '#cluster';
 import { pods } from '#engine';
-import { Births }
+import { RandomSources }
   from '../../../../../engine/control-plane/apiserver/verbs/births.ts';
 
 test('a source that was dropped does not repeat its numbers', () => {
-  const births = new Births(createRandom('1'));
+  const births = new RandomSources(createRandom('1'));
   const sourceOf = (generateName: string) =>
     births.of(pods, { generateName } as ApiObject['metadata']);
   const first = sourceOf('web-');
