@@ -69,8 +69,8 @@ function withJson(request: HttpRequest, read: Yaml['read']): HttpRequest {
   const typed = type === YAML_TYPE
     ? withHeader(request, 'content-type', JSON_TYPE) : request;
   const { body } = request;
-  // Clients send JSON apply patches with the YAML content type. Keep that text
-  // as is, because the handler gets more from it than from a parsed value.
+  // Clients send JSON apply patches with the YAML content type. Pass that text
+  // on unchanged, because the handler also inspects the raw JSON.
   if (typeof body !== 'string' || body.trim() === '' || isJson(body)) {
     return typed;
   }
