@@ -2,7 +2,8 @@
 // a runner, a grader and a test import this.
 
 export { createCluster } from './assembly/cluster-with-kubectl.ts';
-export { ADDONS, createClusterWithVerbs } from './assembly/full-cluster.ts';
+export { createClusterWithVerbs } from './assembly/full-cluster.ts';
+export { ADDONS } from './cluster/addons.ts';
 export { isAnswered, VERBS_AT_HAND } from './kubectl/index.ts';
 export { GLOBAL as GLOBAL_FLAGS } from './kubectl/flags.ts';
 export type { Flags, Verb, Verbs } from './kubectl/invocation.ts';

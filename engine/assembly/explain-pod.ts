@@ -7,7 +7,8 @@ import {
 import type {
   PodExplanation, WhichAttempt,
 } from '../control-plane/scheduler/recall/explain-pod.ts';
-import { furtherOptions } from '../control-plane/scheduler/further.ts';
+import { schedulerOptions }
+  from '../control-plane/scheduler/config/configured-scheduler.ts';
 import { documentsIn } from '../kubectl/index.ts';
 import type { Key } from '../machinery/api/meta.ts';
 import type { JournalEntry } from '../machinery/contract/journal.ts';
@@ -30,7 +31,8 @@ export function explainPod(
   pod: Key,
   { attempt = 'last', config }: ExplainOptions = {},
 ): PodExplanation {
-  return explainOne(entries, pod, attempt, furtherOptions(documentsIn, config));
+  const options = schedulerOptions(documentsIn, config);
+  return explainOne(entries, pod, attempt, options);
 }
 
 /** Explains all decisions of which entries at these places of the journal tell,
@@ -40,5 +42,5 @@ export function explainDecisions(
   places: readonly number[],
   { config }: Pick<ExplainOptions, 'config'> = {},
 ): ReadonlyMap<number, PodExplanation> {
-  return explainAll(entries, places, furtherOptions(documentsIn, config));
+  return explainAll(entries, places, schedulerOptions(documentsIn, config));
 }

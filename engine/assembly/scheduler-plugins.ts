@@ -4,7 +4,7 @@
 import type { Component } from '../machinery/contract/component.ts';
 import type { SchedulerPlugin }
   from '../control-plane/scheduler/config/user-plugin.ts';
-import { furtherScheduler } from '../control-plane/scheduler/further.ts';
+import { configuredScheduler } from '../control-plane/scheduler/index.ts';
 import { documentsIn } from '../kubectl/index.ts';
 
 /** Gives a component for the slot `kube-scheduler`. Its flag `config` enables
@@ -12,5 +12,5 @@ import { documentsIn } from '../kubectl/index.ts';
 export function schedulerWithPlugins(
   ...plugins: readonly SchedulerPlugin[]
 ): Component {
-  return furtherScheduler(documentsIn, plugins);
+  return configuredScheduler(documentsIn, plugins);
 }

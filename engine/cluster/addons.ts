@@ -1,12 +1,16 @@
 // Addons that a host asks for: manifests that are applied during the boot.
 
+import { INGRESS_MANIFEST } from '../addons/ingress/index.ts';
 import type { ClusterOptions } from './options.ts';
+
+/** The manifest of each addon, under the name that minikube uses for it. */
+export const ADDONS = { ingress: INGRESS_MANIFEST } as const;
 
 /** Throws an Error with a sentence for addons that cannot be meant. */
 export function addonManifests(
   { addons = [], boot }: ClusterOptions,
-  known: Readonly<Record<string, string>> = {},
 ): readonly string[] {
+  const known: Readonly<Record<string, string>> = ADDONS;
   const isKnown = (name: string): boolean => Object.hasOwn(known, name);
   if (!Array.isArray(addons) || !addons.every(isKnown)) {
     throw new Error(`expected addons as a list of ${

@@ -9,7 +9,7 @@ import { runtimeComplaint } from '../node/container-runtime/index.ts';
 import type { CheckedComponent } from '../machinery/contract/flags.ts';
 import { flagComplaint, flagsFor } from './flags.ts';
 import type { ClusterOptions, NodeSpec, SlotFill } from './options.ts';
-import { CONTROLLER_MANAGER, nodeParts } from './slots.ts';
+import { CONTROLLER_MANAGER } from './slots.ts';
 import type { Part } from './slots.ts';
 import { STORE_SLOT } from './store-slot.ts';
 
@@ -67,8 +67,7 @@ export function checkNames(
   { slots = {}, flags = {} }: ClusterOptions,
   parts: readonly Part[],
 ): void {
-  const names = new Set([...parts, ...nodeParts('NODE', {})]
-    .flatMap(({ name, slot }) => [slot, name]));
+  const names = new Set(parts.flatMap(({ name, slot }) => [slot, name]));
   const groups = parts.map(({ group = '*' }) => group);
   const owners = new Set([...names, '*', ...groups]);
   if (Object.hasOwn(slots, STORE_SLOT) && !names.has(STORE_SLOT)) {

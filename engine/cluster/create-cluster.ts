@@ -23,11 +23,12 @@ import { addonManifests } from './addons.ts';
 import {
   checkFlags, checkNames, checkNode, checkOptions,
 } from './check-options.ts';
-import type { Cloud } from './cloud.ts';
+import { Cloud } from './cloud.ts';
 import { contextFor } from './contexts.ts';
-import type { ControlPlane } from './ha/control-plane.ts';
+import { ControlPlane } from './ha/control-plane.ts';
 import { flagsFor } from './flags.ts';
-import { LateParts } from './lazy-components.ts';
+import { LazyComponents } from './lazy-components.ts';
+import { lazyComponentsOf } from './lazy-slots.ts';
 import { MemoryArrival } from './memfs-loader.ts';
 import { MemoryDisk } from './memory-disk.ts';
 import { createObserver } from './journal/observer.ts';
@@ -36,14 +37,13 @@ import type { Cluster, ClusterOptions, NodeSpec, SlotFill }
 import { RunningCluster } from './running-cluster.ts';
 import { sightOf } from './load-balancer-view.ts';
 import {
-  CONTROLLER_MANAGER, controlPlaneParts, extraPart, latePart, nodeParts,
+  CONTROLLER_MANAGER, controlPlaneParts, extraPart, lazyPart, nodeParts,
   withStoreSlot, worldParts,
 } from './slots.ts';
-import type { AnyComponent, Guests, Part } from './slots.ts';
+import type { AnyComponent, ClusterDependencies, Part } from './slots.ts';
 import { STORE_SLOT } from './store-slot.ts';
 import { twinned } from './shadow-etcd.ts';
 import { purposeOf } from './untrusted.ts';
-import type { ReadHttp } from './untrusted.ts';
 
 /** A warm boot takes so long; t = 0 is its end. */
 export const BOOT_MICROS: Micros = 60 * MICROS_PER_SECOND;
@@ -51,9 +51,9 @@ export const BOOT_MICROS: Micros = 60 * MICROS_PER_SECOND;
 /** Boots it and returns it at t = 0. */
 export function buildCluster(
   options: ClusterOptions,
-  guests: Guests = {},
+  dependencies: ClusterDependencies,
 ): Cluster {
-  const builder = new Builder(options, guests);
+  const builder = new Builder(options, dependencies);
   return builder.build();
 }
 
@@ -66,29 +66,26 @@ export class Builder {
   readonly nodes = new Map<string, NodeSpec>();
   /** How often machines have been switched on, where more than once. */
   readonly boots = new Map<string, number>();
-  readonly late: LateParts;
+  readonly lazy: LazyComponents;
   /** Present where the control plane has machines of its own. */
   readonly plane: ControlPlane | undefined;
   /** Present where the machines are rented from a provider. */
   readonly cloud: Cloud | undefined;
-  readonly readHttp: ReadHttp | undefined;
   readonly #seed: string;
   readonly #memory: MemoryArrival;
-  readonly #guests: Guests;
+  readonly #dependencies: ClusterDependencies;
 
   /** Throws an Error with a sentence for options that cannot be meant. */
-  constructor(asked: ClusterOptions, guests: Guests) {
+  constructor(asked: ClusterOptions, dependencies: ClusterDependencies) {
     checkOptions(asked);
     const { cloud } = asked;
-    assert(cloud === undefined || guests.Cloud, 'a Cloud is brought along');
-    const options = cloud === undefined
-      ? asked : guests.Cloud!.completed(asked);
+    const options = cloud === undefined ? asked : Cloud.completed(asked);
     this.options = options;
-    this.#guests = guests;
-    const late = (guests.late ?? []).filter((each) => each.flag === undefined
-      || flagsFor(latePart(each), options.flags ?? {})[each.flag] === 'true');
-    this.late = new LateParts(late, this.nodes);
-    this.readHttp = guests.readHttp;
+    this.#dependencies = dependencies;
+    const lazy = lazyComponentsOf(options).filter((each) =>
+      each.flag === undefined
+      || flagsFor(lazyPart(each), options.flags ?? {})[each.flag] === 'true');
+    this.lazy = new LazyComponents(lazy, this.nodes);
     this.#seed = String(options.seed ?? 1);
     const { retention = 'all', limits = {} } = options;
     const kernel: Kernel<EntryBody> = new Kernel<EntryBody>({
@@ -103,28 +100,30 @@ export class Builder {
       write: (actor, body) => this.#write(actor, deepFreeze(body)),
       writeAsIs: (actor, body) => this.#write(actor, body),
       admits: (actor, body) => this.plane?.admits(actor, body) ?? true,
-    }, guests.readHttp));
+    }));
     this.kernel = kernel;
     this.#memory = new MemoryArrival(kernel);
-    this.cloud = cloud && new guests.Cloud!(this, cloud);
+    this.cloud = cloud && new Cloud(this, cloud);
     if (options.controlPlane === undefined) return;
-    assert(guests.ControlPlane, 'who makes the cluster brings a ControlPlane');
-    this.plane = new guests.ControlPlane(this, guests, options.controlPlane);
+    this.plane = new ControlPlane(this, dependencies, options.controlPlane);
   }
 
   build(): Cluster {
-    const guests = this.#guests;
-    const { boot = 'warm', nodes = 1 } = this.options;
+    const { options } = this;
+    const dependencies = this.#dependencies;
+    const { boot = 'warm', nodes = 1 } = options;
     const usual = [
-      ...this.#replicas(controlPlaneParts(guests)),
-      ...this.plane?.managers ?? [], ...worldParts(guests),
+      ...this.#replicas(controlPlaneParts(options, dependencies)),
+      ...this.plane?.managers ?? [], ...worldParts(options, dependencies),
       ...this.#replicas(this.cloud?.parts ?? []),
     ];
     const parts = this.options.slots?.[STORE_SLOT] === undefined
       ? usual : usual.map(withStoreSlot);
-    const { late = [] } = guests;
-    const later = this.#replicas(late.map((each) => latePart(each)));
-    checkNames(this.options, [...parts, ...later]);
+    const lazy = lazyComponentsOf(options).map((each) => lazyPart(each));
+    checkNames(options, [
+      ...parts, ...this.#replicas(lazy),
+      ...nodeParts('NODE', options, dependencies),
+    ]);
     for (const part of parts) this.add(part);
     for (const slot of Object.keys(this.options.slots ?? {})) {
       if (slot.startsWith('controllers/')) this.add(extraPart(slot));
@@ -133,12 +132,12 @@ export class Builder {
     for (const node of this.plane?.nodes ?? []) this.addNode(node);
     // Components that a host brings start with the cluster, on nodes too.
     for (const [slot, fill] of Object.entries(this.options.slots ?? {})) {
-      if (typeof fill !== 'string') this.wake(this.late.named(slot));
+      if (typeof fill !== 'string') this.wake(this.lazy.named(slot));
     }
     const cluster = new RunningCluster(this);
     if (boot === 'warm') this.kernel.now = -BOOT_MICROS;
     this.plane?.start();
-    cluster.boot(addonManifests(this.options, guests.addons));
+    cluster.boot(addonManifests(options));
     return cluster;
   }
 
@@ -148,12 +147,12 @@ export class Builder {
     checkNode(node, this.nodes);
     this.nodes.set(node.name, node);
     this.cloud?.rent(node);
-    const parts = nodeParts(node.name, this.#guests);
+    const parts = nodeParts(node.name, this.options, this.#dependencies);
     for (const part of parts) this.add(part);
-    return [...parts, ...this.wake(this.late.ofNewNode(node.name))];
+    return [...parts, ...this.wake(this.lazy.ofNewNode(node.name))];
   }
 
-  /** Adds those of the late parts that are new and filled, and gives them; none
+  /** Adds those of the lazy parts that are new and filled, and gives them; none
    *  is started yet. */
   wake(parts: readonly Part[]): readonly Part[] {
     const fresh = this.#replicas(parts).filter((part) =>
@@ -265,10 +264,10 @@ export class Builder {
 
   #write(actor: string, entry: EntryBody): void {
     this.kernel.write(actor, entry);
-    this.#guests.heard?.(actor, entry);
+    this.#dependencies.heard(actor, entry);
     if (entry.kind !== 'stored') return;
     this.state.note(entry);
-    const called = this.late.calledBy(entry);
+    const called = this.lazy.calledBy(entry);
     if (called === undefined) return;
     const { kernel } = this;
     for (const { name } of this.wake(called)) {

@@ -4,17 +4,20 @@
 import type { ApiObject } from '../machinery/api/meta.ts';
 import type * as v1 from '../machinery/api/v1.ts';
 import type { StoredEntry } from '../machinery/contract/journal.ts';
-import { latePart } from './slots.ts';
-import type { LatePart, Part } from './slots.ts';
+import { lazyPart } from './slots.ts';
+import type { LazyComponent, Part } from './slots.ts';
 
-export class LateParts {
-  readonly #all: readonly LatePart[];
+export class LazyComponents {
+  readonly #all: readonly LazyComponent[];
   readonly #nodes: ReadonlyMap<string, unknown>;
   /** Parts of every node that have begun, so that a new node gets them too. */
-  readonly #begun = new Set<LatePart>();
+  readonly #begun = new Set<LazyComponent>();
 
   /** `nodes` has the cluster's machines by name, and grows with it. */
-  constructor(all: readonly LatePart[], nodes: ReadonlyMap<string, unknown>) {
+  constructor(
+    all: readonly LazyComponent[],
+    nodes: ReadonlyMap<string, unknown>,
+  ) {
     this.#all = all;
     this.#nodes = nodes;
   }
@@ -22,10 +25,10 @@ export class LateParts {
   /** Gives the parts that a write calls for; some may be there already. */
   calledBy({ resource, after }: StoredEntry): readonly Part[] | undefined {
     let parts: Part[] | undefined;
-    for (const late of this.#all) {
-      if (late.resource !== resource || after === undefined) continue;
-      if (this.#begun.has(late) || late.isFor?.(after) === false) continue;
-      (parts ??= []).push(...this.#begin(late, nodeOf(after)));
+    for (const lazy of this.#all) {
+      if (lazy.resource !== resource || after === undefined) continue;
+      if (this.#begun.has(lazy) || lazy.isFor?.(after) === false) continue;
+      (parts ??= []).push(...this.#begin(lazy, nodeOf(after)));
     }
     return parts;
   }
@@ -34,23 +37,23 @@ export class LateParts {
    *  'kube-proxy/node-1'. Whoever crashes or replaces one needs it now. */
   named(name: string): readonly Part[] {
     const [slot, node] = name.split('/');
-    const late = this.#all.find((each) => each.name === slot);
-    if (late?.on === undefined || this.#begun.has(late)) return [];
-    return this.#begin(late, node);
+    const lazy = this.#all.find((each) => each.name === slot);
+    if (lazy?.on === undefined || this.#begun.has(lazy)) return [];
+    return this.#begin(lazy, node);
   }
 
   /** Gives the parts that a node has from its beginning. */
   ofNewNode(node: string): readonly Part[] {
-    return [...this.#begun].map((late) => latePart(late, node));
+    return [...this.#begun].map((lazy) => lazyPart(lazy, node));
   }
 
-  #begin(late: LatePart, node: string | undefined): readonly Part[] {
-    if (late.on === undefined) return [latePart(late)];
-    if (late.on === 'its node' && node !== undefined) {
-      return this.#nodes.has(node) ? [latePart(late, node)] : [];
+  #begin(lazy: LazyComponent, node: string | undefined): readonly Part[] {
+    if (lazy.on === undefined) return [lazyPart(lazy)];
+    if (lazy.on === 'its node' && node !== undefined) {
+      return this.#nodes.has(node) ? [lazyPart(lazy, node)] : [];
     }
-    this.#begun.add(late);
-    return [...this.#nodes.keys()].map((each) => latePart(late, each));
+    this.#begun.add(lazy);
+    return [...this.#nodes.keys()].map((each) => lazyPart(lazy, each));
   }
 }
 

@@ -3,33 +3,31 @@
 // place that knows all components.
 
 import { builtInNames } from '../addons/dns/built-in.ts';
-import { apiServer, kindsWith, podOfManifest }
+import { kubeadm } from '../addons/dns/index.ts';
+import { metricsServer } from '../addons/metrics-server/index.ts';
+import { apiServer, BUILT_IN_KINDS, podOfManifest }
   from '../control-plane/apiserver/index.ts';
 import type {
-  ApiServerContext, FieldManager, Further, HttpDoor,
+  ApiServerContext, ApiServerOptions, FieldManager, TokenSigner,
 } from '../control-plane/apiserver/index.ts';
 import { controllers } from '../control-plane/controller-manager/index.ts';
-import { etcd } from '../control-plane/etcd/index.ts';
-import { kubeScheduler } from '../control-plane/scheduler/index.ts';
+import { configuredScheduler } from '../control-plane/scheduler/index.ts';
 import { containerRuntime } from '../node/container-runtime/index.ts';
 import { kubelet } from '../node/kubelet/index.ts';
 import type { KubeletContext, ReadManifest }
   from '../node/kubelet/index.ts';
+import { internet, INTERNET_ROUTES } from '../world/internet/index.ts';
 import { programs } from '../world/programs/index.ts';
 import type { Commands, ShimContext } from '../world/programs/index.ts';
 import { registry } from '../world/registry/index.ts';
 import { traffic } from '../world/traffic/index.ts';
 import type { TrafficContext } from '../world/traffic/index.ts';
 import type { ApiObject } from '../machinery/api/meta.ts';
-import type { Resource } from '../machinery/api/resource.ts';
-import type { Component, ComponentName }
-  from '../machinery/contract/component.ts';
+import type { ComponentName } from '../machinery/contract/component.ts';
 import type { EntryBody } from '../machinery/contract/journal.ts';
 import { ROUTE } from '../machinery/packets/addresses.ts';
-import type { Cloud } from './cloud.ts';
-import type { ControlPlane } from './ha/control-plane.ts';
+import type { ClusterOptions } from './options.ts';
 import { etcdWithOwnStore, STORE_SLOT } from './store-slot.ts';
-import type { ReadHttp } from './untrusted.ts';
 
 /** A component as slots hold it: it takes the context of its own slot. */
 export type AnyComponent = (ctx: never) => void;
@@ -64,7 +62,7 @@ export interface Part {
 }
 
 /** Component that starts with the first object that it looks after. */
-export interface LatePart {
+export interface LazyComponent {
   /** Name, without the node's if it runs on nodes. */
   readonly name: ComponentName;
   readonly component: AnyComponent;
@@ -83,43 +81,24 @@ export interface LatePart {
   readonly isChecked?: true;
 }
 
-/** What a cluster can do without: whoever makes it brings them along. */
-export interface Guests {
-  /** Stands in etcd's slot, with all rights of the engine's own. */
-  readonly etcd?: AnyComponent;
-  /** Hears each entry of the journal, whether that keeps it or not. */
-  readonly heard?: (actor: string, entry: EntryBody) => void;
-  /** Answers what nodes and Pods use. */
-  readonly metricsServer?: AnyComponent;
-  /** The command line. */
-  readonly kubectl?: AnyComponent;
-  /** What the API server answers HTTP with. */
-  readonly http?: HttpDoor;
-  readonly readHttp?: ReadHttp;
-  /** What the API server serves besides. */
-  readonly further?: Further;
-  /** Who looks after that, by name. */
-  readonly controllers?: (
-    served: readonly Resource[],
-  ) => Readonly<Record<string, Component>>;
-  /** Components that start once there is something to do for them. */
-  readonly late?: readonly LatePart[];
-  /** Manifests of the addons that a host may ask for, by name. */
-  readonly addons?: Readonly<Record<string, string>>;
-  /** One that knows volumes, too. */
-  readonly scheduler?: Component;
-  /** What the API server applies configurations with. */
-  readonly fieldManager?: FieldManager;
-  /** What images hold beside services. */
-  readonly commands?: Commands;
-  /** Reads YAML, for manifests on a machine's disk; else they are JSON. */
-  readonly readManifest?: ReadManifest;
-  /** Parts of the world in a cluster whose names are answered by Pods. */
-  readonly dns?: readonly Part[];
-  /** Spreads the control plane over several machines. */
-  readonly ControlPlane?: typeof ControlPlane;
-  /** Rents the machines from a provider. */
-  readonly Cloud?: typeof Cloud;
+/** What a cluster needs from the code that builds it. */
+export interface ClusterDependencies {
+  // These come from kubectl/, which cluster/ may not import.
+  readonly kubectl: AnyComponent;
+  readonly yaml: ApiServerOptions['yaml'];
+  /** Parses the static Pod manifests on a machine's disk. */
+  readonly readManifest: ReadManifest;
+
+  // These differ in a cluster that is served to real clients.
+  /** Runs in etcd's slot, with the same privileges as the built-in etcd. */
+  readonly etcd: AnyComponent;
+  readonly fieldManager: FieldManager;
+  /** If undefined, a token's signature is a hash that anyone can compute. */
+  readonly signer: TokenSigner | undefined;
+  /** The commands that containers can run. */
+  readonly commands: Commands;
+  /** Called with every journal entry, even if the journal does not keep it. */
+  readonly heard: (actor: string, entry: EntryBody) => void;
 }
 
 export const MASTER = 'control-plane';
@@ -132,23 +111,22 @@ export const CLOUD_MANAGER = 'cloud-controller-manager';
 // #region control-plane
 /** Only the API server is wired to the store. Everyone else gets a client,
  *  which is a wire to the API server and nothing more. */
-export function controlPlaneParts(guests: Guests): Part[] {
-  const kinds = kindsWith(guests.further?.kinds);
-  const served = kinds.stored.map(({ resource }) => resource);
-  const store = guests.etcd ?? etcd;
+export function controlPlaneParts(
+  options: ClusterOptions,
+  dependencies: ClusterDependencies,
+): Part[] {
+  const { etcd, yaml } = dependencies;
+  const served = BUILT_IN_KINDS.stored.map(({ resource }) => resource);
   const server = (ctx: ApiServerContext): void =>
-    apiServer(ctx, { ...guests, kinds });
+    apiServer(ctx, apiServerOptions(options, dependencies));
   return [
-    part('etcd', MASTER, store, {}, { hasDisk: true, mayRecord: true }),
+    part('etcd', MASTER, etcd, {}, { hasDisk: true, mayRecord: true }),
     part('kube-apiserver', MASTER, server, { store: 'etcd' }),
-    part('kube-scheduler', MASTER, guests.scheduler ?? kubeScheduler, API),
-    ...Object.entries({
-      ...controllers(served), ...guests.controllers?.(served),
-    }).map(([name, component]) => ({
+    part('kube-scheduler', MASTER, configuredScheduler(yaml.read), API),
+    ...Object.entries(controllers(served)).map(([name, component]) => ({
       ...part(name, MASTER, component, API), group: CONTROLLER_MANAGER,
     })),
-    ...(guests.metricsServer === undefined ? []
-      : [part('metrics-server', MASTER, guests.metricsServer, API)]),
+    part('metrics-server', MASTER, metricsServer, API),
   ];
 }
 // #endregion control-plane
@@ -156,14 +134,14 @@ export function controlPlaneParts(guests: Guests): Part[] {
 /** A machine: its kubelet reaches the API server and its own runtime. */
 export function nodeParts(
   node: string,
-  { commands, readManifest, dns }: Guests,
+  { dns }: ClusterOptions,
+  { commands, readManifest }: ClusterDependencies,
 ): Part[] {
-  const read: ReadManifest = (text) =>
-    (readManifest?.(text) ?? [JSON.parse(text)]).map(podOfManifest);
+  const read: ReadManifest = (text) => readManifest(text).map(podOfManifest);
   const agent = (ctx: KubeletContext): void =>
     kubelet(ctx, { readManifest: read });
   const machine = (ctx: ShimContext): void =>
-    programs({ ...ctx, hasDnsPods: dns !== undefined }, commands);
+    programs({ ...ctx, hasDnsPods: dns === 'pods' }, commands);
   const runtime = `container-runtime/${node}`;
   const shim = `shim/${node}`;
   return [
@@ -183,24 +161,39 @@ export function nodeParts(
 }
 // #endregion who-gets-what
 
+export function apiServerOptions(
+  { storage }: ClusterOptions,
+  { yaml, fieldManager, signer }: ClusterDependencies,
+): ApiServerOptions {
+  return { yaml, fieldManager, signer, hasStandardClass: storage !== 'none' };
+}
+
+export const REGISTRY: Part = part('registry', 'internet', registry, {});
+
 /** What lies outside Kubernetes. */
-export function worldParts({ kubectl, dns = [] }: Guests): Part[] {
+export function worldParts(
+  { dns }: ClusterOptions,
+  { kubectl }: ClusterDependencies,
+): Part[] {
   const users = (ctx: TrafficContext): void => traffic(ctx, builtInNames);
   return [
-    part('registry', 'internet', registry, {}),
+    REGISTRY,
     part('kubectl', 'outside', kubectl, API, {
       hasFiles: true, hasFront: true,
     }),
     part('traffic', 'outside', users, API, {
       mayRecord: true, hasFront: true,
     }),
-    ...dns,
+    ...dns === 'pods' ? [
+      part('kubeadm', 'outside', kubeadm, API, { listens: [] }),
+      part('internet', 'internet', internet, {}, { listens: INTERNET_ROUTES }),
+    ] : [],
   ];
 }
 
 /** `node` counts only for a part that runs on nodes. */
-export function latePart(late: LatePart, node = 'NODE'): Part {
-  const { name, component, group, on, wiring, isChecked } = late;
+export function lazyPart(lazy: LazyComponent, node = 'NODE'): Part {
+  const { name, component, group, on, wiring, isChecked } = lazy;
   if (on !== undefined) {
     return part(`${name}/${node}`, node, component, {
       ...API, ...wiring?.(node),

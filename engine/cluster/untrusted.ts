@@ -2,6 +2,7 @@
 // they should: what has not is refused by whoever serves it, and must not
 // break who only looks on.
 
+import { readHttp } from '../control-plane/apiserver/doors/request-info.ts';
 import type { HostCall } from '../kernel/host-call.ts';
 import type { HttpRequest } from '../machinery/contract/component.ts';
 import type { ApiRequest } from '../machinery/contract/request.ts';
@@ -41,26 +42,18 @@ export function apiRequestOf(
 
 const METHODS: readonly unknown[] = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
 
-/** Says what an HTTP request is about; undefined if it is for no object. */
-export type ReadHttp = (request: HttpRequest) => ApiRequest | undefined;
-
 /** What a handed-in component asks for over HTTP. That of our own commands is
  *  left out: what they do is told by the store. */
-export function httpRequestOf(
-  call: HostCall,
-  read: ReadHttp | undefined,
-): ApiRequest | undefined {
-  return call.client.spec.openNetwork
-    ? undefined : anyHttpRequestOf(call, read);
+export function httpRequestOf(call: HostCall): ApiRequest | undefined {
+  return call.client.spec.openNetwork ? undefined : anyHttpRequestOf(call);
 }
 
 export function anyHttpRequestOf(
   { request }: HostCall,
-  read: ReadHttp | undefined,
 ): ApiRequest | undefined {
   const http = fieldsOf(fieldsOf(request).http);
   const isOne = METHODS.includes(http.method) && typeof http.path === 'string';
-  return isOne ? read?.(http as unknown as HttpRequest) : undefined;
+  return isOne ? readHttp(http as unknown as HttpRequest) : undefined;
 }
 
 /** What a stream is for: the objects that are watched, if it is a watch. */

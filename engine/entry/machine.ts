@@ -1,9 +1,10 @@
 // The door for hosts that run one simulated machine of a cluster that is not
 // simulated: its kernel, its container runtime and its programs.
 
+export { defaultDependencies } from '../assembly/full-cluster.ts';
 export { Builder } from '../cluster/create-cluster.ts';
 export type { NodeSpec } from '../cluster/options.ts';
-export { worldParts } from '../cluster/slots.ts';
+export { REGISTRY } from '../cluster/slots.ts';
 export type { Kernel } from '../kernel/kernel.ts';
 export type { Step } from '../kernel/sequence.ts';
-export { busybox } from '../world/programs/shell/index.ts';
+export { VERBS_AT_HAND } from '../kubectl/index.ts';

@@ -1,11 +1,12 @@
 // Door for hosts that serve a cluster to real clients: its tokens are
 // signed with the host's secret, and the host sees what its store commits.
 
-import { guestsOf } from '../assembly/full-cluster.ts';
+import { defaultDependencies } from '../assembly/full-cluster.ts';
 import { buildCluster } from '../cluster/create-cluster.ts';
+import { lazyComponentsOf } from '../cluster/lazy-slots.ts';
 import type { Cluster, ClusterOptions } from '../cluster/options.ts';
 import { CONTROLLER_MANAGER, controlPlaneParts } from '../cluster/slots.ts';
-import type { Guests } from '../cluster/slots.ts';
+import type { ClusterDependencies } from '../cluster/slots.ts';
 import { managerWithUnownedNote }
   from '../control-plane/apiserver/managed-fields/unowned-note.ts';
 import type { TokenSigner } from '../control-plane/apiserver/verbs/registry.ts';
@@ -38,21 +39,26 @@ export interface Host {
  *  stands for those of all its controllers. */
 export function createServedCluster(
   options: ClusterOptions,
-  { signer, ...own }: Host,
+  host: Host,
 ): Cluster {
-  const guests = {
-    ...guestsOf(() => VERBS, options), fieldManager: managerWithUnownedNote,
+  const dependencies = {
+    ...defaultDependencies(() => VERBS),
+    fieldManager: managerWithUnownedNote,
+    ...host,
   };
-  const further = { ...guests.further!, signer };
   const { [CONTROLLER_MANAGER]: fill, ...others } = options.slots ?? {};
   const controllers = fill === undefined ? []
-    : controllersOf(guests).map((name) => [name, fill] as const);
+    : controllersOf(options, dependencies).map((name) => [name, fill] as const);
   const slots = { ...Object.fromEntries(controllers), ...others };
-  return buildCluster({ ...options, slots }, { ...guests, ...own, further });
+  return buildCluster({ ...options, slots }, dependencies);
 }
 
-function controllersOf(guests: Guests): readonly string[] {
-  return [...controlPlaneParts(guests), ...guests.late ?? []]
+function controllersOf(
+  options: ClusterOptions,
+  dependencies: ClusterDependencies,
+): readonly string[] {
+  const parts = controlPlaneParts(options, dependencies);
+  return [...parts, ...lazyComponentsOf(options)]
     .filter(({ group }) => group === CONTROLLER_MANAGER)
     .map(({ name }) => name);
 }

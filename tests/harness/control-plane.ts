@@ -10,8 +10,6 @@ import { MICROS_PER_MS, microsOf } from '../../engine/kernel/time.ts';
 import type { Millis } from '../../engine/kernel/time.ts';
 import { apiServer } from
   '../../engine/control-plane/apiserver/index.ts';
-import { httpDoorWith } from
-  '../../engine/control-plane/apiserver/doors/yaml.ts';
 import { fieldManager } from
   '../../engine/control-plane/apiserver/managed-fields/field-manager.ts';
 import { storageOver } from
@@ -33,11 +31,8 @@ import { createNetwork } from '../../engine/machinery/client/network.ts';
 import { apiErrors } from '../../engine/machinery/client/realm-errors.ts';
 import type { StoredEntry } from '../../engine/machinery/contract/journal.ts';
 import type { ApiRequest } from '../../engine/machinery/contract/request.ts';
-import { further } from '../../engine/control-plane/apiserver/further.ts';
-import { KINDS } from './kinds.ts';
 
 export const EPOCH = '2026-11-21T09:43:24Z';
-const answerHttp = httpDoorWith({ read: documentsIn, write: yamlText });
 const APISERVER = { name: 'kube-apiserver', slot: 'kube-apiserver' };
 
 export interface ControlPlaneOptions {
@@ -105,7 +100,8 @@ export class ControlPlane {
         network: createNetwork(realm),
         store: storageOver(createNetwork(realm), 'store'),
       }, {
-        kinds: KINDS, further, http: answerHttp, fieldManager,
+        yaml: { read: documentsIn, write: yamlText }, fieldManager,
+        signer: undefined, hasStandardClass: false,
       }), apiErrors)),
     });
     this.#addClient('kubectl');

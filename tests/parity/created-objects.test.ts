@@ -17,7 +17,6 @@ import {
 import {
   decode, validateCreate,
 } from '../../engine/control-plane/apiserver/validation/index.ts';
-import { further } from '../../engine/control-plane/apiserver/further.ts';
 import type { ApiObject } from '../../engine/machinery/api/meta.ts';
 import {
   namespaces, priorityclasses, serviceaccounts, services,
@@ -72,7 +71,6 @@ function create(manifest: ApiObject, created: Created): ApiObject {
   const { uid } = recorded.metadata;
   const admitted = mutate({
     resource,
-    plugins: further.plugins,
     verb: 'create',
     ...(namespace === undefined ? {} : { namespace }),
     name: recorded.metadata.name,

@@ -9,8 +9,8 @@ import type { Cluster, v1 } from '@clusterwright/engine';
 import type { Happening } from '@clusterwright/grader';
 import { situationsIn }
   from '../../engine/control-plane/scheduler/recall/explanations.ts';
-import { furtherOptions }
-  from '../../engine/control-plane/scheduler/further.ts';
+import { schedulerOptions }
+  from '../../engine/control-plane/scheduler/config/configured-scheduler.ts';
 import { documentsIn } from '../../engine/kubectl/index.ts';
 import { assertInWorlds, madeWorld }
   from '../harness/workloads/made-runs.ts';
@@ -100,7 +100,7 @@ const trouble: Arbitrary<Happening[]> = fc.oneof(
   ) }).map((each) => [each]),
 );
 
-const scheduler = furtherOptions(documentsIn);
+const scheduler = schedulerOptions(documentsIn);
 
 /** Counts what was looked at, so that nobody relies on empty worlds. */
 const seen = { chosen: 0, refused: 0, nominated: 0 };

@@ -76,7 +76,6 @@ const FLOORS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ['verbs'],
     ['bootstrap.ts', 'doors'],
     ['access', 'replicas'],
-    ['further.ts'],
     ['server.ts'],
     ['index.ts'],
   ],

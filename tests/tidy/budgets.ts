@@ -9,21 +9,8 @@ import type { Finding } from './tree.ts';
 
 const ENTRY = 'engine/index.ts';
 
-/** Parts that a host may leave out, by the name of their budget. What is
- *  reached through them alone is left out with them. */
-const PARTS: Readonly<Record<string, RegExp>> = {
-  kubectl: /\/kubectl\//,
-  http: /\/apiserver\/doors\/(http|yaml)\.ts$/,
-  'server-side apply': /\/apiserver\/managed-fields\//,
-  'further kinds':
-    /\/(apiserver|controller-manager|scheduler)\/further\.ts$|\/addons\//,
-  cloud: /\/cluster\/cloud\.ts$/,
-  timeline: /\/timeline\//,
-  'why this node': /\/explain-pod\.ts$/,
-  busybox: /\/programs\/shell\//,
-};
-/** What pages load when somebody types a verb that is not at hand. */
-const FURTHER_VERBS = /\/kubectl\/verbs\/index\.ts$/;
+/** The kubectl verbs that a page loads only when one of them is typed. */
+const LAZY_VERBS = /\/kubectl\/verbs\/index\.ts$/;
 
 export interface Size {
   readonly name: string;
@@ -58,25 +45,14 @@ async function bytesWithout(parts: readonly RegExp[]): Promise<Bytes> {
   return bytes;
 }
 
-/** The engine without its parts, all of it, and what each part adds. */
+/** Measures the engine that a page loads first, and its two lazy bundles. */
 export async function bundleSizes(): Promise<Size[]> {
-  const all = await bytesWithout([FURTHER_VERBS]);
-  const parts = Object.entries(PARTS).map(async ([name, part]) => (
-    {
-      name,
-      bytes: all.first - (await bytesWithout([part, FURTHER_VERBS])).first,
-    }
-  ));
-  const engine = await bytesWithout(Object.values(PARTS));
+  const engine = await bytesWithout([LAZY_VERBS]);
+  const withVerbs = await bytesWithout([]);
   return [
     { name: 'engine', bytes: engine.first },
-    { name: 'engine with its parts', bytes: all.first },
-    { name: 'disks', bytes: all.later },
-    ...await Promise.all(parts),
-    {
-      name: 'further verbs',
-      bytes: (await bytesWithout([])).first - all.first,
-    },
+    { name: 'lazy verbs', bytes: withVerbs.first - engine.first },
+    { name: 'disks', bytes: engine.later },
   ];
 }
 

@@ -6,8 +6,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { further } from '../../engine/control-plane/apiserver/further.ts';
-import { kindsWith } from '../../engine/control-plane/apiserver/index.ts';
+import { BUILT_IN_KINDS } from '../../engine/control-plane/apiserver/index.ts';
 import { rootOf, structOf }
   from '../../engine/control-plane/apiserver/schema/index.ts';
 import type { Struct, Type }
@@ -94,7 +93,7 @@ function fieldsOfManifests(): readonly string[] {
       if (!WITHOUT_EFFECT.has(key) && !exempt.has(key)) visit(type);
     }
   };
-  for (const { resource } of kindsWith(further.kinds).stored) {
+  for (const { resource } of BUILT_IN_KINDS.stored) {
     const root = rootOf(resource);
     if (root !== undefined) walk(root);
   }

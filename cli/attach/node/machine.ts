@@ -4,7 +4,8 @@
 
 import type { Effect, JournalEntry, RealmEnd, Turn }
   from '@clusterwright/engine';
-import { Builder, busybox, worldParts } from '../../../engine/entry/machine.ts';
+import { Builder, defaultDependencies, REGISTRY, VERBS_AT_HAND }
+  from '../../../engine/entry/machine.ts';
 import type { Kernel, NodeSpec } from '../../../engine/entry/machine.ts';
 import type { HostClock } from '../wall-clock.ts';
 import {
@@ -45,7 +46,7 @@ export class Machine {
     const builder = new Builder({
       nodes: 0, seed, latency: 0, retention: RETENTION,
       slots: { [this.#kubelet]: { realm: () => this.#host!.realm } },
-    }, { commands: busybox });
+    }, defaultDependencies(() => VERBS_AT_HAND));
     this.#kernel = builder.kernel as unknown as Kernel<object>;
     this.#journal = builder.kernel.journal;
     this.#gateway = new Gateway({
@@ -63,8 +64,7 @@ export class Machine {
       name: GATEWAY, machine: 'elsewhere', wiring: {}, listens: [GATEWAY],
       realm: () => this.#gateway.realm(),
     });
-    const registry = worldParts({}).find(({ name }) => name === 'registry')!;
-    builder.add(registry);
+    builder.add(REGISTRY);
     const own = builder.addNode(node)
       .map(({ name }) => name).filter((name) => name !== this.#kubelet);
     this.#follower = new RealTimeRunner({
@@ -74,7 +74,7 @@ export class Machine {
         how: 'broken', message: faultText(error),
       }),
     });
-    for (const name of [GATEWAY, registry.name, ...own]) {
+    for (const name of [GATEWAY, REGISTRY.name, ...own]) {
       void this.#follower.do(() => this.#kernel.start(name));
     }
   }

@@ -26,12 +26,12 @@ export function crashAtCall(
   checkMethod(method);
   const [first = name] = partsNamed(builder, name);
   const of = first.startsWith(`${name}/`) ? name : first;
-  const { kernel, readHttp } = builder;
+  const { kernel } = builder;
   const { interceptors } = kernel.exchange;
   const intercept: Interceptor = (call, phase) => {
     if ((phase === 'request') !== (when === 'before')) return undefined;
     const fault = { method, of, what: 'lose-request' } as const;
-    if (!matchesFault(fault, call, readHttp)) return undefined;
+    if (!matchesFault(fault, call)) return undefined;
     interceptors.splice(interceptors.indexOf(intercept), 1);
     kernel.agenda.add(kernel.now, () => crash(call.client.name));
     return { lose: true };
@@ -41,7 +41,7 @@ export function crashAtCall(
 
 /** Returns what ends the fault. */
 export function interfere(
-  { kernel, readHttp }: Builder,
+  { kernel }: Builder,
   fault: CallFault,
 ): () => void {
   const { interceptors } = kernel.exchange;
@@ -57,10 +57,10 @@ export function interfere(
   const isOfNews = fault.method.endsWith('.watch') && fault.what === 'delay';
   function intercept(call: HostCall, at: Phase): Interference | undefined {
     if (at !== phase && !(isOfNews && at === 'push')) return undefined;
-    if (!matchesFault(fault, call, readHttp)) return undefined;
+    if (!matchesFault(fault, call)) return undefined;
     if (fault.once) end();
     if (fault.what === 'refuse') {
-      return { answer: refusalOf(call, fault.code, readHttp) };
+      return { answer: refusalOf(call, fault.code) };
     }
     if (fault.what !== 'delay') return { lose: true };
     return { delay: random.integer(microsOf(low), microsOf(high)) };

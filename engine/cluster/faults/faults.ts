@@ -7,7 +7,6 @@ import type { HostCall } from '../../kernel/host-call.ts';
 import { RESOURCES } from '../../machinery/api/resource.ts';
 import type { CallFault } from '../options.ts';
 import { apiRequestOf, fieldsOf, httpRequestOf, textOf } from '../untrusted.ts';
-import type { ReadHttp } from '../untrusted.ts';
 
 const METHOD = /^(\*|[a-z]+(\/[a-z]+)?\.([a-zA-Z]+|\*))$/;
 
@@ -25,14 +24,10 @@ export function checkMethod(method: string): void {
     + `leases.*, cri.pullImage or *, found "${method}"`);
 }
 
-export function matchesFault(
-  fault: CallFault,
-  call: HostCall,
-  readHttp?: ReadHttp,
-): boolean {
+export function matchesFault(fault: CallFault, call: HostCall): boolean {
   if (fault.of !== undefined && !isOf(call.client.name, fault.of)) return false;
   if (fault.method === '*') return true;
-  const method = methodOf(call, readHttp);
+  const method = methodOf(call);
   if (method === undefined) return false;
   return fault.method.endsWith('.*')
     ? method.startsWith(fault.method.slice(0, -1))
@@ -45,16 +40,13 @@ function isOf(name: string, of: string): boolean {
     || name.startsWith(`${of}/`);
 }
 
-function methodOf(
-  call: HostCall,
-  readHttp: ReadHttp | undefined,
-): string | undefined {
+function methodOf(call: HostCall): string | undefined {
   const { to, request } = call;
   if (to !== 'api') {
     const method = textOf(fieldsOf(request)[to]);
     return method === undefined ? undefined : `${to}.${method}`;
   }
-  const api = apiRequestOf(call) ?? httpRequestOf(call, readHttp);
+  const api = apiRequestOf(call) ?? httpRequestOf(call);
   if (api === undefined) return undefined;
   const { resource, subresource, verb } = api;
   if (subresource === 'binding') return `${resource}.bind`;

@@ -8,17 +8,14 @@ import {
   toStatus,
 } from '../../machinery/api/errors.ts';
 import { apiRequestOf, fieldsOf, httpRequestOf, textOf } from '../untrusted.ts';
-import type { ReadHttp } from '../untrusted.ts';
 
 export const REFUSAL_CODES = [409, 429, 500, 503] as const;
 export type RefusalCode = (typeof REFUSAL_CODES)[number];
 
 /** Makes what the client gets. Over HTTP that is a response with a status code;
  *  any other call fails. */
-export function refusalOf(
-  call: HostCall, code: RefusalCode = 500, readHttp?: ReadHttp,
-): Outcome {
-  const error = toStatus(errorFor(code, objectOf(call, readHttp)));
+export function refusalOf(call: HostCall, code: RefusalCode = 500): Outcome {
+  const error = toStatus(errorFor(code, objectOf(call)));
   if (fieldsOf(call.request)['http'] === undefined) return { ok: false, error };
   const headers = { 'Content-Type': 'application/json' };
   return { ok: true, value: { code, headers, body: error } };
@@ -30,9 +27,9 @@ interface Target {
   readonly name: string;
 }
 
-function objectOf(call: HostCall, readHttp: ReadHttp | undefined): Target {
+function objectOf(call: HostCall): Target {
   const { group = '', resource = call.to, name, body }
-    = apiRequestOf(call) ?? httpRequestOf(call, readHttp) ?? {};
+    = apiRequestOf(call) ?? httpRequestOf(call) ?? {};
   // A create has it in the object alone.
   const written = textOf(fieldsOf(fieldsOf(body)['metadata'])['name']);
   return { group, resource, name: name ?? written ?? '' };

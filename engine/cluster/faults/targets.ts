@@ -36,7 +36,7 @@ export function resolved(builder: Builder, name: string): string {
 
 /** Throws a sentence for a name that stands for nobody. */
 export function partsNamed(builder: Builder, name: string): string[] {
-  for (const part of builder.wake(builder.late.named(name))) {
+  for (const part of builder.wake(builder.lazy.named(name))) {
     void builder.kernel.start(part.name);
   }
   // Controllers within a manager share its fate, and are hit by name alone.

@@ -1,8 +1,8 @@
 // Control plane on several machines: which replicas there are, how they are
-// wired, and who leads. It is a guest, so a cluster without it pays nothing.
+// wired, and who leads.
 // Upstream: kubeadm's stacked topology behind a balancer.
 
-import { apiServer, kindsWith, replicaOf, storageOverMembers }
+import { apiServer, replicaOf, storageOverMembers }
   from '../../control-plane/apiserver/index.ts';
 import type { ApiServerContext } from '../../control-plane/apiserver/index.ts';
 import { etcdMember } from '../../control-plane/etcd/index.ts';
@@ -19,8 +19,9 @@ import type { ControlPlaneSpec } from './control-plane-spec.ts';
 import type { Builder } from '../create-cluster.ts';
 import type { NodeSpec } from '../options.ts';
 import { Processes } from './elected-processes.ts';
-import { CLOUD_MANAGER, CONTROLLER_MANAGER } from '../slots.ts';
-import type { AnyComponent, Guests, Part } from '../slots.ts';
+import { apiServerOptions, CLOUD_MANAGER, CONTROLLER_MANAGER }
+  from '../slots.ts';
+import type { AnyComponent, ClusterDependencies, Part } from '../slots.ts';
 
 const SCHEDULER = 'kube-scheduler';
 const SERVER = 'kube-apiserver';
@@ -28,7 +29,7 @@ const SERVER = 'kube-apiserver';
 export class ControlPlane {
   readonly processes: Processes;
   readonly #builder: Builder;
-  readonly #guests: Guests;
+  readonly #dependencies: ClusterDependencies;
   readonly #spec: Required<ControlPlaneSpec>;
   readonly #balancer: Balancer;
   /** Latest revision in the journal, and the keys that it has changed. */
@@ -38,9 +39,13 @@ export class ControlPlane {
   readonly #terms = new Map<string, number>();
 
   /** Throws an Error with a sentence for a shape that cannot be meant. */
-  constructor(builder: Builder, guests: Guests, spec: ControlPlaneSpec) {
+  constructor(
+    builder: Builder,
+    dependencies: ClusterDependencies,
+    spec: ControlPlaneSpec,
+  ) {
     this.#builder = builder;
-    this.#guests = guests;
+    this.#dependencies = dependencies;
     this.#spec = completed(spec);
     this.processes = new Processes(builder);
     this.#balancer = new Balancer(
@@ -139,14 +144,13 @@ export class ControlPlane {
 
   /** Makes an API server that asks the member beside it first. */
   #server(machine: string, members: readonly string[]): AnyComponent {
-    const guests = this.#guests;
-    const kinds = kindsWith(guests.further?.kinds);
+    const options = apiServerOptions(this.#builder.options, this.#dependencies);
     const beside = members.indexOf(`etcd/${machine}`);
     const inTurn = [...members.slice(beside), ...members.slice(0, beside)];
     return (given: ApiServerContext) => {
       const ctx = { ...given, store: storageOverMembers(given, inTurn) };
       const replica = replicaOf(ctx, this.#addressOf(machine));
-      apiServer(ctx, { ...guests, kinds, replica });
+      apiServer(ctx, { ...options, replica });
     };
   }
 

@@ -18,7 +18,6 @@ import type { ApiRequest } from '../../machinery/contract/request.ts';
 import { Recent } from './recent.ts';
 import { anyHttpRequestOf, apiRequestOf, fieldsOf, textOf }
   from '../untrusted.ts';
-import type { ReadHttp } from '../untrusted.ts';
 
 const BAD_REQUEST = 400;
 
@@ -44,19 +43,14 @@ type Made = Set<ResourceVersion>;
  *  after the other, and share what the journal says of it. */
 type Seen = Recent<unknown, SawEntry>;
 
-/** `readHttp` takes apart what is asked over HTTP, so that the journal tells
- *  it like any other request. */
-export function createObserver(
-  journal: JournalWriter,
-  readHttp?: ReadHttp,
-): Observer {
+export function createObserver(journal: JournalWriter): Observer {
   const keys: Keys = new Recent();
   const seen: Seen = new Recent();
   const made: Made = new Set();
   return {
     settled(call, outcome) {
       if (call.to === 'api') {
-        const asked = taken(call, outcome, readHttp);
+        const asked = taken(call, outcome);
         if (asked === undefined) return;
         settledRequest(journal, keys, made, call, asked);
       }
@@ -111,15 +105,11 @@ interface Asked {
 }
 
 /** What was asked for and what came of it, whichever door it took. */
-function taken(
-  call: HostCall,
-  outcome: Outcome,
-  readHttp: ReadHttp | undefined,
-): Asked | undefined {
+function taken(call: HostCall, outcome: Outcome): Asked | undefined {
   const api = apiRequestOf(call);
   if (api !== undefined) return { request: api, outcome };
   const isOwn = call.client.spec.openNetwork === true;
-  const request = anyHttpRequestOf(call, readHttp);
+  const request = anyHttpRequestOf(call);
   if (request === undefined) return undefined;
   if (!outcome.ok) return isOwn ? undefined : { request, outcome };
   // Over HTTP a refusal is an answer like any other.

@@ -2,11 +2,12 @@
 // Upstream: none; it only names what others may use.
 
 export { apiServer } from './server.ts';
-export type { ApiServerContext, HttpDoor } from './server.ts';
-export type { Further } from './verbs/registry.ts';
+export type { ApiServerContext, ApiServerOptions } from './server.ts';
+export type { TokenSigner } from './verbs/registry.ts';
 export { replicaOf } from './replicas/replica.ts';
-export { kindsWith } from './kinds/kinds.ts';
+export { BUILT_IN_KINDS } from './kinds/kinds.ts';
 export { podOfManifest } from './verbs/manifest-pod.ts';
+export { fieldManager } from './managed-fields/field-manager.ts';
 export type { FieldManager } from './managed-fields/field-manager.ts';
 export { storageOverMembers } from './store/members.ts';
 export { storageOver, StoreError } from './store/storage.ts';

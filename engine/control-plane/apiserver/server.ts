@@ -14,36 +14,34 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import { textOf } from '../../machinery/contract/flags.ts';
 import type { ApiMessage, ApiRequest }
   from '../../machinery/contract/request.ts';
+import { receive, review } from './access/access.ts';
+import { follow } from './access/follow.ts';
+import { afterStandardClass } from './access/standard-class.ts';
+import { issueToken } from './access/token-request.ts';
 import { cachedReads } from './verbs/admission-reads.ts';
 import { RandomSources } from './verbs/births.ts';
 import { Bookmarks } from './cache/bookmarks.ts';
 import { bootstrap } from './bootstrap.ts';
 import { Caches } from './cache/caches.ts';
 import { compactForever } from './cache/compaction.ts';
+import { serveDefinitions } from './verbs/definitions.ts';
 import { dispatch } from './doors/dispatch.ts';
+import { httpDoorWith } from './doors/yaml.ts';
+import type { Yaml } from './doors/yaml.ts';
 import { EventLeases } from './store/event-leases.ts';
-import type { Kinds } from './kinds/kinds.ts';
+import { BUILT_IN_KINDS } from './kinds/kinds.ts';
 import { service } from './kinds/service.ts';
 import { followForever, load } from './cache/loading.ts';
 import type { FieldManager } from './managed-fields/field-manager.ts';
 import { PatientStore } from './store/patient-store.ts';
-import type { Asker, Further, Registry, Replica } from './verbs/registry.ts';
+import type { Asker, Registry, Replica, TokenSigner }
+  from './verbs/registry.ts';
 import { ServiceAddresses } from './services/service-addresses.ts';
 import type { Revision, Storage } from './store/storage.ts';
 
 export type ApiServerContext = ServerContext & {
   readonly store: Storage;
 };
-
-/** What answers HTTP. A guest: components bring their requests taken apart,
- *  and a cluster without a command line is spared its bytes. */
-export type HttpDoor = (
-  registry: Registry,
-  request: HttpRequest,
-  peer: Peer,
-  /** Present where somebody has to be let in first. */
-  asker?: Process<Asker>,
-) => Process<HttpResponse>;
 
 /** Requests that only a host may send: a scenario's fault, room in memory, and
  *  a stranger's request that it wants to follow from guard to guard. */
@@ -52,23 +50,33 @@ type FromOutside =
   | { readonly forgetUpTo: Revision }
   | { readonly follow: HttpRequest };
 
-export interface ApiServerParts {
-  /** What it serves: `kindsWith` the further ones. */
-  readonly kinds: Kinds;
-  readonly further?: Further | undefined;
-  readonly http?: HttpDoor | undefined;
-  /** Without it nothing can be applied by the server. */
-  readonly fieldManager?: FieldManager | undefined;
+export interface ApiServerOptions {
+  /** Reads and writes the YAML bodies of HTTP requests and responses. */
+  readonly yaml: Yaml;
+  readonly fieldManager: FieldManager;
+  /** If undefined, a token's signature is a hash that anyone can compute. */
+  readonly signer: TokenSigner | undefined;
+  /** Whether to create the default StorageClass when it is first needed. The
+   *  cluster must then run the provisioner of that class. */
+  readonly hasStandardClass: boolean;
   /** Present if it is one of several servers. */
   readonly replica?: Replica;
+}
+
+/** The state and settings that are needed to serve a request. */
+interface Server {
+  readonly registry: Registry;
+  readonly http: ReturnType<typeof httpDoorWith>;
+  readonly hasStandardClass: boolean;
 }
 
 /** Serves on the address that is its own name, once its caches are full. */
 export function apiServer(
   ctx: ApiServerContext,
-  { kinds, further, http, fieldManager, replica }: ApiServerParts,
+  { yaml, fieldManager, signer, hasStandardClass, replica }: ApiServerOptions,
 ): void {
   const { clock, random, network, store: storage, name, flags } = ctx;
+  const kinds = BUILT_IN_KINDS;
   const caches = new Caches(clock, kinds.stored);
   const suffixes = random.fork('suffixes');
   const registry: Registry = {
@@ -92,22 +100,23 @@ export function apiServer(
     }),
     bookmarks: new Bookmarks(),
     fieldManager,
-    further,
+    review,
+    issueToken,
+    signer,
     replica,
     network,
     self: name,
   };
   const { store, bookmarks } = registry;
+  const server = { registry, http: httpDoorWith(yaml), hasStandardClass };
   ctx.spawn('start', function* () {
     while (!(yield* loaded(registry))) yield* clock.sleep(1_000);
     ctx.spawn('follow', () => followForever(storage, store, caches, clock));
-    if (further !== undefined) {
-      ctx.spawn('definitions', () => further.serveDefinitions(registry));
-    }
+    ctx.spawn('definitions', () => serveDefinitions(registry));
     ctx.spawn('compact', () => compactForever(store, caches, clock));
     ctx.spawn('bookmarks', () => bookmarks.forever(caches, clock));
     network.listen(name, (message, peer) =>
-      serve(registry, message as ApiMessage | FromOutside, peer, http));
+      serve(server, message as ApiMessage | FromOutside, peer));
     yield* bootstrap(registry);
     replica?.begin(registry);
   });
@@ -123,24 +132,25 @@ function* loaded({ store, caches }: Registry): Process<boolean> {
 }
 
 function serve(
-  registry: Registry,
+  server: Server,
   message: ApiMessage | FromOutside,
   peer: Peer,
-  http: HttpDoor | undefined,
 ): Process<unknown> {
+  const { registry, http, hasStandardClass } = server;
   if (!('api' in message) && !('http' in message)) {
-    return 'follow' in message ? follow(registry, message.follow, peer, http)
+    return 'follow' in message ? serveFollowed(server, message.follow, peer)
       : serveHost(registry, message, peer);
   }
-  const asker = registry.further?.receive(registry, message, peer);
+  const received = receive(registry, message, peer);
+  const asker = hasStandardClass
+    ? afterStandardClass(registry, message, peer, received) : received;
   if ('api' in message) {
     return asker === undefined ? dispatch(registry, message.api, peer)
       : dispatchFor(registry, message.api, asker);
   }
   const failure = registry.replica?.failureAt(message.http.path);
   if (failure !== undefined) return given(failure);
-  if (http !== undefined) return http(registry, message.http, peer, asker);
-  throw new ApiError('ServiceUnavailable', 'nobody answers HTTP here');
+  return http(registry, message.http, peer, asker);
 }
 
 // eslint-disable-next-line require-yield
@@ -157,17 +167,15 @@ function* dispatchFor(
   return yield* dispatch(registry, request, yield* asker);
 }
 
-function follow(
-  registry: Registry,
+function serveFollowed(
+  { registry, http }: Server,
   request: HttpRequest,
   peer: Peer,
-  http: HttpDoor | undefined,
 ): Process<unknown> {
-  const { further } = registry;
-  if (peer.name !== 'outside' || further === undefined || http === undefined) {
+  if (peer.name !== 'outside') {
     throw new ApiError('ServiceUnavailable', 'nobody follows requests here');
   }
-  return further.follow(registry, request, peer, (asker) =>
+  return follow(registry, request, peer, (asker) =>
     http(registry, request, peer, asker));
 }
 

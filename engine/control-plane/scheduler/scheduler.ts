@@ -23,7 +23,6 @@ import type { PluginHost, Profile } from './framework.ts';
 import { knowledgeOf, NOTHING_KNOWN } from './knowledge.ts';
 import { Evictions } from './preemption/evictions.ts';
 import { orFailure } from './plugin-failure.ts';
-import { defaultProfile } from './profile.ts';
 import type { Knowledge } from './profile.ts';
 import { SchedulingQueue } from './queue.ts';
 import type { QueuedPod, QueueOptions } from './queue.ts';
@@ -53,10 +52,6 @@ export interface SchedulerOptions {
 export function schedulerWith(options: SchedulerOptions): Component {
   return (ctx) => new Scheduler(ctx, options).start();
 }
-
-export const kubeScheduler: Component = schedulerWith({
-  profiles: (knowledge) => [defaultProfile(knowledge)],
-});
 
 /** Finished Pods are gone for the scheduler: their room is free. */
 const UNFINISHED: ListOptions = {

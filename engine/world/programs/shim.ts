@@ -61,13 +61,10 @@ type ExecRequest = Extract<ShimRequest, { readonly shim: 'exec' }>;
 type Request = ShimRequest | ConnectMessage | FaultRequest | HostRequest
   | PacketMessage | PodRequest;
 
-const NO_COMMANDS: Commands = () => undefined;
-
-/** The component; it listens at its own name, 'shim/NODE'. Without commands
- *  only services run. */
+/** The component; it listens at its own name, 'shim/NODE'. */
 export function programs(
   ctx: ShimContext,
-  commands: Commands = NO_COMMANDS,
+  commands: Commands,
 ): void {
   const table = new ProcessTable(ctx, commands);
   ctx.network.listen(ctx.name, (request, peer) =>

@@ -89,8 +89,8 @@ export function holderOf(
   return { user, audiences: claims.aud };
 }
 
-function signerOf({ further, reads }: Registry): TokenSigner {
-  return further?.signer ?? {
+function signerOf({ signer, reads }: Registry): TokenSigner {
+  return signer ?? {
     alg: 'FNV',
     sign: (text) => signature(reads, text),
     verifies: (text, signed) => signed === signature(reads, text),

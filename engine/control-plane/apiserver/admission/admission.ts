@@ -4,14 +4,26 @@
 // those that act without configuration on the kinds served here.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
+import { defaultIngressClass } from './ingress-class.ts';
+import { limitRanger } from './limit-ranger.ts';
 import { checkNamespaceLifecycle } from './namespace-lifecycle.ts';
+import { podResize } from './pod-resize.ts';
+import { podSecurity } from './pod-security.ts';
 import { checkOneDefaultClass, givePriority } from './priority.ts';
 import type {
-  AdmissionReads, AdmissionRequest, Mutation,
+  AdmissionReads, AdmissionRequest, Mutation, Plugin,
 } from './request.ts';
+import { runtimeClassAdmission } from './runtime-class.ts';
 import { giveServiceAccount } from './service-account.ts';
+import { storageAdmission } from './storage.ts';
 import { giveTolerations, taintNewNode } from './tolerations.ts';
 
+const PLUGINS: readonly Plugin[] = [
+  limitRanger, podResize, podSecurity, storageAdmission,
+  runtimeClassAdmission, defaultIngressClass,
+];
+
+/** These run after each plugin's `mutate` and before its `mutateLast`. */
 const MUTATIONS: readonly Mutation[] = [
   giveServiceAccount, taintNewNode, givePriority, giveTolerations,
 ];
@@ -27,11 +39,11 @@ export function mutate(
   const { object, old } = request;
   if (object === undefined) return old as ApiObject;
   let result = object;
-  for (const { mutate: step } of request.plugins ?? []) {
+  for (const { mutate: step } of PLUGINS) {
     if (step !== undefined) result = step(result, request, reads);
   }
   for (const step of MUTATIONS) result = step(result, request, reads);
-  for (const { mutateLast: step } of request.plugins ?? []) {
+  for (const { mutateLast: step } of PLUGINS) {
     if (step !== undefined) result = step(result, request, reads);
   }
   return result;
@@ -44,7 +56,7 @@ export function admit(
   reads: AdmissionReads,
   object = request.object,
 ): void {
-  for (const { check } of request.plugins ?? []) {
+  for (const { check } of PLUGINS) {
     check?.(request, reads, object);
   }
   checkOneDefaultClass(request, reads, object);

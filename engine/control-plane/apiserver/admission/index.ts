@@ -4,7 +4,7 @@
 
 export { admit, mutate } from './admission.ts';
 export { checkNamespaceLifecycle } from './namespace-lifecycle.ts';
-export type { AdmissionReads, AdmissionRequest, Plugin } from './request.ts';
+export type { AdmissionReads, AdmissionRequest } from './request.ts';
 export {
   accountName, accountOf, tokenMount, tokenVolume,
 } from './service-account.ts';

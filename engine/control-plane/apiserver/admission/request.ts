@@ -24,8 +24,6 @@ export interface AdmissionRequest {
   readonly suffix: () => string;
   /** Tells the client of something that is no error. */
   readonly warn?: ((text: string) => void) | undefined;
-  /** Those that not every server has. */
-  readonly plugins?: readonly Plugin[] | undefined;
 }
 
 export interface Plugin {

@@ -11,6 +11,7 @@ import { create } from '../verbs/create.ts';
 import { deleteMany, deleteOne } from '../verbs/delete.ts';
 import { evict } from '../verbs/eviction.ts';
 import { exec } from '../verbs/exec.ts';
+import { forward } from '../verbs/forwarding.ts';
 import type { Kind } from '../kinds/kind.ts';
 import { readLog } from '../verbs/log.ts';
 import { checkPatchOptions, checkWriteOptions } from '../verbs/options.ts';
@@ -47,9 +48,8 @@ export function dispatch(
     const answer = other(registry, target, request);
     if (answer !== undefined) return answer;
   }
-  if (target.kind.answer ?? target.kind.server) {
-    return registry.further!.review(registry, target, body);
-  }
+  if (target.kind.server !== undefined) return forward(registry, target);
+  if (target.kind.answer) return registry.review(registry, target, body);
   switch (verb) {
     case 'get': return get(registry, target);
     case 'list': return list(registry, target);
@@ -89,7 +89,7 @@ function other(
   if (subresource === 'log') return readLog(registry, target, body);
   if (subresource === 'portforward') return portForward(registry, target, body);
   if (subresource === 'token') {
-    return registry.further?.issueToken(registry, target, body);
+    return registry.issueToken(registry, target, body);
   }
   if (subresource !== 'scale') return undefined;
   if (verb === 'get') return readScale(registry, target);

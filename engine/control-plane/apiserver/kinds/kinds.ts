@@ -3,7 +3,7 @@
 
 import { RESOURCES } from '../../../machinery/api/resource.ts';
 import type { Resource } from '../../../machinery/api/resource.ts';
-import * as core from './index.ts';
+import * as builtIn from './index.ts';
 import type { Kind } from './kind.ts';
 
 export class Kinds {
@@ -47,7 +47,5 @@ export class Kinds {
   }
 }
 
-/** The kinds that every cluster has, and `further` ones. */
-export function kindsWith(further: readonly Kind[] = []): Kinds {
-  return new Kinds([...Object.values(core), ...further]);
-}
+/** Every kind except those that CustomResourceDefinitions add. */
+export const BUILT_IN_KINDS = new Kinds(Object.values(builtIn));

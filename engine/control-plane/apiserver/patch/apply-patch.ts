@@ -1,7 +1,7 @@
 // A patch of any type, from body to object.
 // Upstream: apiserver/pkg/endpoints/handlers/patch.go. Same codes and texts.
-// Different: server-side apply is a guest (managed-fields/); where there is
-// none, it is refused as a media type would be.
+// Different: managed-fields/ handles server-side apply, so applyPatch rejects
+// it as an unsupported media type.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import type { PatchType } from '../../../machinery/contract/request.ts';

@@ -16,6 +16,8 @@ import { admit, mutate } from '../admission/index.ts';
 import type { AdmissionRequest } from '../admission/index.ts';
 import { applyDefaults } from '../defaulting/index.ts';
 import { readsFor } from './admission-reads.ts';
+import { chargeQuotas } from './quotas.ts';
+import { tellWarnings } from './warned.ts';
 import type { CustomKindInfo, Kind } from '../kinds/kind.ts';
 import {
   decodeOptions, isDryRun, outcome, put, readLatest,
@@ -39,7 +41,6 @@ export function* create(
   body: unknown,
 ): Process<ApiObject> {
   const { kind, passes } = target;
-  const { further } = registry;
   if (kind.custom !== undefined) yield* mayBegin(registry, target, kind.custom);
   const own = received(target, body);
   const sent = applyDefaults(kind.resource, own);
@@ -57,12 +58,10 @@ export function* create(
       const object = prepare(registry, target, admitted);
       refuseInvalid(kind, object);
       passes?.({ guard: 'validation', object });
-      if (tried === 1) further?.tellWarnings(target, object, { sent: own });
+      if (tried === 1) tellWarnings(target, object, { sent: own });
       admit(request, reads, object);
       refuseTooLarge(target, body);
-      if (further !== undefined) {
-        yield* further.chargeQuotas(registry, target, request, object);
-      }
+      yield* chargeQuotas(registry, target, request, object);
       passes?.({ guard: 'validating admission', object });
       const written = yield* store(registry, target, object);
       if (written.ok) {
@@ -121,7 +120,7 @@ export function withAddresses(
 
 /** What admission is told of a request. */
 export function admissionOf(
-  { suffix, further }: Registry,
+  { suffix }: Registry,
   { kind, user, subresource, namespace, name: said, warn }: Target,
   verb: AdmissionRequest['verb'],
   object?: ApiObject,
@@ -131,7 +130,7 @@ export function admissionOf(
   const name = said === '' ? undefined : said;
   return {
     resource, user, suffix, subresource, namespace, name, verb, object, old,
-    warn, plugins: further?.plugins,
+    warn,
   };
 }
 

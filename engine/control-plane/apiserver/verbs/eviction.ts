@@ -8,6 +8,7 @@ import type { Status } from '../../../machinery/api/meta.ts';
 import { setCondition } from '../../../machinery/api/conditions.ts';
 import { isTerminating } from '../../../machinery/api/pods.ts';
 import type { RequestOptions } from '../../../machinery/contract/request.ts';
+import { askBudget } from './budgets.ts';
 import { deleteOne } from './delete.ts';
 import { isDryRun, readLatest } from './registry.ts';
 import type { Registry, Target } from './registry.ts';
@@ -26,10 +27,7 @@ export function* evict(
   }
   const pod = yield* readLatest(registry, kind, namespace, name);
   if (pod === undefined) throw notFound(kind.resource, name);
-  const { further } = registry;
-  if (further !== undefined) {
-    yield* further.askBudget(registry, target, pod as v1.Pod);
-  }
+  yield* askBudget(registry, target, pod as v1.Pod);
   if (!isTerminating(pod) && !isDryRun(target)) {
     yield* change(registry, target, (old) =>
       disrupted(registry, old as v1.Pod));

@@ -5,7 +5,6 @@
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import type { Writer } from '../managed-fields/writer.ts';
-import { applyPatch } from '../patch/index.ts';
 import type { Registry, Target } from './registry.ts';
 
 /** Applies a configuration to `live`, or builds a new object from it if `live`
@@ -17,10 +16,7 @@ export function applied(
   live?: ApiObject,
 ): ApiObject {
   const { fieldManager } = registry;
-  const { kind: { resource }, options: { force = false } } = target;
-  if (fieldManager === undefined) {
-    return applyPatch('apply', resource, live!, config);
-  }
+  const { force = false } = target.options;
   return fieldManager.apply(writerOf(registry, target), live, config, force);
 }
 
@@ -34,7 +30,7 @@ export function recorded(
 ): ApiObject {
   const { fieldManager } = registry;
   const isKept = hasRecord(live) || hasRecord(next);
-  if (!isKept || fieldManager === undefined) return next;
+  if (!isKept) return next;
   return fieldManager.update(writerOf(registry, target), live, next);
 }
 

@@ -7,17 +7,15 @@ import type { Process } from '../../../kernel/process.ts';
 import type { Random } from '../../../kernel/random.ts';
 import type { UserInfo } from '../../../machinery/api/authenticationv1.ts';
 import type {
-  Clock, ComponentName, HttpRequest, HttpResponse, Network, Peer,
+  Clock, ComponentName, HttpResponse, Network, Peer,
 } from '../../../machinery/contract/component.ts';
 import type { ApiObject, Key } from '../../../machinery/api/meta.ts';
 import { groupResource } from '../../../machinery/api/resource.ts';
-import type * as v1 from '../../../machinery/api/v1.ts';
-import type { ApiMessage, ApiRequest, RequestOptions }
+import type { ApiRequest, RequestOptions }
   from '../../../machinery/contract/request.ts';
-import type { AdmissionReads, AdmissionRequest, Plugin }
-  from '../admission/index.ts';
+import type { AdmissionReads } from '../admission/index.ts';
 import type { RandomSources } from './births.ts';
-import type { Followed, Follower } from './guards.ts';
+import type { Follower } from './guards.ts';
 import type { Bookmarks } from '../cache/bookmarks.ts';
 import type { Caches } from '../cache/caches.ts';
 import type { EventLeases } from '../store/event-leases.ts';
@@ -32,60 +30,12 @@ import type { DecodeOptions } from '../validation/index.ts';
 import { withRevision } from '../cache/watch-cache.ts';
 import { inWrittenOrder } from './written.ts';
 
-/** What kinds that not every server has bring along. */
-export interface Further {
-  readonly kinds: readonly Kind[];
-  readonly plugins: readonly Plugin[];
-  /** Counts a new object before it is stored. */
-  readonly chargeQuotas: (
-    registry: Registry,
-    target: Target,
-    request: AdmissionRequest,
-    object: ApiObject,
-  ) => Process;
-  /** Tells whoever writes an object what is odd about it. */
-  readonly tellWarnings: (
-    target: Target,
-    object: ApiObject,
-    known: Known,
-  ) => void;
-  /** Refuses an eviction that would leave too few Pods. */
-  readonly askBudget: (
-    registry: Registry,
-    target: Target,
-    pod: v1.Pod,
-  ) => Process;
-  /** Lets in who asks as a user, or refuses him. Undefined where nobody has to
-   *  be asked. */
-  readonly receive: (
-    registry: Registry,
-    message: ApiMessage,
-    peer: Peer,
-  ) => Process<Asker> | undefined;
-  /** Serves a stranger's request, and notes each guard that it passes. */
-  readonly follow: (
-    registry: Registry,
-    request: HttpRequest,
-    peer: Peer,
-    answer: (asker: Process<Asker>) => Process<HttpResponse>,
-  ) => Process<Followed>;
-  /** Answers kinds that are not kept here. */
-  readonly review: (
-    registry: Registry,
-    target: Target,
-    body: unknown,
-  ) => Process<unknown>;
-  readonly issueToken: (
-    registry: Registry,
-    target: Target,
-    body: unknown,
-  ) => Process<ApiObject>;
-  /** Signs tokens; without it their signature is a hash that anybody can
-   *  make. */
-  readonly signer?: TokenSigner;
-  /** Serves what definitions say, as long as the server runs. */
-  readonly serveDefinitions: (registry: Registry) => Process;
-}
+/** Answers a request whose result is computed instead of stored. */
+type Handler<T> = (
+  registry: Registry,
+  target: Target,
+  body: unknown,
+) => Process<T>;
 
 /** Signs tokens with a secret of the host's. */
 export interface TokenSigner {
@@ -137,9 +87,14 @@ export interface Registry {
   readonly suffix: () => string;
   readonly addresses: ServiceAddresses;
   readonly bookmarks: Bookmarks;
-  readonly further?: Further | undefined;
-  /** Who owns which field. A server without it refuses to apply. */
-  readonly fieldManager?: FieldManager | undefined;
+  /** Answers a review, such as a TokenReview. This and `issueToken` are passed
+   *  in because access/ depends on the code that dispatches requests. */
+  readonly review: Handler<unknown>;
+  readonly issueToken: Handler<ApiObject>;
+  /** If undefined, a token's signature is a hash that anyone can compute. */
+  readonly signer: TokenSigner | undefined;
+  /** Tracks which manager owns which field, for server-side apply. */
+  readonly fieldManager: FieldManager;
   readonly replica?: Replica | undefined;
   /** Where kubelets are reached. */
   readonly network: Network;

@@ -20,6 +20,7 @@ import {
   decodeOptions, etcdKeyOf, isDryRun, outcome, put, readLatest, remove,
 } from './registry.ts';
 import type { Registry, Target } from './registry.ts';
+import { tellWarnings } from './warned.ts';
 import { refuseTooLarge } from './size.ts';
 import { decode } from '../validation/decode.ts';
 import { validateUpdate } from '../validation/index.ts';
@@ -204,12 +205,9 @@ export function prepare(
   const own = withSystemFields(given, old);
   const next = prepared(target, own, old);
   checked(target, next, old);
-  if (isNews(target, next, old)) {
-    registry.further?.tellWarnings(target, next, { old });
-  }
+  if (isNews(target, next, old)) tellWarnings(target, next, { old });
   admit(request, registry.reads, next);
-  return hasRecord(old)
-    ? registry.fieldManager?.settle(next, old) ?? next : next;
+  return hasRecord(old) ? registry.fieldManager.settle(next, old) : next;
 }
 
 /** Tells whether an update deserves warnings, as one of a template does. Pods

@@ -4,6 +4,8 @@
 
 import type { CheckedComponent, Flags }
   from '../../../machinery/contract/flags.ts';
+import { poddisruptionbudgets, WORKLOADS }
+  from '../../../machinery/api/resource.ts';
 import { schedulerWith } from '../scheduler.ts';
 import type { SchedulerOptions } from '../scheduler.ts';
 import { OWN_PLUGINS } from './plugins.ts';
@@ -13,13 +15,31 @@ import type { ReadDocuments } from './read.ts';
 import type { SchedulerPlugin } from './user-plugin.ts';
 import { registered } from './user-plugins.ts';
 
-/** The scheduler options that the configuration file does not control. */
-export type FixedOptions = Pick<SchedulerOptions, 'spread' | 'budgets'>;
+/** The kinds that the scheduler watches, whatever its configuration says.
+ *  Upstream: DefaultSelector of
+ *  pkg/scheduler/framework/plugins/helper/spread.go names the spread kinds. */
+const WATCHED_KINDS: Pick<SchedulerOptions, 'spread' | 'budgets'> = {
+  spread: WORKLOADS.filter(({ workload }) => workload.isSpread),
+  budgets: poddisruptionbudgets,
+};
 
+/** Converts the text of a configuration file to scheduler options, or returns
+ *  the Kubernetes defaults if there is none. Throws if the text is invalid. */
+export function schedulerOptions(
+  documentsIn: ReadDocuments,
+  config?: string,
+  registry = new Map(Object.entries(OWN_PLUGINS)),
+): SchedulerOptions {
+  const read =
+    config === undefined ? {} : readConfiguration(config, documentsIn);
+  return { ...WATCHED_KINDS, ...optionsOf(read, registry) };
+}
+
+/** Creates the kube-scheduler component. `documentsIn` parses YAML, and a
+ *  configuration can enable `plugins` in addition to the built-in ones. */
 export function configuredScheduler(
   documentsIn: ReadDocuments,
-  surroundings: FixedOptions,
-  plugins: readonly SchedulerPlugin[],
+  plugins: readonly SchedulerPlugin[] = [],
 ): CheckedComponent {
   const registry = new Map(Object.entries(OWN_PLUGINS));
   for (const plugin of plugins) {
@@ -30,9 +50,7 @@ export function configuredScheduler(
   }
   const configured = ({ config }: Flags): SchedulerOptions => {
     try {
-      const read =
-        config === undefined ? {} : readConfiguration(config, documentsIn);
-      return { ...surroundings, ...optionsOf(read, registry) };
+      return schedulerOptions(documentsIn, config, registry);
     } catch (error) {
       throw new Error(`config of kube-scheduler: ${(error as Error).message}`,
         { cause: error });

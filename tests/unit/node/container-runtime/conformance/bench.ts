@@ -3,9 +3,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { buildCluster }
-  from '../../../../../engine/cluster/create-cluster.ts';
+import { defaultDependencies }
+  from '../../../../../engine/assembly/full-cluster.ts';
 import { controlPlaneParts } from '../../../../../engine/cluster/slots.ts';
+import { createCluster } from '../../../../../engine/index.ts';
 import type { Cluster, NodeSpec } from '../../../../../engine/index.ts';
 import type { Call } from '../../../../../engine/kernel/call.ts';
 import type { Process } from '../../../../../engine/kernel/process.ts';
@@ -17,7 +18,6 @@ import type { KubeletContext }
 import type {
   About, ContainerConfig, ContainerId, Cri, SandboxConfig, SandboxId,
 } from '../../../../../engine/node/kubelet/cri.ts';
-import { busybox } from '../../../../../engine/world/programs/shell/index.ts';
 
 export type NodeOptions = Omit<NodeSpec, 'name'>;
 
@@ -27,8 +27,8 @@ export interface Bench extends Pick<KubeletContext, 'clock' | 'spawn'> {
 }
 
 const NOBODY = Object.fromEntries(
-  [...controlPlaneParts({}), { name: 'traffic' }]
-    .map(({ name }) => [name, 'empty' as const]),
+  [...controlPlaneParts({}, defaultDependencies(() => ({}))),
+    { name: 'traffic' }].map(({ name }) => [name, 'empty' as const]),
 );
 export const ABOUT: About = { pod: 'default/web' };
 
@@ -68,11 +68,11 @@ export function onNode(
       }
     });
   };
-  const cluster = buildCluster({
+  const cluster = createCluster({
     nodes: [{ name: 'node-1', ...node }],
     boot: 'cold',
     slots: { ...NOBODY, kubelet: kubelet as Component },
-  }, { commands: busybox });
+  });
   meanwhile(cluster);
   cluster.run('10m');
   if (problem !== undefined) throw problem;
