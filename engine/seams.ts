@@ -34,6 +34,7 @@ export { deploymentController }
 export { replicaSetController }
   from './control-plane/controller-manager/replicaset/replicaset.ts';
 export { etcdWithOwnStore, etcdWithStore } from './cluster/store-slot.ts';
+export { UNLIKE_TWIN } from './cluster/shadow-etcd.ts';
 export { createStore as createOwnStore } from './control-plane/etcd/index.ts';
 export type { MvccStore as EtcdStore } from './control-plane/etcd/index.ts';
 export type { SetNow }

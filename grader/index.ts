@@ -46,8 +46,10 @@ export { junit } from './writers/junit.ts';
 export { firstReason, listRows } from './writers/list.ts';
 export type { ListRow } from './writers/list.ts';
 export { redact } from './writers/redact.ts';
-export { away, worldOf } from './exercise/generated-scenarios.ts';
-export type { Happening, People } from './exercise/generated-scenarios.ts';
+export { outageSteps as away, scenarioOf as worldOf }
+  from './kit/generated-scenarios.ts';
+export type { TimedStep as Happening, UserActions as People }
+  from './kit/generated-scenarios.ts';
 export { parseYaml } from './base/yaml.ts';
 export { censusOf, toldOf } from './scenario/census.ts';
 export type { Census, CountedPod } from './scenario/census.ts';

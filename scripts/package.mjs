@@ -21,7 +21,10 @@ const FILES = [
   'scripts/say.mjs', 'scripts/serve.mjs',
 ];
 /** What somebody may import, and so needs types. */
-const DOORS = ['engine/index.ts', 'engine/realm.ts', 'grader/index.ts'];
+const DOORS = [
+  'engine/index.ts', 'engine/realm.ts', 'grader/index.ts',
+  'grader/kit/index.ts',
+];
 
 async function installed(name) {
   try {

@@ -6,7 +6,8 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import type { Component } from '@clusterwright/engine';
-import type { People, World } from '@clusterwright/grader';
+import type { World } from '@clusterwright/grader';
+import type { UserActions } from '../../grader/kit/generated-scenarios.ts';
 import { comparedIn, playTrial } from '@clusterwright/grader';
 import { stringify } from 'yaml';
 import type { LoadedExercise } from '../course/exercises.ts';
@@ -70,7 +71,7 @@ export async function* keepProofs(
 
 /** First what is easily understood; then a mishap and some people in turn. */
 async function candidates(
-  loaded: LoadedExercise, people: People, own: Component,
+  loaded: LoadedExercise, people: UserActions, own: Component,
   { count, seed }: Pick<OutcomeRuns, 'count' | 'seed'>,
 ): Promise<readonly World[]> {
   const { fixture, usual } = people;
@@ -92,7 +93,8 @@ async function candidates(
 }
 
 async function callsIn(
-  { exercise }: LoadedExercise, { fixture, usual }: People, slot: Component,
+  { exercise }: LoadedExercise, { fixture, usual }: UserActions,
+  slot: Component,
 ): Promise<Calls> {
   const scenario = { name: 'usual', seeds: [1], fixture, ...usual };
   const { cluster } = await playTrial(
@@ -102,7 +104,7 @@ async function callsIn(
 
 /** What was right six times may be wrong the fiftieth. */
 function grown(
-  { fixture, usual, again, rest }: People, times: number, every: number,
+  { fixture, usual, again, rest }: UserActions, times: number, every: number,
 ): World {
   const from = secondsOf(usual.run);
   return {
@@ -114,7 +116,7 @@ function grown(
 
 /** The usual change comes after some quiet minutes, in which an answer may have
  *  forgotten something or given up. */
-function quiet({ fixture, usual, again, rest }: People): World {
+function quiet({ fixture, usual, again, rest }: UserActions): World {
   const from = secondsOf(usual.run) + QUIET_SECONDS;
   return {
     ...usual, fixture, run: `${from + rest}s`,

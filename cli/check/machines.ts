@@ -1,7 +1,8 @@
 // What becomes of machines and nodes in made-up worlds, by fast-check.
 
-import { away } from '@clusterwright/grader';
-import type { Happening, People } from '@clusterwright/grader';
+import { outageSteps } from '../../grader/kit/generated-scenarios.ts';
+import type { TimedStep, UserActions }
+  from '../../grader/kit/generated-scenarios.ts';
 import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
@@ -10,8 +11,8 @@ const BETWEEN = 8;
 
 /** One thing after which nodes are not as they were. */
 export function onMachines(
-  { nodes = [], also = [], until }: People,
-): Arbitrary<Happening[]>[] {
+  { nodes = [], also = [], until }: UserActions,
+): Arbitrary<TimedStep[]>[] {
   const at = fc.integer({ min: 2, max: until });
   return [
     ...nodes.length === 0 ? [] : failures(nodes, at),
@@ -22,19 +23,19 @@ export function onMachines(
 
 function failures(
   nodes: readonly string[], at: Arbitrary<number>,
-): Arbitrary<Happening[]>[] {
+): Arbitrary<TimedStep[]>[] {
   const node = fc.constantFrom(...nodes);
   const time = fc.option(fc.integer({ min: 10, max: 100 }));
   const failing = fc.record({
     at, node, time, what: fc.constantFrom('', '', '', 'kubelet/',
       'container-runtime/'),
   }).map(({ node: name, what, ...one }) =>
-    away(`${what}${name}`, { ...one, what: 'crash' }));
+    outageSteps(`${what}${name}`, { ...one, what: 'crash' }));
   const again = fc.record({
     at, node, time: fc.integer({ min: 55, max: 90 }),
     calm: fc.integer({ min: 10, max: 30 }),
   }).map(({ at: first, node: name, time: gone, calm }) => [
-    ...away(name, { at: first, time: gone, what: 'crash' }),
+    ...outageSteps(name, { at: first, time: gone, what: 'crash' }),
     { at: first + gone + calm, step: `crash ${name}` },
   ]);
   const labelled = fc.record({ at, node }).map(({ at: first, node: name }) =>
@@ -48,7 +49,7 @@ function failures(
 const anyNode = fc.constantFrom('node-1', 'node-2', 'node-3');
 
 /** What a node has from then on. */
-function tainted(at: Arbitrary<number>): Arbitrary<Happening[]> {
+function tainted(at: Arbitrary<number>): Arbitrary<TimedStep[]> {
   return fc.record({
     at, node: anyNode, taints: fc.subarray([
       { key: 'maintenance', effect: 'NoExecute' },
@@ -63,7 +64,7 @@ function tainted(at: Arbitrary<number>): Arbitrary<Happening[]> {
   }]);
 }
 
-function cordoned(at: Arbitrary<number>): Arbitrary<Happening[]> {
+function cordoned(at: Arbitrary<number>): Arbitrary<TimedStep[]> {
   return fc.record({
     at, node: anyNode, verb: fc.constantFrom('cordon', 'cordon', 'uncordon'),
   }).map(({ at: then, node, verb }) =>

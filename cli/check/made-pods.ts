@@ -1,6 +1,6 @@
 // Pods with all that people write into a spec, by fast-check.
 
-import type { People } from '@clusterwright/grader';
+import type { UserActions } from '../../grader/kit/generated-scenarios.ts';
 import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
@@ -93,7 +93,7 @@ const places = fc.record({
 
 /** The `spec` of a Pod, with the containers init-0, app-0 and so on. */
 export function podSpecs(
-  { also = [], hasSidecars = true }: Pick<People, 'also' | 'hasSidecars'>,
+  { also = [], hasSidecars = true }: Pick<UserActions, 'also' | 'hasSidecars'>,
 ): Arbitrary<object> {
   const app = fc.oneof(web, store, sleeper, worker);
   const isChoosy = also.includes('demands');

@@ -4,7 +4,8 @@
 // well, so both are hit.
 
 import type { JournalEntry } from '@clusterwright/engine';
-import type { People, World } from '@clusterwright/grader';
+import type { World } from '@clusterwright/grader';
+import type { UserActions } from '../../grader/kit/generated-scenarios.ts';
 import { parseDuration } from '../../grader/scenario/index.ts';
 import { secondsOf } from './smaller-world.ts';
 
@@ -46,7 +47,7 @@ const MISHAPS = [
 
 /** `calls` are those of the usual scenario. */
 export function mishapWorlds(
-  { fixture, usual, rest }: People, slot: string, calls: Calls,
+  { fixture, usual, rest }: UserActions, slot: string, calls: Calls,
 ): readonly World[] {
   const run = `${secondsOf(usual.run) + rest}s`;
   const worldWith = (at: number, step: string): World => ({

@@ -2,8 +2,9 @@
 // cluster as the solution does, whatever people do with it.
 
 import { comparedIn } from '@clusterwright/grader';
-import type { People } from '@clusterwright/grader';
+import type { UserActions } from '../../grader/kit/generated-scenarios.ts';
 import type { Apart } from '../../grader/outcomes/index.ts';
+import { proofFile } from '../course/exercise-files.ts';
 import { partOf } from '../course/exercise-parts.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
 import { counted } from '../terminal/wrap.ts';
@@ -89,13 +90,14 @@ export async function* outcomeProofs(
 /** Reads the exercise's people.ts. Undefined where it has none. */
 export async function peopleOf(
   { folder }: LoadedExercise,
-): Promise<People | undefined> {
-  type Module = { readonly people: People };
-  return (await partOf<Module>(folder, 'people.ts'))?.people;
+): Promise<UserActions | undefined> {
+  type Module = { readonly people: UserActions };
+  const file = proofFile(folder, 'user-actions.ts');
+  return (await partOf<Module>(folder, file))?.people;
 }
 
 /** `title` is what could not be proved. */
 export function withoutPeople(title: string): Proof {
   return broken(title, 'nobody says what people do there',
-    'Write people.ts, which names what they work with.');
+    'Write proofs/user-actions.ts, which says what users work with.');
 }

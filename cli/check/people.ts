@@ -2,8 +2,11 @@
 // away, programs end, machines and the learner's component fail. An exercise's
 // people.ts only says where.
 
-import { away, worldOf } from '@clusterwright/grader';
-import type { Happening, People, World } from '@clusterwright/grader';
+import { outageSteps, scenarioOf }
+  from '../../grader/kit/generated-scenarios.ts';
+import type { World } from '@clusterwright/grader';
+import type { TimedStep, UserActions }
+  from '../../grader/kit/generated-scenarios.ts';
 import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 import { onMachines } from './machines.ts';
@@ -11,7 +14,7 @@ import { podSpecs } from './made-pods.ts';
 
 /** `slot` is the learner's. In half of the worlds there are Pods that look like
  *  the one that matters: its name elsewhere, or one that begins alike. */
-export function worldsOf(people: People, slot: string): Arbitrary<World> {
+export function worldsOf(people: UserActions, slot: string): Arbitrary<World> {
   const onNodes = onMachines(people);
   return fc.boolean().chain((hasAlike) => {
     const pod = podNames(people, hasAlike);
@@ -23,7 +26,7 @@ export function worldsOf(people: People, slot: string): Arbitrary<World> {
         onPod(people, pod), onContainer(people), onSlot(people, slot),
       ), { maxLength: 4 }),
     });
-  }).map(({ made, nodes, others }) => worldOf({
+  }).map(({ made, nodes, others }) => scenarioOf({
     fixture: people.fixture,
     rest: people.rest,
     files: Object.fromEntries(made.map(({ manifest }, i) =>
@@ -45,10 +48,10 @@ interface PodName {
 }
 
 /** After the namespaces, and before it gets quiet. */
-const timeIn = ({ until }: People) => fc.integer({ min: 2, max: until });
+const timeIn = ({ until }: UserActions) => fc.integer({ min: 2, max: until });
 
 function podNames(
-  { name, namespace }: People, hasAlike: boolean,
+  { name, namespace }: UserActions, hasAlike: boolean,
 ): Arbitrary<PodName> {
   return fc.record({
     name: hasAlike ? fc.constantFrom(name, name, `${name}-2`, `a-${name}`)
@@ -60,12 +63,12 @@ function podNames(
 
 interface MadePod {
   readonly manifest: string;
-  readonly happeningsOf: (file: string) => Happening[];
+  readonly happeningsOf: (file: string) => TimedStep[];
 }
 
 /** Some leave, and some of these come back under the same name. */
 function madePod(
-  people: People, pod: Arbitrary<PodName>, mayReturn: boolean,
+  people: UserActions, pod: Arbitrary<PodName>, mayReturn: boolean,
 ): Arbitrary<MadePod> {
   return fc.record({
     at: timeIn(people), pod, spec: podSpecs(people),
@@ -92,8 +95,8 @@ function madePod(
 }
 
 function onPod(
-  people: People, pod: Arbitrary<PodName>,
-): Arbitrary<Happening[]> {
+  people: UserActions, pod: Arbitrary<PodName>,
+): Arbitrary<TimedStep[]> {
   return fc.record({
     at: timeIn(people), pod,
     what: fc.constantFrom(['delete', '--wait=false'],
@@ -103,7 +106,7 @@ function onPod(
     [{ at, step: `kubectl ${verb} pod ${name} -n ${namespace} ${rest}` }]);
 }
 
-function onContainer(people: People): Arbitrary<Happening[]> {
+function onContainer(people: UserActions): Arbitrary<TimedStep[]> {
   return fc.record({
     at: timeIn(people),
     step: fc.constantFrom('exit app-0 code=1', 'exit app-1 code=0',
@@ -111,7 +114,7 @@ function onContainer(people: People): Arbitrary<Happening[]> {
   }).map((one) => [one]);
 }
 
-function onSlot(people: People, slot: string): Arbitrary<Happening[]> {
+function onSlot(people: UserActions, slot: string): Arbitrary<TimedStep[]> {
   const at = timeIn(people);
   return fc.oneof(
     fc.record({ at, step: fc.constantFrom(
@@ -119,6 +122,6 @@ function onSlot(people: People, slot: string): Arbitrary<Happening[]> {
     fc.record({
       at, time: fc.integer({ min: 2, max: 25 }),
       what: fc.constantFrom('pause', 'crash'),
-    }).map((one) => away(slot, one)),
+    }).map((one) => outageSteps(slot, one)),
   );
 }

@@ -8,6 +8,7 @@ import { pass, playTrial } from '@clusterwright/grader';
 import type { Arbitrary } from 'fast-check';
 import { stringify } from 'yaml';
 import { findingOf } from '../../grader/judge/finding.ts';
+import { proofFile } from '../course/exercise-files.ts';
 import { partOf } from '../course/exercise-parts.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
 import { ROOT } from '../course/files.ts';
@@ -39,12 +40,13 @@ export async function* worldProofs(
   { note, count, seed, passing }: WorldRuns,
 ): AsyncGenerator<Proof, void, void> {
   type Module = { readonly worlds: Arbitrary<World> };
-  const { worlds } = await partOf<Module>(loaded.folder, 'worlds.ts') ?? {};
+  const { worlds } = await partOf<Module>(loaded.folder,
+    proofFile(loaded.folder, 'scenario-generator.ts')) ?? {};
   if (worlds === undefined) {
     // A teacher's own may do without.
     if (topOf(loaded.folder) !== ROOT) return;
     yield broken('worlds', 'there are none',
-      'Write worlds.ts, which makes them up.');
+      'Write proofs/scenario-generator.ts, which generates them.');
     return;
   }
   const exercise = withAllChecks(loaded.exercise);

@@ -1,14 +1,14 @@
 // An exercise with all that belongs to it: what the judge needs, our solution,
 // the near-misses, and the ground that a submission's program stands on.
 
-import { readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
 import type { Component } from '@clusterwright/engine';
 import type { Exercise } from '../../grader/exercise/exercise.ts';
 import { groundOf } from '../../grader/sandbox/index.ts';
 import type { Ground } from '../../grader/sandbox/index.ts';
+import { learnerText, proofFile, readSource } from './exercise-files.ts';
 import { folderNamed, readExercise, referenceOf } from './exercise-parts.ts';
-import { namesIn, readText, readTextIfThere, ROOT } from './files.ts';
+import { namesIn, readTextIfThere } from './files.ts';
 import { readNearMisses, readVariants } from './near-misses.ts';
 import type { NearMiss } from './near-misses.ts';
 import { topOf } from './own-exercises.ts';
@@ -33,9 +33,6 @@ export interface LoadedExercise {
   readonly ground: Ground;
 }
 
-const MISSES = 'near-misses.txt';
-const EQUAL = 'equal-mutants.txt';
-
 /** By its slug. Throws a sentence if there is none, or it is not whole. */
 export async function loadExercise(
   slug: string,
@@ -44,39 +41,36 @@ export async function loadExercise(
   const folder = folderNamed(slug, top);
   const root = top ?? topOf(folder);
   const exercise = await readExercise(root, folder);
-  const textOf = (name: string): string => readText(root, folder, name);
+  const textOf = (name: string): string => learnerText(folder, name, root);
   const solution = textOf('solution.ts');
-  const misses = readTextIfThere(root, folder, MISSES) ?? '';
+  const misses = `${folder}/${proofFile(folder, 'near-misses.txt', root)}`;
   return {
     folder, slug, exercise,
     reference: await referenceOf(root, folder),
     starter: textOf('starter.ts'),
     solution,
     contract: textOf('contract.ts'),
-    nearMisses: readNearMisses(misses, solution, `${folder}/${MISSES}`),
+    nearMisses:
+      readNearMisses(readTextIfThere(root, misses) ?? '', solution, misses),
     equalMutants: equalMutantsIn(root, folder, solution),
-    rightAnswers: rightAnswersIn(join(root, folder, 'right-answers')),
+    rightAnswers: rightAnswersIn(root, folder),
     ground: groundOf(folder, (path) => readSource(root, path)),
   };
 }
 
-/** An exercise may live elsewhere; the engine is always ours. */
-function readSource(root: string, path: string): string {
-  const top = path.startsWith('exercises/') ? root : ROOT;
-  return readFileSync(join(top, path), 'utf8');
+function equalMutantsIn(
+  root: string, folder: string, solution: string,
+): Map<string, string> {
+  const path = `${folder}/${proofFile(folder, 'equal-mutants.txt', root)}`;
+  const all = readVariants(readTextIfThere(root, path) ?? '', solution, path);
+  return new Map([...all.values()].map(({ name, text }) => [name, text]));
 }
 
-function equalMutantsIn(root: string, folder: string, solution: string) {
-  const text = readTextIfThere(root, folder, EQUAL) ?? '';
-  const all = readVariants(text, solution, `${folder}/${EQUAL}`);
-  return new Map([...all.values()].map(({ name, text: it }) => [name, it]));
-}
-
-/** As if each were the learner's file, which stands beside the contract. */
-function rightAnswersIn(folder: string): Map<string, string> {
-  const names = namesIn(folder).filter((name) => name.endsWith('.ts'));
-  return new Map(names.map((name) => [
-    basename(name, '.ts'),
-    readText(folder, name).replaceAll("'../contract.ts'", "'./contract.ts'"),
-  ]));
+function rightAnswersIn(root: string, folder: string): Map<string, string> {
+  const answers = proofFile(folder, 'right-answers', root);
+  return new Map(namesIn(root, folder, answers)
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) => [
+      basename(name, '.ts'), learnerText(folder, `${answers}/${name}`, root),
+    ]));
 }

@@ -5,10 +5,10 @@
 
 import { existsSync } from 'node:fs';
 import { registerHooks } from 'node:module';
-import { join, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { join, relative, resolve, sep } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { UsageError } from '../terminal/arguments.ts';
-import { ROOT, runnable } from './files.ts';
+import { namesIn, ROOT, runnable } from './files.ts';
 
 export const OWN_EXERCISES = 'CLUSTERWRIGHT_EXERCISES';
 
@@ -28,11 +28,34 @@ export function topOf(folder: string): string {
     existsSync(join(top, folder, 'exercise.yaml'))) ?? ROOT;
 }
 
-const DOORS: Readonly<Record<string, string>> = {
+/** A copy of a later stage imports the earlier stages as its siblings, which a
+ *  teacher's folder does not have. For a path such as
+ *  'exercises/90-own/kubelet-start/harness.ts', returns the path of the same
+ *  file in the course's exercise of that name, if there is one. */
+export function courseFileFor(path: string): string | undefined {
+  const inExercise = path.split('/').slice(2).join('/');
+  return namesIn(ROOT, 'exercises')
+    .map((part) => `exercises/${part}/${inExercise}`)
+    .find((each) => existsSync(join(ROOT, each)));
+}
+
+/** The import aliases that an exercise may use, and the files behind them. */
+export const ENTRY_POINTS: Readonly<Record<string, string>> = {
   '#engine': 'engine/realm.ts',
   '#cluster': 'engine/index.ts',
   '#grader': 'grader/index.ts',
+  '#kit': 'grader/kit/index.ts',
 };
+
+/** The course's file for a relative import that the teacher's folder lacks. */
+function siblingFor(
+  top: string, specifier: string, parentUrl: string,
+): string | undefined {
+  if (!specifier.startsWith('../')) return undefined;
+  const path = fileURLToPath(new URL(specifier, parentUrl));
+  return existsSync(path) ? undefined
+    : courseFileFor(relative(top, path).replaceAll(sep, '/'));
+}
 
 let areKnown = false;
 
@@ -47,11 +70,12 @@ export function knowDoors(top: string): void {
       if (context.parentURL?.startsWith(own) !== true) {
         return next(specifier, context);
       }
-      const door = DOORS[specifier];
+      const door = ENTRY_POINTS[specifier]
+        ?? siblingFor(top, specifier, context.parentURL);
       if (door !== undefined) {
         return next(pathToFileURL(runnable(ROOT, door)).href, context);
       }
-      // What a worlds.ts makes is for the runner's fast-check, not another.
+      // A scenario generator must use the same fast-check as the runner.
       return next(specifier, specifier === 'fast-check'
         ? { ...context, parentURL: import.meta.url } : context);
     },

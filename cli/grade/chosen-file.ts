@@ -11,7 +11,8 @@ import type { CopyName } from './copy-names.ts';
 import type { Folder, SavedFile } from './folder.ts';
 import { codeOf } from './found.ts';
 import type { CodeResult, SearchScope } from './found.ts';
-import { isAnswerTo, isStarter } from './own-words.ts';
+import { isStarter } from '../progress/untouched-starter.ts';
+import { isAnswerTo } from './own-words.ts';
 import { programIn, TEXTS } from './written.ts';
 
 /** How many levels of subfolders to search in an exercise's folder. */

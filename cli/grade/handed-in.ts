@@ -27,7 +27,7 @@ import type { CodeResult, SearchScope } from './found.ts';
 import { fromFolders } from './inner-folders.ts';
 import { foundIn, joined } from './joined.ts';
 import { mailIn } from './mail.ts';
-import { isStarter } from './own-words.ts';
+import { isStarter } from '../progress/untouched-starter.ts';
 import { bytesOf, sentenceOf, Unreadable } from './unreadable.ts';
 import { zipFolder } from './zip.ts';
 

@@ -1,11 +1,7 @@
 // Identifies a submitted file by its contents: which exercises' functions it
-// exports, and whether it is an unchanged starter.
+// exports.
 
-import { join } from 'node:path';
 import type { Place } from '../course/course.ts';
-import { readTextIfThere } from '../course/files.ts';
-import { topOf } from '../course/own-exercises.ts';
-import { withPlainLines } from '../progress/text.ts';
 
 /** Matches exported declarations. A regex also works on code with errors. */
 const DECLARED = new RegExp('^[ \\t]*export[ \\t]+(?:declare[ \\t]+)?'
@@ -34,20 +30,4 @@ export function answeredBy(
   const all = places.filter(({ spec }) => names.has(spec.entry));
   return all.filter(({ slug }) =>
     !all.some(({ spec }) => spec.earlier.includes(slug)));
-}
-
-const starters = new Map<string, string | undefined>();
-
-export function isStarter(text: string, { folder }: Place): boolean {
-  if (!starters.has(folder)) {
-    const starter = readTextIfThere(join(topOf(folder), folder, 'starter.ts'));
-    starters.set(folder, starter === undefined ? undefined : plain(starter));
-  }
-  return plain(text) === starters.get(folder);
-}
-
-/** Normalizes line endings and trailing whitespace, which editors may
- *  change. */
-function plain(text: string): string {
-  return withPlainLines(text).replace(/[ \t]+$/gm, '').trim();
 }

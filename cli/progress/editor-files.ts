@@ -8,8 +8,8 @@ import { dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { digestOf } from '@clusterwright/engine';
 import { globalTypes } from '../../grader/sandbox/index.ts';
 import type { Place } from '../course/course.ts';
-import { readText, ROOT, runnable } from '../course/files.ts';
-import { topOf } from '../course/own-exercises.ts';
+import { learnerText } from '../course/exercise-files.ts';
+import { ROOT, runnable } from '../course/files.ts';
 
 const HEAD = `// For your editor; the grader does not read it. Every run makes
 // this file anew until you change it: `;
@@ -17,8 +17,7 @@ const DIGEST = /^[0-9a-f]{16}\n/;
 
 /** Creates or regenerates the files, except any that the learner has edited. */
 export function refreshEditorFiles(work: string, place: Place): void {
-  const contract = readText(topOf(place.folder), place.folder,
-    'contract.ts');
+  const contract = learnerText(place.folder, 'contract.ts');
   refresh(join(work, place.slug, 'contract.ts'), contract);
   refresh(join(work, 'globals.d.ts'), globalTypes());
   refresh(join(work, 'tsconfig.json'), projectText(work));

@@ -12,10 +12,9 @@ import type {
 } from '../../grader/progress/index.ts';
 import { places } from '../course/course.ts';
 import type { Place } from '../course/course.ts';
-import { readText } from '../course/files.ts';
-import { topOf } from '../course/own-exercises.ts';
 import type { Standing } from './standing.ts';
 import { withPlainLines } from './text.ts';
+import { isStarter } from './untouched-starter.ts';
 import { keepVersions, versionsIn, writtenIn } from './versions.ts';
 import { ensureFile, folderOf, placeOf, readLearnerFile } from './workplace.ts';
 
@@ -39,16 +38,12 @@ function ownTexts(place: Place): ExerciseProgress | undefined {
   const versions = versionsIn(folderOf(place));
   const text = existsSync(path) ? readLearnerFile(path) : undefined;
   // An unchanged starter is not the learner's code, however new it is.
-  if (text === undefined || text === starterOf(place)) {
+  if (text === undefined || isStarter(text, place)) {
     return versions.length === 0 ? undefined : { earlier: versions };
   }
   const current = writtenIn(path, text);
   const earlier = versions.filter(({ text }) => text !== current.text);
   return { ...current, ...earlier.length === 0 ? {} : { earlier } };
-}
-
-function starterOf({ folder }: Place): string {
-  return readText(topOf(folder), folder, 'starter.ts');
 }
 
 /** The effect of an import on one exercise's file. */

@@ -4,7 +4,9 @@
 import {
   copyFileSync, existsSync, mkdirSync, writeFileSync,
 } from 'node:fs';
+import { includedBy } from '../../grader/base/stages.ts';
 import type { Place } from '../course/course.ts';
+import { learnerTextAt } from '../course/exercise-files.ts';
 import { refreshEditorFiles } from './editor-files.ts';
 import { shownPath, WORK } from './learner-folder.ts';
 import { freeName } from './standing.ts';
@@ -44,5 +46,7 @@ export function resetFile(place: Place, starter: string): string | undefined {
 
 /** UsageError: there is no such file, or it cannot be a learner's. */
 export function readLearnerFile(path: string): string {
-  return readSavedSource(path, BYTES_MAX);
+  const text = readSavedSource(path, BYTES_MAX);
+  return includedBy(path, text).length > 0 || text.includes('../contract.ts')
+    ? learnerTextAt(path) ?? text : text;
 }

@@ -4,7 +4,7 @@
 
 import { recordLines } from '@clusterwright/engine';
 import type { Check, Run } from '../kit/check.ts';
-import { fail, pass } from '../kit/check.ts';
+import { fail, FOLLOWS_RECORDING, pass } from '../kit/check.ts';
 import type { CheckSpec, ExerciseSpec } from '../exercise/exercise.ts';
 import { RecordingError } from '../parity/recording/fields.ts';
 import { followsRecording } from '../parity/recording/follows-recording.ts';
@@ -13,7 +13,7 @@ import type { MilestoneFile } from '../parity/recording/milestones.ts';
 import { readEntries } from '../parity/recording/read.ts';
 import { parseDuration } from '../scenario/duration.ts';
 
-export const FOLLOWS_RECORDING = 'follows-recording';
+export { FOLLOWS_RECORDING };
 
 type RecordingSpec = ExerciseSpec['recordings'][number];
 

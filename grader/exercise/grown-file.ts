@@ -2,6 +2,8 @@
 // stage before. A starter holds the new stage first and, from its second
 // heading on, our solution of the stages before; theirs takes its place.
 
+import { importOf } from '../base/stages.ts';
+
 export interface GrownFile {
   readonly text: string;
   /** Names that both declare: the learner has to rename theirs. */
@@ -15,7 +17,6 @@ const IMPORT = new RegExp('^import\\s([^\'";]{0,1000}?)(?:\\sfrom\\s{0,9})?'
   + '(?:\'([^\'"\\n]+)\'|"([^\'"\\n]+)");?[ \\t]*\\n', 'gm');
 const DECLARATION = new RegExp('^(?:export\\s+)?(?:async\\s+)?'
   + '(?:function\\*?|const|let|class|interface|type)\\s+(\\w+)', 'gm');
-const COLUMNS = 80;
 
 /** Throws if the starter has no earlier stage in it: an author's mistake. */
 export function grownFile(starter: string, own: string): GrownFile {
@@ -79,18 +80,4 @@ function namesIn(clause: string): string[] {
 
 function declaredIn(body: string): string[] {
   return [...body.matchAll(DECLARATION)].map(([, name]) => name!);
-}
-
-function importOf({ isType, names, from }: Import): string {
-  const verb = isType ? 'import type' : 'import';
-  const line = `${verb} { ${names.join(', ')} } from '${from}';`;
-  if (line.length <= COLUMNS) return line;
-  const lines = [''];
-  for (const name of names) {
-    const longer = `${lines.at(-1)!} ${name},`;
-    if (longer.length < COLUMNS) lines[lines.length - 1] = longer;
-    else lines.push(` ${name},`);
-  }
-  return `${verb} {\n${lines.map((each) => ` ${each}\n`).join('')}} from `
-    + `'${from}';`;
 }

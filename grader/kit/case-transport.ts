@@ -15,7 +15,7 @@ import { beginQuestion } from '../sandbox/probe.ts';
 /** All ways to choose at most `most` values, one from a list. Those with the
  *  fewest come first, so that the first question with a wrong answer is the
  *  smallest. */
-export function* choicesOf<Value>(
+export function* combinations<Value>(
   lists: readonly (readonly Value[])[],
   most: number,
 ): Generator<readonly Value[]> {
@@ -37,9 +37,9 @@ function* chosen<Value>(
 }
 
 /** Like the objects of an informer: who tries to change them gets an error. */
-export function frozen<T>(value: T): T {
+export function deepFreeze<T>(value: T): T {
   if (typeof value === 'object' && value !== null) {
-    Object.values(Object.freeze(value)).forEach(frozen);
+    Object.values(Object.freeze(value)).forEach(deepFreeze);
   }
   return value;
 }
@@ -110,7 +110,7 @@ export function* storeAnswers<Asked>(
 }
 
 /** Begins what answers a question, and may take its time. */
-export function answering<T>(question: number, begin: () => T): T {
+export function withinCase<T>(question: number, begin: () => T): T {
   beginQuestion(question);
   try {
     return begin();
@@ -124,22 +124,22 @@ export const THREW = 'an error: ';
 
 /** What a function of the learner's answers. Where it throws, that is its
  *  answer to this question, and the others are asked all the same. */
-export function answerOf(ask: () => string): string {
+export function catchAsOutput(ask: () => string): string {
   try {
     return ask();
   } catch (error) {
-    return thrown(error);
+    return describeThrown(error);
   }
 }
 
-export function thrown(error: unknown): string {
+export function describeThrown(error: unknown): string {
   return `${THREW}${error instanceof Error ? caught(error).message
     : String(error)}`;
 }
 
 /** What a function gives back that was to say something at once. Undefined if
  *  it may have done so. */
-export function oddAnswer(given: unknown): string | undefined {
+export function describeMissing(given: unknown): string | undefined {
   if (given === undefined || given === null) return 'nothing';
   const isPromise = typeof (given as { then?: unknown }).then === 'function';
   return isPromise ? 'a promise' : undefined;

@@ -79,6 +79,9 @@ export interface Check {
   run(run: Run): Outcome;
 }
 
+/** The id of the built-in check that compares a run with a recording. */
+export const FOLLOWS_RECORDING = 'follows-recording';
+
 /** The property holds. `isWitness`: something happened that proves it, not
  *  only nothing that breaks it. Default true. */
 export function pass(isWitness = true): Outcome {

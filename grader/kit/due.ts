@@ -2,6 +2,7 @@
 
 import type { EntryOf, Millis } from '@clusterwright/engine';
 import type { Run } from './check.ts';
+import { requestsIn } from './journal-queries.ts';
 
 /** The time by which the learner's actor has had `ms` in one piece, from
  *  `at` on, in which it was neither down nor paused and did not begin anew.
@@ -59,6 +60,18 @@ export function postponed(
     due = { latest: again, ...lost === undefined ? {} : { lost } };
   }
   return due;
+}
+
+/** The deadline for something that the learner's component must do within `ms`
+ *  after `since`. It is extended for the time in which the component was down,
+ *  paused or waiting for a response that was lost. */
+export function deadlineFor(
+  run: Run,
+  since: Millis,
+  ms: Millis,
+  requests: readonly Request[] = requestsIn(run),
+): Millis {
+  return postponed(run, dueBy(run, since, ms), { since, ms, requests }).latest;
 }
 
 /** Whether more was to get lost by then than the actor has been told of. */

@@ -2,6 +2,7 @@
 // component's context needs, the exercise's harness, and the learner's file.
 // What is ours is the ground, made once; the learner's file is added to it.
 
+import { joinStages } from '../base/stages.ts';
 import { linkGround, moduleVariable } from './link-ground.ts';
 import type {
   ModuleTemplate, ModuleTemplates, Section, UnlinkedGround,
@@ -12,6 +13,7 @@ import { compileModule, ENGINE_ENTRY } from './compile-module.ts';
 import { calledIn, lineOf } from './entries.ts';
 import { HOOKS, withHooks } from './hooks.ts';
 import { checkedImports } from './imports.ts';
+import { withKitResolved } from './kit-imports.ts';
 import { refuseSyntax } from './refusals.ts';
 import { exportsOf, splitModule } from './split.ts';
 import { stripTypes } from './strip.ts';
@@ -82,7 +84,11 @@ export function compileGround(
 ): CompiledGround {
   const harness = `${folder}/harness.ts`;
   const contract = `${folder}/contract.ts`;
-  const parts = new Parts(readSource);
+  // A later stage's contract re-exports the earlier ones. The sandbox needs to
+  // list its values, so it gets the joined file that the learner has.
+  const contractText = joinStages(contract, readSource);
+  const parts = new Parts((path) =>
+    (path === contract ? contractText : readSource(path)));
   const name = (path: string): string => parts.nameOf(path);
   for (const path of [MEMBERS, WEAK_KEYS, EVEN, GLOBALS]) parts.add(path);
   parts.sections.push(`${name(MEMBERS)}.closeMembers(globalThis);
@@ -125,7 +131,7 @@ export const { ${parts.valuesOf(path).join(', ')} } = ${name(path)};
       '#engine': parts.valuesOf(DOOR),
       './contract.ts': parts.valuesOf(contract),
     },
-    calls: calledIn(readSource(contract)),
+    calls: calledIn(contractText),
   };
   return { unlinked, templates: parts.templates };
 }
@@ -210,8 +216,8 @@ class Parts {
     }
     if (this.#names.has(path)) return;
     this.#under.push(path);
-    const { imports, values, template }
-      = compileModule(path, this.#readSource(path));
+    const { imports, values, template } = compileModule(path,
+      withKitResolved(path, this.#readSource(path), this.#readSource));
     for (const each of imports) this.add(each);
     this.#under.pop();
     this.#names.set(path, moduleVariable(this.#names.size));

@@ -36,6 +36,7 @@ export const ALIASES: ReadonlyMap<string, string> = new Map([
   ['#engine', 'engine/realm.ts'],
   ['#cluster', 'engine/index.ts'],
   ['#grader', 'grader/index.ts'],
+  ['#kit', 'grader/kit/index.ts'],
   ['@clusterwright/engine', 'engine/index.ts'],
   ['@clusterwright/engine/realm', 'engine/realm.ts'],
   ['@clusterwright/engine/verbs', 'engine/kubectl/verbs/index.ts'],

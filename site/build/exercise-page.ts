@@ -1,6 +1,7 @@
 // What a workbench needs of an exercise, read from its folder.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { joinStages } from '../../grader/base/stages.ts';
 import { checkSpecs, hintsOf } from '../../grader/checks/check-specs.ts';
 import { SAME_OUTCOME } from '../../grader/exercise/exercise.ts';
 import { OUTCOME_SENTENCE } from '../../grader/checks/outcome-check.ts';
@@ -83,8 +84,11 @@ async function checkTexts({ id, data }: Exercise): Promise<CheckText[]> {
 
 function textOf(entry: Exercise, name: string): string {
   const path = join(ROOT, 'exercises', entry.id, name);
-  if (existsSync(path)) return readFileSync(path, 'utf8');
-  throw new Error(`exercises/${entry.id}: there is no ${name}`);
+  if (!existsSync(path)) {
+    throw new Error(`exercises/${entry.id}: there is no ${name}`);
+  }
+  return joinStages(`exercises/${entry.id}/${name}`,
+    (each) => readFileSync(join(ROOT, each), 'utf8'));
 }
 
 /** Marks of the quotes in lessons, which explain nothing here. */

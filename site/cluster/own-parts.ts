@@ -1,6 +1,7 @@
 // What a learner has written in an exercise, made ready to stand in a slot of
 // the cluster. A story only names it: code never travels with a link. Whoever
 // opens the link and has none gets our solution.
+import { includedBy, joinStages } from '../../grader/base/stages.ts';
 import { readStep } from '../../grader/scenario/index.ts';
 import { fetchJson } from '../client/versioned-files.ts';
 import { loadGround } from '../grounds/load.ts';
@@ -15,14 +16,27 @@ export interface OwnParts {
 }
 
 const SOLUTIONS = import.meta.glob<string>(
-  '/exercises/*/*/solution.ts', { query: '?raw', import: 'default' },
+  ['/exercises/*/*/solution.ts', '/exercises/*/*/given.ts'],
+  { query: '?raw', import: 'default' },
 );
+
+/** Downloads a solution and the earlier stages that it includes. */
+async function loadSolution(path: string): Promise<string> {
+  const texts = new Map<string, string>();
+  const load = async (each: string): Promise<void> => {
+    const text = await SOLUTIONS[each]!();
+    texts.set(each, text);
+    await Promise.all(includedBy(each, text).map(load));
+  };
+  await load(path);
+  return joinStages(path, (each) => texts.get(each)!);
+}
 
 /** Gives what loads our solution; undefined if there is no such exercise. */
 function solutionOf(slug: string): (() => Promise<string>) | undefined {
   const path = Object.keys(SOLUTIONS)
     .find((each) => each.endsWith(`/${slug}/solution.ts`));
-  return path === undefined ? undefined : SOLUTIONS[path];
+  return path === undefined ? undefined : () => loadSolution(path);
 }
 
 /** Loads TypeScript, so it is made when first needed. */

@@ -1,13 +1,14 @@
 // A near-miss as a learner would have it, for tests that hand one in.
+import { learnerText } from '../../cli/course/exercise-files.ts';
 import { folderNamed } from '../../cli/course/exercise-parts.ts';
 import { readText, ROOT } from '../../cli/course/files.ts';
 import { readNearMisses } from '../../cli/course/near-misses.ts';
 
 export function nearMiss(slug: string, name: string): string {
   const folder = folderNamed(slug, ROOT);
-  const file = `${folder}/near-misses.txt`;
+  const file = `${folder}/proofs/near-misses.txt`;
   const found = readNearMisses(readText(ROOT, file),
-    readText(ROOT, folder, 'solution.ts'), file).get(name);
+    learnerText(folder, 'solution.ts', ROOT), file).get(name);
   if (found === undefined) throw new Error(`${file} has no "${name}"`);
   return found.text;
 }

@@ -14,7 +14,7 @@ import { schedulerOptions }
 import { documentsIn } from '../../engine/kubectl/index.ts';
 import { assertInWorlds, madeWorld }
   from '../harness/workloads/made-runs.ts';
-import { away } from '../../grader/exercise/generated-scenarios.ts';
+import { away } from '../../grader/index.ts';
 
 const NODES = `seed=1
 - {name: node-1, cpu: 2, labels: {disk: fast, zone: a}}

@@ -109,7 +109,8 @@ const FLOORS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ['index.ts'],
   ],
   'grader/': [
-    ['base', 'sandbox'],
+    ['base'],
+    ['sandbox'],
     ['kit', 'parity'],
     ['debug', 'scenario', 'verdict'],
     ['exercise', 'outcomes'],
@@ -186,12 +187,9 @@ function exerciseLayer(path: string): Layer {
   // The stages of one component share a file, and so their contracts.
   const own = path.split('/').slice(0, 2).join('/');
   return {
-    sees: [
-      `${own}/`, ...DOORS, 'engine/seams.ts', 'grader/index.ts',
-      'grader/kit/case-transport.ts',
-    ],
-    advice: 'an exercise imports #engine, #cluster, #grader, '
-      + 'grader/kit/case-transport.ts, engine/seams.ts and its own part',
+    sees: [`${own}/`, 'engine/realm.ts', 'grader/kit/index.ts'],
+    advice: 'an exercise imports #engine, #kit and its own part, so that a '
+      + 'teacher can copy it',
   };
 }
 
@@ -204,6 +202,12 @@ function layerOf(path: string): Layer | undefined {
     return {
       sees: ['examples/', 'engine/realm.ts'],
       advice: 'an example shows what a component may use: import #engine',
+    };
+  }
+  if (path === 'grader/kit/index.ts') {
+    return {
+      sees: ['grader/', 'engine/seams.ts'],
+      advice: 'the kit offers the engine\'s hooks through engine/seams.ts',
     };
   }
   if (top === 'grader') {
@@ -241,7 +245,7 @@ function packageProblem(path: string, specifier: string): string | undefined {
       + `hand in what ${specifier} gives`;
   }
   // Only authors play its worlds, and they have fast-check.
-  const isWorlds = /^exercises\/.*\/worlds\.ts$/.test(path);
+  const isWorlds = path.endsWith('/proofs/scenario-generator.ts');
   if (isWorlds && specifier === 'fast-check') return undefined;
   if (specifier.startsWith('#') || top === 'exercises') {
     return exerciseLayer(path).advice;

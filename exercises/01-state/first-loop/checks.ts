@@ -2,8 +2,8 @@
 
 import { isTerminating, keyOf } from '#engine';
 import type { Key, Millis, v1 } from '#engine';
-import { dueBy, fail, pass, postponed, seconds } from '#grader';
-import type { Check, Outcome, Postponed, Run } from '#grader';
+import { dueBy, fail, pass, postponed, seconds } from '#kit';
+import type { Check, Outcome, Postponed, Run } from '#kit';
 import { TEMPLATE } from './harness.ts';
 import {
   absences, difference, hasThrown, isCreate, isUp, KEY, lookBefore, made,

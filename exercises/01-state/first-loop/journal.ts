@@ -2,7 +2,7 @@
 // missed, and what the learner asked for.
 
 import type { Millis, v1 } from '#engine';
-import type { Run } from '#grader';
+import type { Run } from '#kit';
 
 export const KEY = 'ferry/web';
 const ACCOUNT = 'ferry/default';

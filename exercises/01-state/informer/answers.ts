@@ -1,8 +1,8 @@
 // Reads what an informer did in the stories, and gives each rule the shortest
 // story that breaks it.
 
-import { answersIn } from '#grader';
-import type { Failure, Run } from '#grader';
+import type { Failure, Run } from '#kit';
+import { answersIn } from '../../../grader/kit/case-transport.ts';
 import { cacheFault, noticeFault, syncFault } from './faults.ts';
 import type { Fault, RuleId, Scene } from './faults.ts';
 import { dutiesOf, storyWords } from './model.ts';

@@ -2,8 +2,9 @@
 // asked in stories without a cluster; the last two are about a controller that
 // runs on it.
 
-import { fail, isAsked, pass } from '#grader';
-import type { Check, Run } from '#grader';
+import { fail, pass } from '#kit';
+import type { Check, Run } from '#kit';
+import { isAsked } from '../../../grader/kit/case-transport.ts';
 import { judgeAnswers } from './answers.ts';
 import type { Judged } from './answers.ts';
 import type { RuleId } from './faults.ts';

@@ -6,11 +6,11 @@
 import { nodes } from '#engine';
 import type { ApiObject, Component, ComponentContext } from '#engine';
 import {
-  Backoff, deploymentController, REFLECTOR_BACKOFF, replicaSetController,
-  withGivenInformers,
-} from '../../../engine/seams.ts';
-import type { KeptInformer } from '../../../engine/seams.ts';
-import { asksQuestions, thrown } from '../../../grader/kit/case-transport.ts';
+  Backoff, deploymentController, describeThrown, REFLECTOR_BACKOFF,
+  replicaSetController, withGivenInformers,
+} from '#kit';
+import type { KeptInformer } from '#kit';
+import { asksQuestions } from '../../../grader/kit/case-transport.ts';
 import type { Learner } from './contract.ts';
 import { HAS_ENDED, sourceOver } from './source.ts';
 import { playStories } from './stage.ts';
@@ -48,6 +48,6 @@ export async function keep(
     await learner.runInformer(source, cache, handlers, { backOff, log: say });
     say(`${HAS_ENDED}it has returned`);
   } catch (error) {
-    say(`${HAS_ENDED}it has thrown ${thrown(error)}`);
+    say(`${HAS_ENDED}it has thrown ${describeThrown(error)}`);
   }
 }

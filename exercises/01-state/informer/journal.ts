@@ -3,8 +3,8 @@
 
 import { controllerOf, isActive, isTerminating, keyOf } from '#engine';
 import type { appsv1, v1 } from '#engine';
-import { fail, pass, seconds } from '#grader';
-import type { Outcome, Run } from '#grader';
+import { fail, pass, seconds } from '#kit';
+import type { Outcome, Run } from '#kit';
 import { HAS_ENDED, WATCH_FAILS } from './source.ts';
 
 /** Longest back-off of client-go: 30 s, and as much again by chance. */

@@ -4,8 +4,8 @@
 
 import { ApiError } from '#engine';
 import type { ApiObject, ComponentContext, Key } from '#engine';
-import { answering, frozen, storeAnswers, thrown }
-  from '../../../grader/kit/case-transport.ts';
+import { deepFreeze, describeThrown, withinCase } from '#kit';
+import { storeAnswers } from '../../../grader/kit/case-transport.ts';
 import type {
   Event, Handlers, InformerContext, Learner, Listed, ListWatch,
 } from './contract.ts';
@@ -48,7 +48,7 @@ export async function playStories(
   const play = async (from: number, to: number): Promise<void> => {
     let open = stages.slice(from, to);
     open.forEach((stage, i) =>
-      answering(from + i, () => stage.begin(learner, ctx.clock.now())));
+      withinCase(from + i, () => stage.begin(learner, ctx.clock.now())));
     while (open.length > 0) {
       await ctx.clock.sleep(1);
       open = open.filter((stage) => stage.advance());
@@ -103,7 +103,7 @@ export class Stage {
       learner.runInformer(this.#source(), this.#cache, this.#handlers(), ctx);
     run().then(
       () => this.#note('returns'),
-      (error: unknown) => this.#note('throws', cut(thrown(error))),
+      (error: unknown) => this.#note('throws', cut(describeThrown(error))),
     );
   }
 
@@ -142,7 +142,7 @@ export class Stage {
       if (step.is === 'failed list') waiter?.reject(errorOf(step.reason));
       else {
         const items = step.states.map((state) => this.#give(state));
-        waiter?.resolve(frozen({ items, resourceVersion: step.version }));
+        waiter?.resolve(deepFreeze({ items, resourceVersion: step.version }));
       }
       return waiter !== undefined;
     }
@@ -150,7 +150,7 @@ export class Stage {
     const pull = watch?.pulls.shift();
     if (watch === undefined || pull === undefined) return false;
     const send = (event: Event<ApiObject>): void =>
-      pull.resolve({ done: false, value: frozen(event) });
+      pull.resolve({ done: false, value: deepFreeze(event) });
     if (step.is === 'end') pull.resolve(DONE);
     else if (step.is === 'BOOKMARK') {
       const metadata = { resourceVersion: step.version };
@@ -213,7 +213,7 @@ export class Stage {
   }
 
   #give(state: State): ApiObject {
-    const object = frozen(objectOf(state));
+    const object = deepFreeze(objectOf(state));
     this.#given.set(object, state);
     return object;
   }

@@ -1,7 +1,7 @@
 // Calls of a store as data, and its answers as copies that hold the contract's
 // fields and nothing else, so that two stores can be compared.
 
-import { thrown } from '../../../grader/kit/case-transport.ts';
+import { describeThrown } from '#kit';
 import type {
   Change, Compare, EtcdKey, KeyValue, MvccStore, Op, RangeResult, Revision,
   TxnResult,
@@ -96,7 +96,7 @@ function refusalIn(error: unknown): Answer {
     if (reason === 'compacted' || reason === 'future') {
       return { text: reason, refuses: reason };
     }
-    return { text: 'throws', throws: thrown(error) };
+    return { text: 'throws', throws: describeThrown(error) };
   } catch {
     return { text: 'throws', throws: 'something that cannot be read' };
   }

@@ -1,9 +1,9 @@
 // Properties of a store, in the order in which they are told. Each is asked in
 // questions without a cluster, and of every answer that a cluster gets.
 
-import { UNLIKE_TWIN } from '#cluster';
-import { answersIn, fail, pass } from '#grader';
-import type { Check, Failure, Run } from '#grader';
+import { fail, pass, UNLIKE_TWIN } from '#kit';
+import type { Check, Failure, Run } from '#kit';
+import { answersIn } from '../../../grader/kit/case-transport.ts';
 import { rightText } from './examine.ts';
 import { readFault, RULES } from './faults.ts';
 import type { Fault, RuleId } from './faults.ts';

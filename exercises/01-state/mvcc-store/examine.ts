@@ -1,7 +1,7 @@
 // Puts a question to a learner's store and to a model. Where they differ, it
 // leaves out calls as long as they still do, and tells what is left.
 
-import { frozen } from '../../../grader/kit/case-transport.ts';
+import { deepFreeze } from '#kit';
 import { Asked } from './calls.ts';
 import type { Answer, Call } from './calls.ts';
 import type { MvccStore } from './contract.ts';
@@ -115,7 +115,7 @@ const SHARED: Fault = {
 /** Tells whether a put into one store shows in the next that is made. */
 function isShared(create: Create): boolean {
   const key = 'elsewhere';
-  const looks = frozen<readonly Call[]>([
+  const looks = deepFreeze<readonly Call[]>([
     { call: 'revision' }, { call: 'range', from: key },
     { call: 'changesSince', revision: 1 },
     {

@@ -6,10 +6,10 @@
 // Real thing: etcd's server/etcdserver.
 
 import type { Component, ComponentContext, Process } from '#engine';
-import { createOwnStore, etcdWithOwnStore, etcdWithStore }
-  from '../../../engine/seams.ts';
-import type { EtcdStore } from '../../../engine/seams.ts';
-import { frozen, storeAnswers } from '../../../grader/kit/case-transport.ts';
+import { createOwnStore, deepFreeze, etcdWithOwnStore, etcdWithStore }
+  from '#kit';
+import type { EtcdStore } from '#kit';
+import { storeAnswers } from '../../../grader/kit/case-transport.ts';
 import { Asked } from './calls.ts';
 import type { Call } from './calls.ts';
 import type {
@@ -67,11 +67,11 @@ function checkedStore(
     // Throws the model's error, which says how far the store is compacted.
     if (given.refuses !== undefined) throw model.error;
     hasCompacted ||= call.call === 'compact';
-    return frozen(given.gives) as T;
+    return deepFreeze(given.gives) as T;
   };
   return {
     get revision() { return ask<Revision>({ call: 'revision' }); },
-    txn: (compares, then, otherwise) => ask<TxnResult>(frozen({
+    txn: (compares, then, otherwise) => ask<TxnResult>(deepFreeze({
       call: 'txn', compares, then: then.map(withoutLease),
       otherwise: otherwise.map(withoutLease),
     })),

@@ -2,7 +2,7 @@
 // a new store. They come in the order of the checks, and each uses only what
 // its check and those before it need, so that half a store earns points.
 
-import { frozen } from '../../../grader/kit/case-transport.ts';
+import { deepFreeze } from '#kit';
 import type { Call, Txn } from './calls.ts';
 import type { Compare, EtcdKey, MvccStore, Op } from './contract.ts';
 import { RULES } from './faults.ts';
@@ -132,7 +132,7 @@ class Story {
     then: readonly Op[], compares: readonly Compare[] = [],
     otherwise: readonly Op[] = [],
   ): void {
-    const txn: Txn = frozen({ call: 'txn', compares, then, otherwise });
+    const txn: Txn = deepFreeze({ call: 'txn', compares, then, otherwise });
     this.ask(txn);
     this.#model.txn(compares, then, otherwise);
   }

@@ -1,8 +1,8 @@
 // Properties of turnstiles that share one count, in the order in which they are
 // told.
 
-import { fail, FOLLOWS_RECORDING, pass } from '#grader';
-import type { Check, Failure, Outcome, Run } from '#grader';
+import { fail, FOLLOWS_RECORDING, pass } from '#kit';
+import type { Check, Failure, Outcome, Run } from '#kit';
 import {
   boardingsIn, isConflicting, isStored, ownWrites,
 } from './journal.ts';

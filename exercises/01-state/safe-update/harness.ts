@@ -5,7 +5,7 @@
 
 import { ApiError, configmaps, parseDuration } from '#engine';
 import type { Call, Component, ComponentContext, v1 } from '#engine';
-import { thrown } from '../../../grader/kit/case-transport.ts';
+import { describeThrown } from '#kit';
 import type { ConfigMaps, Learner } from './contract.ts';
 import { LINES, NAMESPACE, versionIn } from './lines.ts';
 
@@ -52,7 +52,7 @@ async function board(
     say(LINES.returns(count));
   } catch (error) {
     const isLast = error instanceof ApiError && error === errors.at(-1);
-    say(isLast ? LINES.handsOn(error.reason) : LINES.throws(thrown(error)));
+    say(isLast ? LINES.handsOn(error.reason) : LINES.throws(describeThrown(error)));
   }
 }
 

@@ -2,9 +2,8 @@
 // harness's lines say whose each request is; the journal says what was sent,
 // what was answered and what was stored.
 
-import type { EntryOf, v1 } from '#cluster';
-import type { Millis } from '#engine';
-import type { Run } from '#grader';
+import type { EntryOf, Run } from '#kit';
+import type { Millis, v1 } from '#engine';
 import { LINES, versionIn } from './lines.ts';
 
 export type Line = EntryOf<'says'>;

@@ -2,8 +2,8 @@
 // and changes nothing else.
 
 import type { v1 } from '#engine';
-import { seconds } from '#grader';
-import type { Failure, Run } from '#grader';
+import { seconds } from '#kit';
+import type { Failure, Run } from '#kit';
 import { configMapOf, isStored, ownWrites } from './journal.ts';
 import type { Boarding, Step, Stored } from './journal.ts';
 import { countIn, KEY } from './lines.ts';

@@ -1,7 +1,7 @@
 // Holds two turnstiles against the recording update-conflict: exchanges 14, 19
 // and 20 of recordings/api/api-semantics.jsonl, with a real kube-apiserver.
 
-import type { Failure } from '#grader';
+import type { Failure } from '#kit';
 import type { Boarding, Step } from './journal.ts';
 
 /** Requests that all name one version: the read gets it, and both writes carry

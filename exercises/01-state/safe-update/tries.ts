@@ -1,9 +1,8 @@
 // Follows one call from request to request. Each answer leaves exactly one
 // thing to do next, and the first step that is another one breaks a rule.
 
-import type { JournalEntry } from '#cluster';
+import type { Failure, JournalEntry } from '#kit';
 import type { Millis } from '#engine';
-import type { Failure } from '#grader';
 import { isConflicting, isStored, wordsOf } from './journal.ts';
 import type { Boarding, Step } from './journal.ts';
 

@@ -1,8 +1,8 @@
 // Holds all that a learner's queue answered against the model, and gives each
 // check the shortest story that breaks it.
 
-import { answersIn } from '#grader';
-import type { Failure, Run } from '#grader';
+import type { Failure, Run } from '#kit';
+import { answersIn } from '../../../grader/kit/case-transport.ts';
 import { BATCH, RESTLESS } from './asking.ts';
 import type { Answer } from './asking.ts';
 import { questions } from './questions.ts';

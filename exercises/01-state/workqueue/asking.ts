@@ -2,7 +2,7 @@
 // when workers get which key. It runs in the learner's realm.
 
 import type { Key, Millis } from '#engine';
-import { thrown } from '../../../grader/kit/case-transport.ts';
+import { describeThrown } from '#kit';
 import type { Clock, Learner, Workqueue } from './contract.ts';
 import { callsOf } from './questions.ts';
 import type { Call, Question } from './questions.ts';
@@ -99,7 +99,7 @@ export async function ask(
     }
     return { handouts };
   } catch (error) {
-    const words = error === RESTLESS ? RESTLESS : thrown(error);
+    const words = error === RESTLESS ? RESTLESS : describeThrown(error);
     return { handouts, trouble: [index, words] };
   }
 }

@@ -1,8 +1,9 @@
 // Properties of a queue of keys, in the order in which they are told. Each is
 // asked in questions without a cluster, and in runs of a controller.
 
-import { fail, isAsked, pass } from '#grader';
-import type { Check, Run } from '#grader';
+import { fail, pass } from '#kit';
+import type { Check, Run } from '#kit';
+import { isAsked } from '../../../grader/kit/case-transport.ts';
 import { judgeAnswers } from './answers.ts';
 import type { Judged, RuleId } from './answers.ts';
 import { judgeRun } from './journal.ts';

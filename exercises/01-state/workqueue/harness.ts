@@ -5,7 +5,7 @@
 
 import { nodes } from '#engine';
 import type { Component, ComponentContext } from '#engine';
-import { controllerOnQueues } from '../../../engine/seams.ts';
+import { controllerOnQueues } from '#kit';
 import { asksQuestions, storeAnswers }
   from '../../../grader/kit/case-transport.ts';
 import { ask, BATCH, RESTLESS } from './asking.ts';

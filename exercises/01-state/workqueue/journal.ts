@@ -2,7 +2,7 @@
 
 import { isActive, isOwnedBy, keyOf } from '#engine';
 import type { appsv1, Key, Millis, v1 } from '#engine';
-import type { Failure, Run } from '#grader';
+import type { Failure, Run } from '#kit';
 import type { Judged, RuleId } from './answers.ts';
 import { COMPLAINTS } from './guard.ts';
 

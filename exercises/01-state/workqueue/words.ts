@@ -2,7 +2,7 @@
 // which rule of the line it breaks.
 
 import type { Key, Millis } from '#engine';
-import type { Failure } from '#grader';
+import type { Failure } from '#kit';
 import type { Call } from './questions.ts';
 import type { Departure, Due, Played } from './replay.ts';
 

@@ -1,8 +1,8 @@
 // Holds what a filter answered without a cluster against what kube-scheduler
 // would say, and gives each wrong answer to the check that it breaks.
 
-import { answersIn } from '#grader';
-import type { Failure, Run } from '#grader';
+import type { Failure, Run } from '#kit';
+import { answersIn } from '../../../grader/kit/case-transport.ts';
 import { REASON } from './contract.ts';
 import type { Difference } from './differences.ts';
 import { reasonsAgainst } from './journal.ts';

@@ -2,7 +2,7 @@
 // each field, with the values on which a filter could go wrong.
 
 import type { v1 } from '#engine';
-import { frozen } from '../../../grader/kit/case-transport.ts';
+import { deepFreeze } from '#kit';
 
 export interface Difference {
   /** How a message names it. */
@@ -255,7 +255,7 @@ const SIZES: readonly Difference[] = [
   { words: 'room for 2 Pods', has: { pods: '2' } },
 ];
 
-export const FIELDS: readonly (readonly Difference[])[] = frozen([
+export const FIELDS: readonly (readonly Difference[])[] = deepFreeze([
   REQUESTS, PORTS, SELECTORS, [...AFFINITIES, OTHERS], TOLERATIONS,
   [{ words: 'cordoned', node: { unschedulable: true } }], TAINTS, SIZES,
   THERE, STATES,

@@ -7,8 +7,8 @@
 
 import { nodes } from '#engine';
 import type { Component, ComponentContext, v1 } from '#engine';
-import { schedulerWithDecisions } from '../../../engine/seams.ts';
-import type { GivenDecisions } from '../../../engine/seams.ts';
+import { schedulerWithDecisions } from '#kit';
+import type { GivenDecisions } from '#kit';
 import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import type { Learner } from './contract.ts';
 import { questions, wordsOf } from './questions.ts';

@@ -7,7 +7,7 @@ import {
   podRequests, portsClash, tolerates,
 } from '#engine';
 import type { Amounts, Key, Millis, v1 } from '#engine';
-import type { Run } from '#grader';
+import type { Run } from '#kit';
 import { REASON } from './contract.ts';
 import type { NodeInfo } from './contract.ts';
 

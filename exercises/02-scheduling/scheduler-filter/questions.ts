@@ -2,7 +2,7 @@
 // Pod fits a plain node; the others differ from these in up to three fields.
 
 import type { v1 } from '#engine';
-import { choicesOf } from '../../../grader/kit/case-transport.ts';
+import { combinations } from '#kit';
 import { REASON } from './contract.ts';
 import type { NodeInfo } from './contract.ts';
 import {
@@ -26,8 +26,8 @@ export function* questions(): Generator<Question> {
   let number = 0;
   const [, ...others] = FIELDS;
   for (const differences of [
-    ...choicesOf(FIELDS, MOST),
-    ...[...choicesOf(others, MOST)].map((each) => [TOO_BIG, ...each]),
+    ...combinations(FIELDS, MOST),
+    ...[...combinations(others, MOST)].map((each) => [TOO_BIG, ...each]),
   ]) {
     number += 1;
     yield {

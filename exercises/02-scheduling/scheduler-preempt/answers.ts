@@ -1,8 +1,8 @@
 // Holds what your choice answered without a cluster against the rules, and
 // gives each wrong answer to the check that it breaks.
 
-import { answersIn } from '#grader';
-import type { Failure, Run } from '#grader';
+import type { Failure, Run } from '#kit';
+import { answersIn } from '../../../grader/kit/case-transport.ts';
 import type { Preemption } from './contract.ts';
 import { questions, wordsOf } from './questions.ts';
 import type { Question } from './questions.ts';

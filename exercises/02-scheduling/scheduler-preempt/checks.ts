@@ -1,8 +1,9 @@
 // Properties of stage four, in the order in which they are told. Each is asked
 // of answers without a cluster, and of those that the scheduler got.
 
-import { fail, isAsked, pass } from '#grader';
-import type { Check, Failure, Run } from '#grader';
+import { fail, pass } from '#kit';
+import type { Check, Failure, Run } from '#kit';
+import { isAsked } from '../../../grader/kit/case-transport.ts';
 import { answered } from './answers.ts';
 import { decisionsIn, isWaiting, worldsOf } from './journal.ts';
 import type { Decision } from './journal.ts';

@@ -7,7 +7,7 @@
 
 import { keyOf, nodes } from '#engine';
 import type { Component, ComponentContext, policyv1, v1 } from '#engine';
-import type { GivenDecisions } from '../../../engine/seams.ts';
+import type { GivenDecisions } from '#kit';
 import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import { schedulerOf } from '../scheduler-filter/harness.ts';
 import { harness as schedulerQueue } from '../scheduler-queue/harness.ts';

@@ -3,7 +3,7 @@
 
 import { isFinished, isTerminating, keyOf } from '#engine';
 import type { Key, Millis, policyv1, v1 } from '#engine';
-import type { Run } from '#grader';
+import type { Run } from '#kit';
 import type { Preemption } from './contract.ts';
 import { priorityOf } from './rules.ts';
 import type { Asked } from './rules.ts';

@@ -2,7 +2,7 @@
 // node, all pairs, and some threes.
 
 import type { policyv1, v1 } from '#engine';
-import { frozen } from '../../../grader/kit/case-transport.ts';
+import { deepFreeze } from '#kit';
 import type { NodeInfo, Preemption } from './contract.ts';
 import { COVERED, OTHERS, PLAIN, WITH_PORT } from './nodes.ts';
 import type { FullNode, There } from './nodes.ts';
@@ -83,9 +83,9 @@ function questionOf(
     ...isModest ? { preemptionPolicy: 'Never' } : {},
   }, { phase: 'Pending' });
   return {
-    waits, nodes, pod: frozen(pod),
+    waits, nodes, pod: deepFreeze(pod),
     on: nodes.map((each, i) => nodeOf(each, i + 1, number)),
-    budgets: allowed === undefined ? [] : [frozen(budgetOf(allowed))],
+    budgets: allowed === undefined ? [] : [deepFreeze(budgetOf(allowed))],
   };
 }
 
@@ -100,8 +100,8 @@ function nodeOf(
     status: { allocatable },
   } as const;
   return {
-    node: frozen(node),
-    pods: there.map((each, i) => frozen(thereOf(each, name, number, i))),
+    node: deepFreeze(node),
+    pods: there.map((each, i) => deepFreeze(thereOf(each, name, number, i))),
   };
 }
 

@@ -2,8 +2,8 @@
 
 import { allocatable, isTerminating, keyOf } from '#engine';
 import type { Millis, v1 } from '#engine';
-import { dueBy, fail, pass, postponed, seconds } from '#grader';
-import type { Check, Failure, Run } from '#grader';
+import { dueBy, fail, pass, postponed, seconds } from '#kit';
+import type { Check, Failure, Run } from '#kit';
 import {
   amountText, bookedBy, takesPortOf,
 } from '../scheduler-filter/journal.ts';

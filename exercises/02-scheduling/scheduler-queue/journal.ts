@@ -3,8 +3,8 @@
 
 import { isFinished, isTerminating, keyOf } from '#engine';
 import type { Key, Millis, NodeName, v1 } from '#engine';
-import { dueBy } from '#grader';
-import type { Run } from '#grader';
+import { dueBy } from '#kit';
+import type { Run } from '#kit';
 import { reasonsAgainst } from '../scheduler-filter/journal.ts';
 
 /** Time that news of the cluster may take to a scheduler. */

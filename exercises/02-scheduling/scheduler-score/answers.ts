@@ -1,8 +1,8 @@
 // Holds what a learner's scores say without a cluster against what the real
 // scheduler would, and gives each wrong answer to the check that it breaks.
 
-import { answersIn } from '#grader';
-import type { Failure, Run } from '#grader';
+import type { Failure, Run } from '#kit';
+import { answersIn } from '../../../grader/kit/case-transport.ts';
 import { questions, wordsOf } from './questions.ts';
 import type { Question } from './questions.ts';
 import { judgedScores } from './right-scores.ts';

@@ -2,8 +2,9 @@
 
 import { keyOf } from '#engine';
 import type { NodeName } from '#engine';
-import { fail, isAsked, pass } from '#grader';
-import type { Check, Failure, Run } from '#grader';
+import { fail, pass } from '#kit';
+import type { Check, Failure, Run } from '#kit';
+import { isAsked } from '../../../grader/kit/case-transport.ts';
 import { hasPreference, wrongAnswer } from './answers.ts';
 import { choices, siblingsIn, totalsIn } from './journal.ts';
 import type { Choice } from './journal.ts';

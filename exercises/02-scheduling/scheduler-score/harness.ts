@@ -7,8 +7,8 @@
 
 import { nodes } from '#engine';
 import type { Component } from '#engine';
+import type { GivenDecisions } from '#kit';
 import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
-import type { GivenDecisions } from '../../../engine/seams.ts';
 import { schedulerOf } from '../scheduler-filter/harness.ts';
 import type { Learner } from './contract.ts';
 import { answerTo, questions, scoresOf, wordsOf } from './questions.ts';

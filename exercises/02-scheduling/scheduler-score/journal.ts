@@ -3,7 +3,7 @@
 
 import { keyOf } from '#engine';
 import type { Millis, NodeName, v1 } from '#engine';
-import type { Run } from '#grader';
+import type { Run } from '#kit';
 import { binds, reasonsAgainst } from '../scheduler-filter/journal.ts';
 import type { Bind } from '../scheduler-filter/journal.ts';
 import type { NodeInfo } from './contract.ts';

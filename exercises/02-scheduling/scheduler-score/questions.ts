@@ -4,7 +4,7 @@
 
 import { findUntolerated } from '#engine';
 import type { NodeName, v1 } from '#engine';
-import { choicesOf, oddAnswer } from '../../../grader/kit/case-transport.ts';
+import { combinations, describeMissing } from '#kit';
 import type { Learner, NodeInfo, Scores } from './contract.ts';
 import type { Plugin } from './totals.ts';
 import { TOPICS } from './ways.ts';
@@ -25,7 +25,7 @@ export interface Question {
 export function* questions(): Generator<Question> {
   let number = 0;
   for (const topic of [...TOPICS, { ...TOPICS[0]!, most: 0 }]) {
-    for (const ways of choicesOf(listsOf(topic), topic.most)) {
+    for (const ways of combinations(listsOf(topic), topic.most)) {
       const question = questionOf(topic, ways, number);
       if (!isFeasible(question)) continue;
       number += 1;
@@ -143,7 +143,7 @@ export function answerTo(
   // Names come first, since some sort the nodes that they are given.
   const names = feasible.map(({ node }) => node.metadata.name);
   const given: unknown = learner.scores(pod, feasible);
-  if (!(given instanceof Map)) return oddAnswer(given) ?? 'no Map';
+  if (!(given instanceof Map)) return describeMissing(given) ?? 'no Map';
   return names.map((name) =>
     String(scoresOf(given, name)?.[plugin] ?? 'nothing')).join(' ');
 }

@@ -2,7 +2,7 @@
 // nodes of the questions differ.
 
 import type { v1 } from '#engine';
-import { frozen } from '../../../grader/kit/case-transport.ts';
+import { deepFreeze } from '#kit';
 import type { Plugin } from './totals.ts';
 
 export interface PodWay {
@@ -308,7 +308,7 @@ function times(count: number, way: NodeWay): readonly NodeWay[] {
   return Array.from({ length: count }, () => way);
 }
 
-export const TOPICS: readonly Topic[] = frozen([
+export const TOPICS: readonly Topic[] = deepFreeze([
   {
     plugin: 'NodeResourcesFit', pods: SIZES, plain: EXAMPLE, nodes: ROOM,
     most: 2,

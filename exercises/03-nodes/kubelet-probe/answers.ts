@@ -1,8 +1,9 @@
 // Holds what a loop did with the containers of scripts.ts against the rules of
 // the real prober, and gives each deviation to the check that it breaks.
 
-import { answersIn, THREW } from '#grader';
-import type { Failure, Run } from '#grader';
+import { THREW } from '#kit';
+import type { Failure, Run } from '#kit';
+import { answersIn } from '../../../grader/kit/case-transport.ts';
 import type { ProbeKind, ProbeResult } from './contract.ts';
 import { outcomeAt, RUN_SECONDS, scripts } from './scripts.ts';
 import type { Script } from './scripts.ts';

@@ -1,7 +1,8 @@
 // The properties of stage three, in the order in which they are told.
 
-import { fail, isAsked, pass } from '#grader';
-import type { Check } from '#grader';
+import { fail, pass } from '#kit';
+import type { Check } from '#kit';
+import { isAsked } from '../../../grader/kit/case-transport.ts';
 import { deviationIn, isProven } from './answers.ts';
 
 const SENTENCES: Readonly<Record<string, string>> = {

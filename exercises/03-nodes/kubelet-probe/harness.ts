@@ -6,11 +6,10 @@
 
 import { nodes } from '#engine';
 import type { Component, ComponentContext, Process } from '#engine';
-import { kubeletWith } from '../../../engine/seams.ts';
-import type { GivenParts } from '../../../engine/seams.ts';
-import {
-  answering, asksQuestions, storeAnswers, thrown,
-} from '../../../grader/kit/case-transport.ts';
+import { describeThrown, kubeletWith, withinCase } from '#kit';
+import type { GivenParts } from '#kit';
+import { asksQuestions, storeAnswers }
+  from '../../../grader/kit/case-transport.ts';
 import { partsOf } from '../kubelet-restart/harness.ts';
 import type { Learner, ProbeResult, Target } from './contract.ts';
 import { paced } from './pace.ts';
@@ -44,7 +43,7 @@ function* playScripts(ctx: ComponentContext, learner: Learner): Process {
   for (const [i, { kind, probe, words, bornAt }] of all.entries()) {
     ctx.clock.after(bornAt * 1_000, () => {
       const note = notes[i]!;
-      const begin = () => answering(i, () =>
+      const begin = () => withinCase(i, () =>
         learner.probeLoop(kind, probe, paced(note, ctx.clock), ctx));
       ctx.spawn(words, async () => {
         try {
@@ -107,7 +106,7 @@ class Note implements Target {
   }
 
   end(error: unknown): void {
-    this.#error = thrown(error);
+    this.#error = describeThrown(error);
   }
 
   toString(): string {

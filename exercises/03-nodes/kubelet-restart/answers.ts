@@ -3,8 +3,9 @@
 // breaks.
 
 import type { Millis, v1 } from '#engine';
-import { answersIn, THREW } from '#grader';
-import type { Failure, Run } from '#grader';
+import { THREW } from '#kit';
+import type { Failure, Run } from '#kit';
+import { answersIn } from '../../../grader/kit/case-transport.ts';
 import type { Container, Exit, PodNow } from './contract.ts';
 import { questions } from './questions.ts';
 import type { Question } from './questions.ts';

@@ -1,8 +1,9 @@
 // The properties of stage two, in the order in which they are told. All of them
 // are asked in bulk; what a cluster shows is held against a recording.
 
-import { fail, isAsked, pass } from '#grader';
-import type { Check } from '#grader';
+import { fail, pass } from '#kit';
+import type { Check } from '#kit';
+import { isAsked } from '../../../grader/kit/case-transport.ts';
 import { isProven, wrongAnswer } from './answers.ts';
 
 const SENTENCES: Readonly<Record<string, string>> = {

@@ -6,11 +6,9 @@
 
 import { nodes } from '#engine';
 import type { Component, ComponentContext } from '#engine';
-import { kubeletWith } from '../../../engine/seams.ts';
-import type { GivenParts } from '../../../engine/seams.ts';
-import {
-  answerOf, askWhenWanted, oddAnswer,
-} from '../../../grader/kit/case-transport.ts';
+import { catchAsOutput, describeMissing, kubeletWith } from '#kit';
+import type { GivenParts } from '#kit';
+import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import { stepsFor } from '../kubelet-start/harness.ts';
 import type { Decision, Learner } from './contract.ts';
 import { questions } from './questions.ts';
@@ -26,7 +24,7 @@ export function partsOf(
   ctx: ComponentContext, learner: Learner,
 ): Pick<GivenParts, 'afterExit' | 'syncPod'> {
   askWhenWanted(ctx, ctx.informer(nodes), questions, (question) =>
-    answerOf(() => answer(learner, question)));
+    catchAsOutput(() => answer(learner, question)));
   return {
     afterExit: (policy, exits, now) =>
       needed('afterExit', learner.afterExit(policy, exits, now)),
@@ -44,7 +42,7 @@ export function partsOf(
 
 /** Throws where a kubelet could not go on with what it was given. */
 function needed<T>(name: string, given: T): T {
-  const odd = oddAnswer(given);
+  const odd = describeMissing(given);
   if (odd === undefined) return given;
   throw new Error(`your ${name} gives back ${odd}`);
 }
@@ -52,11 +50,11 @@ function needed<T>(name: string, given: T): T {
 function answer(learner: Learner, question: Question): string {
   if (question.about === 'phase') {
     const phase = learner.phaseOf(question.pod, question.now);
-    return oddAnswer(phase) ?? phase;
+    return describeMissing(phase) ?? phase;
   }
   const { policy, exits, now } = question;
   const decision = learner.afterExit(policy, exits, now);
-  return oddAnswer(decision) ?? textOf(decision);
+  return describeMissing(decision) ?? textOf(decision);
 }
 
 function textOf(decision: Decision): string {

@@ -3,7 +3,7 @@
 // with containers in every state.
 
 import type { Millis, v1 } from '#engine';
-import { frozen } from '../../../grader/kit/case-transport.ts';
+import { deepFreeze } from '#kit';
 import type { Container, Exit, PodNow } from './contract.ts';
 
 export type Question = {
@@ -57,7 +57,7 @@ function* restartQuestions(): Generator<Question> {
     const end = exits.at(-1)!.finishedAt;
     for (const policy of POLICIES) {
       for (const after of LOOKS) {
-        yield frozen({
+        yield deepFreeze({
           about: 'restart', policy, exits, now: end + after,
           words: `a container with policy ${policy} that ${
             wordsOf(course)}, ${after / 1000}s after its end`,
@@ -148,7 +148,7 @@ function phaseQuestion(
     status: { phase: 'Pending' },
   } as const;
   const words = Object.entries(all).map(([each, state]) => `${each} ${state}`);
-  return frozen({
+  return deepFreeze({
     about: 'phase', pod, now: { sandbox: 'sandbox', containers },
     words: `a Pod of which ${words.join(' and ')}`,
   });

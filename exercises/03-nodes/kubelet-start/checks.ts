@@ -2,8 +2,8 @@
 
 import { conditionOf, isFinished } from '#engine';
 import type { Millis, v1 } from '#engine';
-import { dueBy, fail, pass, seconds } from '#grader';
-import type { Check, Failure, Run } from '#grader';
+import { dueBy, fail, pass, seconds } from '#kit';
+import type { Check, Failure, Run } from '#kit';
 import {
   crashText, isTaken, lastOf, podsIn, processesOf, readyAt, reportsOf, stepsIn,
   stepsOf,

@@ -5,9 +5,8 @@
 // Real thing: pkg/kubelet, of which SyncPod is the part that you write.
 
 import type { Component } from '#engine';
-import { kubeletWith } from '../../../engine/seams.ts';
-import type { PodSteps } from '../../../engine/seams.ts';
-import { oddAnswer } from '../../../grader/kit/case-transport.ts';
+import { describeMissing, kubeletWith } from '#kit';
+import type { PodSteps } from '#kit';
 import type { KubeletContext, Learner } from './contract.ts';
 
 export function harness(learner: Learner): Component {
@@ -45,5 +44,5 @@ export function stepsFor(steps: PodSteps): Given {
 export function idFor(method: string, id: string): string {
   if (typeof id === 'string') return id;
   throw new Error(`${method} wants an id, and was given ${
-    oddAnswer(id) ?? 'something else'}`);
+    describeMissing(id) ?? 'something else'}`);
 }

@@ -3,7 +3,7 @@
 
 import { conditionOf, isFinished } from '#engine';
 import type { Key, Millis, v1 } from '#engine';
-import type { Run } from '#grader';
+import type { Run } from '#kit';
 
 /** A Pod from its binding to this node on. */
 export interface Bound {

@@ -3,8 +3,8 @@
 
 import { conditionOf } from '#engine';
 import type { Millis, v1 } from '#engine';
-import { dueBy, seconds } from '#grader';
-import type { Failure, Run } from '#grader';
+import { dueBy, seconds } from '#kit';
+import type { Failure, Run } from '#kit';
 import {
   crashText, lastOf, processesOf, readyAt, stepsIn, stepsOf,
 } from './journal.ts';

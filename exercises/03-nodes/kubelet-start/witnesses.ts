@@ -4,7 +4,7 @@
 
 import { conditionOf } from '#engine';
 import type { v1 } from '#engine';
-import type { Run } from '#grader';
+import type { Run } from '#kit';
 import {
   crashBefore, podsIn, processesOf, reportsOf, stepsIn, stepsOf,
 } from './journal.ts';

@@ -1,8 +1,8 @@
 // The properties of stage four, in the order in which they are told.
 
 import type { Millis, v1 } from '#engine';
-import { dueBy, fail, pass, seconds } from '#grader';
-import type { Check, Failure, Run } from '#grader';
+import { dueBy, fail, pass, seconds } from '#kit';
+import type { Check, Failure, Run } from '#kit';
 import {
   aliveAt, askedOf, crashText, deletesOf, lastWords, leavingIn, mistakeText,
   processesOf,

@@ -3,8 +3,8 @@
 // Real thing: SyncTerminatingPod in pkg/kubelet.
 
 import type { Component } from '#engine';
-import { kubeletWith } from '../../../engine/seams.ts';
-import type { PodSteps } from '../../../engine/seams.ts';
+import { kubeletWith } from '#kit';
+import type { PodSteps } from '#kit';
 import { partsWithProbes } from '../kubelet-probe/harness.ts';
 import { idFor, stepsFor } from '../kubelet-start/harness.ts';
 import type { LastContext, Learner } from './contract.ts';

@@ -1,10 +1,9 @@
 // What the checks read out of a run: Pods of the learner's node that were asked
 // to go, their processes, and what was written about them in the end.
 
-import type { EntryOf } from '#cluster';
+import type { EntryOf, Run } from '#kit';
 import { isFinished } from '#engine';
 import type { Key, Millis, v1 } from '#engine';
-import type { Run } from '#grader';
 
 /** A Pod from its being asked to go on. */
 export interface Leaving {

@@ -2,8 +2,8 @@
 // after the other.
 
 import { isSidecar } from '#engine';
-import { dueBy, seconds } from '#grader';
-import type { Failure, Run } from '#grader';
+import { dueBy, seconds } from '#kit';
+import type { Failure, Run } from '#kit';
 import { aliveAt, askedOf, processesOf } from './journal.ts';
 import type { Leaving, Process } from './journal.ts';
 import { STEP_MS } from './times.ts';

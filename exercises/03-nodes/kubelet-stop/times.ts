@@ -2,8 +2,8 @@
 // begun anew or got an error meanwhile.
 
 import type { Millis } from '#engine';
-import { dueBy, postponed } from '#grader';
-import type { Run } from '#grader';
+import { dueBy, postponed } from '#kit';
+import type { Run } from '#kit';
 import { processesOf, stepsOf } from './journal.ts';
 import type { Leaving } from './journal.ts';
 

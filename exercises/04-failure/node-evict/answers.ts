@@ -7,8 +7,8 @@
 
 import { toleratedSeconds } from '#engine';
 import type { v1 } from '#engine';
-import { answersIn } from '#grader';
-import type { Failure, Run } from '#grader';
+import type { Failure, Run } from '#kit';
+import { answersIn } from '../../../grader/kit/case-transport.ts';
 import { questions, SINCE } from './questions.ts';
 
 /** The first Pod about which deadline is wrong in the way that this check

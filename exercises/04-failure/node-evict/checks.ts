@@ -2,8 +2,9 @@
 
 import { conditionOf, toleratedSeconds } from '#engine';
 import type { Millis, v1 } from '#engine';
-import { dueBy, fail, isAsked, pass, postponed, seconds } from '#grader';
-import type { Check, Failure, Postponed, Run } from '#grader';
+import { dueBy, fail, pass, postponed, seconds } from '#kit';
+import type { Check, Failure, Postponed, Run } from '#kit';
+import { isAsked } from '../../../grader/kit/case-transport.ts';
 import { wrongDeadline } from './answers.ts';
 import { WHY } from './contract.ts';
 import {

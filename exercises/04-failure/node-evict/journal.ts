@@ -3,7 +3,7 @@
 
 import { isTerminating, toleratedSeconds } from '#engine';
 import type { Key, Millis, NodeName, v1 } from '#engine';
-import type { Run } from '#grader';
+import type { Run } from '#kit';
 
 export type Stored = ReturnType<typeof storedIn>[number];
 

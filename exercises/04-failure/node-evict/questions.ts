@@ -2,7 +2,7 @@
 // two tolerations, in either order, under one taint or two.
 
 import type { Millis, v1 } from '#engine';
-import { frozen } from '../../../grader/kit/case-transport.ts';
+import { deepFreeze } from '#kit';
 
 export interface Question {
   readonly pod: v1.Pod;
@@ -87,7 +87,7 @@ function questionOf(
   const bears = list.map(([words]) => words).join(', then ');
   const under = taints.map(({ key, value }) =>
     (value === undefined ? key : `${key}=${value}`)).join(' and ');
-  return frozen({
+  return deepFreeze({
     pod, taints,
     words: `a Pod that bears ${bears === '' ? 'nothing' : bears}, under ${
       under}`,

@@ -2,8 +2,8 @@
 
 import { keyOf, readyStatus } from '#engine';
 import type { Key, Millis, v1 } from '#engine';
-import { dueBy, fail, pass, postponed, seconds } from '#grader';
-import type { Check, Failure, Run } from '#grader';
+import { dueBy, fail, pass, postponed, seconds } from '#kit';
+import type { Check, Failure, Run } from '#kit';
 import {
   lastRenewal, marksIn, quietsIn, readyAt, renewalsIn, statusRequests,
   unreadiesIn, writesBetween,

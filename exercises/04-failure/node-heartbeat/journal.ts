@@ -3,7 +3,7 @@
 
 import { parseTime, readyStatus } from '#engine';
 import type { coordinationv1, Key, Millis, NodeName, v1 } from '#engine';
-import type { Run } from '#grader';
+import type { Run } from '#kit';
 
 const LEASES = 'leases.coordination.k8s.io';
 const LEASE_PREFIX = 'kube-node-lease/';

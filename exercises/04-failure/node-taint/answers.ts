@@ -1,8 +1,9 @@
 // Holds what a learner's functions answered without a cluster against the real
 // controller, and gives each wrong answer to the check that it breaks.
 
-import { answersIn, seconds } from '#grader';
-import type { Failure, Run } from '#grader';
+import { seconds } from '#kit';
+import type { Failure, Run } from '#kit';
+import { answersIn } from '../../../grader/kit/case-transport.ts';
 import type { PerSecond, ZoneCount } from './contract.ts';
 import { MANY, modeOf } from './journal.ts';
 import type { Mode } from './journal.ts';

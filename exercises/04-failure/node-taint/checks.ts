@@ -2,10 +2,9 @@
 
 import { readyStatus } from '#engine';
 import type { Millis, v1 } from '#engine';
-import {
-  dueBy, fail, isAsked, pass, postponed, seconds,
-} from '#grader';
-import type { Check, Failure, Run } from '#grader';
+import { dueBy, fail, pass, postponed, seconds } from '#kit';
+import type { Check, Failure, Run } from '#kit';
+import { isAsked } from '../../../grader/kit/case-transport.ts';
 import { wrongAnswer } from './answers.ts';
 import {
   addedIn, changesIn, courseOf, foreignOf, isSteady, KEY_FOR, keysOf, nodeAt,

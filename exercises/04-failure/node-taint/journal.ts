@@ -3,7 +3,7 @@
 
 import { readyStatus } from '#engine';
 import type { Millis, NodeName, v1 } from '#engine';
-import type { Run } from '#grader';
+import type { Run } from '#kit';
 import { isOurs, NOT_READY, UNREACHABLE } from './contract.ts';
 import type { Ready, TaintKey, ZoneCount, ZoneKey } from './contract.ts';
 

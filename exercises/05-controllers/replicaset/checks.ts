@@ -6,8 +6,8 @@ import {
   matches,
 } from '#engine';
 import type { appsv1, Millis, v1 } from '#engine';
-import { fail, pass, seconds } from '#grader';
-import type { Check, Failure, Run } from '#grader';
+import { fail, pass, seconds } from '#kit';
+import type { Check, Failure, Run } from '#kit';
 import { FAILURE } from './contract.ts';
 import {
   activeIn, AT_ONCE_MS, coursesIn, createdIn, lastingIn, lately, momentAt,

@@ -4,7 +4,7 @@
 // that you write.
 
 import type { Component } from '#engine';
-import { replicaSetControllerWith } from '../../../engine/seams.ts';
+import { replicaSetControllerWith } from '#kit';
 import type { Learner } from './contract.ts';
 
 export function harness(learner: Learner): Component {

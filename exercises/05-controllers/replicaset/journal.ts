@@ -5,8 +5,8 @@ import {
   controllerOf, isActive, isTerminating, matches, parseTime,
 } from '#engine';
 import type { appsv1, Key, Millis, v1 } from '#engine';
-import { dueBy, postponed } from '#grader';
-import type { Run } from '#grader';
+import { dueBy, postponed } from '#kit';
+import type { Run } from '#kit';
 
 /** Shows a set and all that matters to it, from `at` to the next moment. */
 export interface Moment {

@@ -5,8 +5,8 @@ import {
   conditionOf, isFinished, isPodReady, isTerminating, keyOf, parseTime,
 } from '#engine';
 import type { Millis, v1 } from '#engine';
-import { fail, pass } from '#grader';
-import type { Check, Failure, Run } from '#grader';
+import { fail, pass } from '#kit';
+import type { Check, Failure, Run } from '#kit';
 import {
   activeIn, AT_ONCE_MS, deletedIn, lately, momentAt, podsText, requestsIn,
 } from './journal.ts';

@@ -2,15 +2,13 @@
 // are asked for without a cluster, and runs show what becomes of them.
 
 import type { Millis } from '#engine';
-import { dueBy, fail, isAsked, pass, postponed, seconds } from '#grader';
-import type { Check, Failure, Run } from '#grader';
-import { answered } from './answers.ts';
-import {
-  requestsIn, standingAt, stepsIn, turnedAwayIn, turnsIn,
-} from './journal.ts';
+import { deadlineFor, fail, pass, seconds } from '#kit';
+import type { Check, Failure, Run } from '#kit';
+import { suite } from './cases.ts';
+import { standingAt, stepsIn, turnedAwayIn, turnsIn } from './journal.ts';
 import type { Step } from './journal.ts';
-import { faultIn, limitsOf, moveIn } from './rules.ts';
-import type { RuleId } from './rules.ts';
+import { faultIn, limitsOf, moveIn } from './model.ts';
+import type { RuleId } from './model.ts';
 
 /** Time from a change of a set's status until the controller hears of it. */
 const NEWS_MS: Millis = 200;
@@ -29,14 +27,9 @@ const SENTENCES: readonly (readonly [RuleId, string])[] = [
   ['moves-on', 'While the bounds allow a step, each answer makes one.'],
 ];
 
-export const checks = SENTENCES.map(([id, sentence]): Check => ({
+export const checks = SENTENCES.map(([id, sentence]): Check => suite.extend({
   id, sentence,
   run(run) {
-    if (isAsked(run)) {
-      const { failures, proven } = answered(run);
-      const failure = failures.get(id);
-      return failure === undefined ? pass(proven.has(id)) : fail(failure);
-    }
     const failure = id === 'moves-on' ? standstill(run)
       : (id === 'nobody-turned-away' ? turnedAway(run) : undefined)
         ?? wrongStep(run, id);
@@ -87,7 +80,7 @@ function standstill(run: Run): Failure | undefined {
       else if (hasStepped) since = at;
       else since ??= at;
       if (move === undefined || since === undefined) continue;
-      const latest = dueOf(run, since);
+      const latest = deadlineFor(run, since, PATIENCE_MS);
       if (latest >= to) continue;
       return {
         expected: `${move.expected}, of ${key} by ${seconds(latest)}`,
@@ -97,11 +90,6 @@ function standstill(run: Run): Failure | undefined {
     }
   }
   return undefined;
-}
-
-function dueOf(run: Run, since: Millis): Millis {
-  return postponed(run, dueBy(run, since, PATIENCE_MS),
-    { since, ms: PATIENCE_MS, requests: requestsIn(run) }).latest;
 }
 
 function turnedAway(run: Run): Failure | undefined {

@@ -4,14 +4,12 @@
 // every version scaled in proportion before you are asked again.
 // Real thing: pkg/controller/deployment.
 
-import { nodes } from '#engine';
 import type { appsv1, Component } from '#engine';
-import { deploymentControllerWith } from '../../../engine/seams.ts';
-import type { SetNow } from '../../../engine/seams.ts';
-import { askWhenWanted, oddAnswer }
-  from '../../../grader/kit/case-transport.ts';
+import { deploymentControllerWith } from '#kit';
+import type { SetNow } from '#kit';
+import { suite } from './cases.ts';
 import type { Learner, Rollout, Sizes } from './contract.ts';
-import { questions, textOf, wordsOf } from './questions.ts';
+import { describeRollout, formatSizes } from './inputs.ts';
 
 const SHARE = '25%';
 
@@ -23,16 +21,7 @@ export function harness(learner: Learner): Component {
     },
   });
   return (ctx) => {
-    askWhenWanted(ctx, ctx.informer(nodes), questions, (now) => {
-      try {
-        const sizes = learner.nextSizes(now);
-        return oddAnswer(sizes) ?? textOf(sizes);
-      } catch (error) {
-        // Errors have their line, but only here it is known what was asked.
-        ctx.log(`asked about ${wordsOf(now)}`);
-        throw error;
-      }
-    });
+    suite.serve(learner, ctx);
     controller(ctx);
   };
 }
@@ -55,6 +44,6 @@ function checked(now: Rollout, sizes: Sizes): Sizes {
     && all.every((size) => Number.isInteger(size) && size >= 0);
   if (isRight) return sizes;
   throw new Error(`expected a whole number for each of ${
-    now.oldSets.length + 1} versions, found "${textOf(sizes)}" for ${
-    wordsOf(now)}`);
+    now.oldSets.length + 1} versions, found "${formatSizes(sizes)}" for ${
+    describeRollout(now)}`);
 }

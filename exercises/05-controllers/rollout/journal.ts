@@ -5,7 +5,8 @@ import {
   conditionOf, controllerOf, isTerminating, matches,
 } from '#engine';
 import type { appsv1, Key, Millis, v1 } from '#engine';
-import type { Run } from '#grader';
+import { perRun } from '#kit';
+import type { Run, StoredEntry } from '#kit';
 import type { Rollout, SetNow, Sizes } from './contract.ts';
 
 const SETS = 'replicasets.apps';
@@ -14,21 +15,10 @@ const REVISION = 'deployment.kubernetes.io/revision';
 const DESIRED = 'deployment.kubernetes.io/desired-replicas';
 const SHARE = '25%';
 
-type Stored = ReturnType<typeof storedIn>[number];
-
-function storedIn(run: Run) {
-  return run.of('stored');
-}
-
-/** Requests of the learner's controller, in the order of their answers. */
-export function requestsIn(run: Run) {
-  return run.of('request').filter(({ actor }) => actor === run.actor);
-}
-
 /** One set gets another size, because the learner's step said so. */
 export interface Step {
   readonly at: Millis;
-  readonly entry: Stored;
+  readonly entry: StoredEntry;
   readonly deployment: Key;
   readonly set: appsv1.ReplicaSet;
   /** Update as it stood before, and the sizes after this one was written. */
@@ -36,18 +26,10 @@ export interface Step {
   readonly sizes: Sizes;
 }
 
-const stepsOf = new WeakMap<Run, readonly Step[]>();
+export const stepsIn = perRun((run): readonly Step[] =>
+  run.of('stored').flatMap((entry) => stepFrom(run, entry)));
 
-export function stepsIn(run: Run): readonly Step[] {
-  let steps = stepsOf.get(run);
-  if (steps === undefined) {
-    steps = storedIn(run).flatMap((entry) => stepFrom(run, entry));
-    stepsOf.set(run, steps);
-  }
-  return steps;
-}
-
-function stepFrom(run: Run, entry: Stored): Step[] {
+function stepFrom(run: Run, entry: StoredEntry): Step[] {
   const set = entry.after as appsv1.ReplicaSet | undefined;
   if (entry.resource !== SETS || entry.by !== run.actor || !set) return [];
   const before = entry.before as appsv1.ReplicaSet | undefined;
@@ -129,7 +111,7 @@ function setNow(set: appsv1.ReplicaSet): SetNow {
 /** Times at which an update stood otherwise than before, by Deployment. */
 export function turnsIn(run: Run): ReadonlyMap<Key, readonly Millis[]> {
   const turns = new Map<Key, Millis[]>();
-  for (const { resource, key, before, after, at } of storedIn(run)) {
+  for (const { resource, key, before, after, at } of run.of('stored')) {
     const set = (after ?? before) as appsv1.ReplicaSet;
     const isSet = resource === SETS;
     if (!isSet && resource !== DEPLOYMENTS) continue;
@@ -173,7 +155,7 @@ function stepBehind(run: Run, { service, sentAt }: Routed): Step | undefined {
   const { spec } = run.objectAt<v1.Service>('services', service, at) ?? {};
   if (spec?.selector === undefined) return undefined;
   const matchLabels = spec.selector;
-  const last = storedIn(run).findLast((entry) => entry.at <= sentAt
+  const last = run.of('stored').findLast((entry) => entry.at <= sentAt
     && entry.resource === 'pods' && entry.before !== undefined
     && matches({ matchLabels }, entry.before)
     && canServe(entry.before as v1.Pod)

@@ -1,8 +1,8 @@
 // Holds what a learner's function answered without a cluster against the zone,
 // and gives each wrong answer to the check that it breaks.
 
-import { answersIn } from '#grader';
-import type { Failure, Run } from '#grader';
+import type { Failure, Run } from '#kit';
+import { answersIn } from '../../../grader/kit/case-transport.ts';
 import { questions } from './questions.ts';
 import type { Asked } from './questions.ts';
 import { inWords, NO_NAME, NO_RECORD, textOf } from './texts.ts';

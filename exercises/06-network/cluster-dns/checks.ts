@@ -1,8 +1,9 @@
 // Properties of a name server's answers, in the order in which they are told.
 // Questions are asked without a cluster, and runs show what programs are told.
 
-import { fail, isAsked, pass } from '#grader';
-import type { Check, Run } from '#grader';
+import { fail, pass } from '#kit';
+import type { Check, Run } from '#kit';
+import { isAsked } from '../../../grader/kit/case-transport.ts';
 import { judgeAnswers } from './answers.ts';
 import type { Judged } from './answers.ts';
 import { judgeLookups } from './journal.ts';

@@ -5,8 +5,8 @@
 
 import { nodes } from '#engine';
 import type { Component, ComponentContext } from '#engine';
-import { nameServerBy } from '../../../engine/seams.ts';
-import type { FindService } from '../../../engine/seams.ts';
+import { nameServerBy } from '#kit';
+import type { FindService } from '#kit';
 import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import type { DnsRecord, Learner } from './contract.ts';
 import { questions } from './questions.ts';

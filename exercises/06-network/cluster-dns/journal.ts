@@ -2,7 +2,7 @@
 // then. It reads the hops that the asking Pod's machine has written.
 
 import type { discoveryv1, Millis, v1 } from '#engine';
-import type { Failure, Run } from '#grader';
+import type { Failure, Run } from '#kit';
 import { LOOKS } from './answers.ts';
 import type { Judged } from './answers.ts';
 import { inWords, NO_NAME, NO_RECORD, SUFFIX, textOf } from './texts.ts';

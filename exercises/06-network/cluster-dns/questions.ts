@@ -1,7 +1,7 @@
 // Questions that your function is asked without a cluster: names that exist and
 // names that nearly do, about each small cluster of drafts.ts.
 
-import { choicesOf, frozen } from '../../../grader/kit/case-transport.ts';
+import { combinations, deepFreeze } from '#kit';
 import type { Question } from './contract.ts';
 import { CHANGES, KINDS, objectsOf, PLAIN } from './drafts.ts';
 import type { Draft, Objects } from './drafts.ts';
@@ -40,7 +40,7 @@ const MAIN_KINDS = 2;
 /** Gives them in the same order each time, those with fewer changes first. */
 export function* questions(): Generator<Asked> {
   let serial = 0;
-  for (const changes of choicesOf(CHANGES, 2)) {
+  for (const changes of combinations(CHANGES, 2)) {
     for (const [i, [kind, spec]] of KINDS.entries()) {
       const most = i < MAIN_KINDS ? 2 : 1;
       if (changes.length > most) continue;
@@ -52,7 +52,7 @@ export function* questions(): Generator<Asked> {
           + '10.244.1.2:6432', ...changes.map(([said]) => said),
       ].join('; ');
       serial += 1;
-      const objects = frozen(objectsOf(draft, serial));
+      const objects = deepFreeze(objectsOf(draft, serial));
       for (const [name, isDeep] of namesIn(draft, isSmall)) {
         for (const [question, role] of about(name + SUFFIX, isDeep)) {
           yield { ...objects, question, words, role };

@@ -1,7 +1,7 @@
 // Answers as short texts, in which two that mean the same are equal. They come
 // from a learner's function, so they may be anything.
 
-import { oddAnswer } from '../../../grader/kit/case-transport.ts';
+import { describeMissing } from '#kit';
 import type { Answer, DnsRecord } from './contract.ts';
 
 export const SUFFIX = '.svc.cluster.local';
@@ -16,7 +16,7 @@ const ADDRESS = /^[\w.:]{1,45}$/;
 export function flawOf(given: unknown): string | undefined {
   if (given === NO_NAME) return undefined;
   if (!Array.isArray(given)) {
-    return oddAnswer(given) ?? `neither a list nor '${NO_NAME}'`;
+    return describeMissing(given) ?? `neither a list nor '${NO_NAME}'`;
   }
   return Array.from(given).every(isRecord) ? undefined
     : 'a list with something that is no record';

@@ -1,8 +1,8 @@
 // Holds what a learner's compile answered without a cluster against each door,
 // and gives each wrong answer to the check that it breaks.
 
-import { answersIn } from '#grader';
-import type { Failure, Run } from '#grader';
+import type { Failure, Run } from '#kit';
+import { answersIn } from '../../../grader/kit/case-transport.ts';
 import { doorsOf } from './doors.ts';
 import type { Door } from './doors.ts';
 import { faultAt, LOOKS, oddFault } from './faults.ts';

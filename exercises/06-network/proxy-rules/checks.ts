@@ -1,8 +1,9 @@
 // Properties of a node's rules, in the order in which they are told. Each is
 // about where connections go: in questions without a cluster, and in runs.
 
-import { fail, isAsked, pass } from '#grader';
-import type { Check, Run } from '#grader';
+import { fail, pass } from '#kit';
+import type { Check, Run } from '#kit';
+import { isAsked } from '../../../grader/kit/case-transport.ts';
 import { judgeAnswers } from './answers.ts';
 import type { Judged } from './answers.ts';
 import type { RuleId } from './faults.ts';

@@ -5,9 +5,9 @@
 
 import { nodes } from '#engine';
 import type { Component, ComponentContext, v1 } from '#engine';
-import { compileRules, kubeProxyBy } from '../../../engine/seams.ts';
-import type { Action, Compile, ServiceRules } from '../../../engine/seams.ts';
-import { askWhenWanted, frozen } from '../../../grader/kit/case-transport.ts';
+import { compileRules, deepFreeze, kubeProxyBy } from '#kit';
+import type { Action, Compile, ServiceRules } from '#kit';
+import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import type { Learner } from './contract.ts';
 import { ANSWER_MAX, questions } from './questions.ts';
 import { addressOf, KEEPS_RULES, tableOf, textOf } from './table.ts';
@@ -19,7 +19,7 @@ type Port = Pick<v1.ServicePort, 'protocol'>;
 export function harness(learner: Learner): Component {
   return (ctx) => {
     askWhenWanted(ctx, ctx.informer(nodes), questions,
-      (question) => textOf(tableOf(learner, frozen(question))),
+      (question) => textOf(tableOf(learner, deepFreeze(question))),
       'all', ANSWER_MAX);
     kubeProxyBy(compileBy(learner, ctx))(ctx);
   };
@@ -36,7 +36,7 @@ export function compileBy(
     const all = { services, slices, on: node.name };
     const tables = new Map<Protocol, Table>();
     for (const protocol of new Set(ours.map((rules) => rules.protocol))) {
-      const table = tableOf(learner, frozen(narrowed(all, protocol)));
+      const table = tableOf(learner, deepFreeze(narrowed(all, protocol)));
       if (typeof table === 'string') {
         ctx.log(KEEPS_RULES + table);
         return last;

@@ -2,8 +2,8 @@
 // and judges the rule that it met by the Service and its slices at that time.
 
 import type { discoveryv1, Key, Millis, v1 } from '#engine';
-import { dueBy } from '#grader';
-import type { Failure, Run } from '#grader';
+import { dueBy } from '#kit';
+import type { Failure, Run } from '#kit';
 import type { Judged } from './answers.ts';
 import { doorsOf } from './doors.ts';
 import type { Door } from './doors.ts';

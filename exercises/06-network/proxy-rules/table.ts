@@ -2,7 +2,7 @@
 // nothing. Works out where a rule's connections go, so that no order matters.
 
 import type { discoveryv1, NodeName, v1 } from '#engine';
-import { oddAnswer, thrown } from '../../../grader/kit/case-transport.ts';
+import { describeMissing, describeThrown } from '#kit';
 import type { Learner, Rule, Target } from './contract.ts';
 
 /** Arguments of one call of compile. */
@@ -47,13 +47,13 @@ export function tableOf(learner: Learner, given: Given): Table | string {
   try {
     return read(learner.compile(given.services, given.slices, given.on), given);
   } catch (error) {
-    return error instanceof Odd ? error.message : `throws ${thrown(error)}`;
+    return error instanceof Odd ? error.message : `throws ${describeThrown(error)}`;
   }
 }
 
 function read(answer: unknown, { services, slices }: Given): Table {
   if (!Array.isArray(answer)) {
-    throw new Odd(`gives ${oddAnswer(answer) ?? shown(answer)
+    throw new Odd(`gives ${describeMissing(answer) ?? shown(answer)
     } in the place of a list of rules`);
   }
   const portsAt = new Map(services.map((service) =>

@@ -2,7 +2,7 @@
 // story that breaks it.
 
 import type { Millis } from '#engine';
-import type { Failure } from '#grader';
+import type { Failure } from '#kit';
 import type { Complaint, RuleId } from './faults.ts';
 import { Monitor } from './monitor.ts';
 import type { Deed } from './stage.ts';

@@ -1,8 +1,9 @@
 // Properties of an election, in the order in which they are told. All but the
 // last are asked in stories without a cluster.
 
-import { answersIn, fail, FOLLOWS_RECORDING, pass } from '#grader';
-import type { Check, Run } from '#grader';
+import { fail, FOLLOWS_RECORDING, pass } from '#kit';
+import type { Check, Run } from '#kit';
+import { answersIn } from '../../../grader/kit/case-transport.ts';
 import { judgeTexts } from './answers.ts';
 import type { Judged } from './answers.ts';
 import type { RuleId } from './faults.ts';

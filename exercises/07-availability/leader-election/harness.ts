@@ -4,7 +4,7 @@
 // Real thing: the Run function of cmd/kube-controller-manager.
 
 import type { Component, ComponentContext } from '#engine';
-import { managerWithElection } from '../../../engine/seams.ts';
+import { managerWithElection } from '#kit';
 import type { Context, Learner } from './contract.ts';
 import { playStories } from './stage.ts';
 

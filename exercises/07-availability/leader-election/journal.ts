@@ -1,10 +1,9 @@
 // Judges a run in which the learner's manager and one of the engine's share the
 // Lease of a cluster.
 
-import type { EntryOf } from '#cluster';
+import { fail, pass, seconds } from '#kit';
+import type { EntryOf, Outcome, Run } from '#kit';
 import type { Millis } from '#engine';
-import { fail, pass, seconds } from '#grader';
-import type { Outcome, Run } from '#grader';
 import type { Lease } from './contract.ts';
 
 const MANAGER = 'kube-controller-manager';

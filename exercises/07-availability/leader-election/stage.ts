@@ -4,8 +4,8 @@
 
 import { ApiError } from '#engine';
 import type { ComponentContext, Millis } from '#engine';
-import { answering, frozen, storeAnswers, thrown }
-  from '../../../grader/kit/case-transport.ts';
+import { deepFreeze, describeThrown, withinCase } from '#kit';
+import { storeAnswers } from '../../../grader/kit/case-transport.ts';
 import type { Context, Learner, Lease, Patience } from './contract.ts';
 import { FIELDS, PATIENCE_MS, Server } from './server.ts';
 import type { Request } from './server.ts';
@@ -85,9 +85,9 @@ export class Stage {
     };
     const run = async (): Promise<void> =>
       learner.lead(keyIn(story), identityIn(story), work, this.#context());
-    answering(this.#question, run).then(
+    withinCase(this.#question, run).then(
       () => this.#note('returns'),
-      (error: unknown) => this.#note('throws', cut(thrown(error))),
+      (error: unknown) => this.#note('throws', cut(describeThrown(error))),
     );
   }
 
@@ -110,9 +110,9 @@ export class Stage {
     }
     this.#agenda.delete(next);
     try {
-      answering(this.#question, next.turn);
+      withinCase(this.#question, next.turn);
     } catch (error) {
-      this.#note('throws', cut(thrown(error)));
+      this.#note('throws', cut(describeThrown(error)));
     }
     return true;
   }
@@ -157,7 +157,7 @@ export class Stage {
       const turn = (): void => {
         this.#note('hears');
         // Answers are copies, as those of a real server are.
-        if (reason === undefined) resolve(frozen(copyOf(lease)!));
+        if (reason === undefined) resolve(deepFreeze(copyOf(lease)!));
         else {
           const definite = reason !== 'Timeout';
           reject(new ApiError(reason, reason, { definite }));

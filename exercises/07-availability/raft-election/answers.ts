@@ -2,7 +2,7 @@
 // records them; the checks read the record and explore by themselves, so no
 // verdict rests on what the learner's realm has concluded.
 
-import { frozen, THREW, thrown } from '../../../grader/kit/case-transport.ts';
+import { deepFreeze, describeThrown, THREW } from '#kit';
 import type {
   Action, Input, Learner, Message, Role, Saved, Seat, State,
 } from './contract.ts';
@@ -45,7 +45,7 @@ export class Recorder {
   }
 
   readonly ask: Oracle = (question, seat) => {
-    const answer = this.#answer(frozen(question), frozen(seat));
+    const answer = this.#answer(deepFreeze(question), deepFreeze(seat));
     const isWords = typeof answer === 'string';
     const rest = JSON.stringify(isWords ? answer : { ...answer, state: 0 });
     this.#order.push(isWords ? 0 : answer.state, numberIn(this.#rests, rest));
@@ -66,11 +66,11 @@ export class Recorder {
       }
       const own = JSON.stringify(state ?? null);
       const number = numberIn(this.#stateNumbers, own);
-      this.#states[number] ??= frozen(JSON.parse(own) as State);
+      this.#states[number] ??= deepFreeze(JSON.parse(own) as State);
       const { role, term } = state ?? {};
       return answerIn({ role, term, actions }, number, seat);
     } catch (error) {
-      return thrown(error).slice(0, THREW.length + WORDS_MAX);
+      return describeThrown(error).slice(0, THREW.length + WORDS_MAX);
     }
   }
 }

@@ -2,8 +2,9 @@
 // name a cause come before those that name its harm.
 
 import type { v1 } from '#engine';
-import { answersIn, fail, pass } from '#grader';
-import type { Check, Failure, Run } from '#grader';
+import { fail, pass } from '#kit';
+import type { Check, Failure, Run } from '#kit';
+import { answersIn } from '../../../grader/kit/case-transport.ts';
 import { replayOf } from './answers.ts';
 import { exploreAtOnce } from './explore.ts';
 import type { Explored, Found } from './explore.ts';

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-  parseYaml, playTrial, readExerciseSpec, worldOf,
+  parseYaml, playTrial, readExerciseSpec, scenarioOf,
 } from '@clusterwright/grader';
 import { ownComponent } from '../../../cli/check/own-component.ts';
 import type { Proof } from '../../../cli/check/proof.ts';
@@ -26,7 +26,7 @@ async function proofsOf(
 }
 
 test('a step is done at its time, and the world goes on after the last', () => {
-  const world = worldOf({
+  const world = scenarioOf({
     fixture: 'solo', rest: 10,
     happenings: [{ at: 9, step: 'crash node-1' }, { at: 0, step: 'heal' }],
   });

@@ -88,7 +88,7 @@ test('a lesson depends on its scenarios', () => {
 test('an exercise depends on earlier stages, not on later ones', async () => {
   const inputs = exerciseInputs(await loadExercise('node-taint'));
   assert.deepEqual([
-    'exercises/04-failure/node-taint/near-misses.txt',
+    'exercises/04-failure/node-taint/proofs/near-misses.txt',
     'exercises/04-failure/node-heartbeat/checks.ts', 'grader/judge/judge.ts',
     'cli/check/runs.ts', 'exercises/04-failure/node-evict/checks.ts',
   ].map((path) => isWithin(path, inputs)), [true, true, true, true, false]);

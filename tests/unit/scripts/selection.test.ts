@@ -48,7 +48,7 @@ test('a change to the lessons\' browser tests checks every lesson', () => {
 
 test('a site change runs the browser tests that are named after it', () => {
   assert.deepEqual(select('site/widgets/player/element.ts').browserTests,
-    ['tests/browser/player.test.ts']);
+    ['tests/browser/player.test.ts', 'tests/browser/widgets.test.ts']);
   assert.deepEqual(select('site/styles/tokens.css').browserTests,
     ['tests/browser/pages.test.ts']);
 });

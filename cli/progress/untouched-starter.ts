@@ -1,0 +1,62 @@
+// Recognizes a starter file that the learner has not edited. Work folders and
+// class repositories keep the starter of the version that created them, so the
+// starters of released versions count too.
+
+import { createHash } from 'node:crypto';
+import type { Place } from '../course/course.ts';
+import { learnerText } from '../course/exercise-files.ts';
+import { withPlainLines } from './text.ts';
+
+/** The `digestOf` each released starter, by exercise. */
+const RELEASED: Readonly<Record<string, readonly string[]>> = {
+  'cluster-dns': ['17447fe555a9faa6'],
+  'first-loop': ['26c5243547549cf4'],
+  'informer': ['a27e2da8c7460bd3'],
+  'kubelet-probe': ['8d67027562439fea', 'f6b022819383d36d'],
+  'kubelet-restart': ['b5dbd7c2906af01f', '6dd558de27984e93'],
+  'kubelet-start': ['a60eb7dc1503a79d', 'fca005e58d52a7a0'],
+  'kubelet-stop': ['775911b098fc3956', 'b18ad77a0907c1ae'],
+  'leader-election': ['6b08613849943058'],
+  'mvcc-store': ['15e67d517245239d'],
+  'node-evict':
+    ['7e30801bf7f5ec54', 'a590bc0caf07d03d', '81a4b78623d9538d'],
+  'node-heartbeat': ['ba1fdb410ecdd804', '09567ed5faba5ccc'],
+  'node-taint': ['384085327231a771'],
+  'proxy-rules': ['52e4d583b3d4dffd'],
+  'raft-election': ['f72b2119ea07b9db'],
+  'replicaset': ['217f52381e901a28'],
+  'rollout': ['a08d2c2f83f2ff11'],
+  'safe-update': ['d9b9b6048db8b440'],
+  'scheduler-filter': ['7dfa71c951692d7f'],
+  'scheduler-preempt': ['36ab8201c92d8717'],
+  'scheduler-queue': ['0c97e8e90c65d128'],
+  'scheduler-score': ['bbea58989aec506d'],
+  'workqueue': ['5bae4f74b1f31505'],
+};
+
+/** The digest of each exercise's current starter, by folder. */
+const current = new Map<string, string | undefined>();
+
+export function isStarter(text: string, { folder, slug }: Place): boolean {
+  if (!current.has(folder)) current.set(folder, currentDigest(folder));
+  const digest = digestOf(text);
+  return digest === current.get(folder)
+    || (Object.hasOwn(RELEASED, slug) && RELEASED[slug]!.includes(digest));
+}
+
+function currentDigest(folder: string): string | undefined {
+  try {
+    return digestOf(learnerText(folder, 'starter.ts'));
+  } catch (error) {
+    // A teacher's exercise may have no starter yet.
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw error;
+  }
+}
+
+/** Ignores line endings and trailing whitespace, which editors change. */
+function digestOf(text: string): string {
+  const lines = withPlainLines(text).split('\n').map((line) => line.trimEnd());
+  return createHash('sha256').update(lines.join('\n').trim()).digest('hex')
+    .slice(0, 16);
+}

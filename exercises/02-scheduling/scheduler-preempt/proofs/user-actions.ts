@@ -1,0 +1,15 @@
+// People's doings in a cluster in which the learner says who has to leave.
+
+import type { UserActions } from '#kit';
+
+export const people: UserActions = {
+  fixture: 'trio epoch=2026-12-01T08:00:00Z', namespace: 'default',
+  name: 'web', until: 40, rest: 40, also: ['taints', 'demands'],
+  usual: {
+    run: '30s',
+    steps: [
+      'at 0s kubectl create deployment web --image=nginx:1.27 --replicas=3',
+    ],
+  },
+  again: 'kubectl run --image=nginx:1.27 web',
+};

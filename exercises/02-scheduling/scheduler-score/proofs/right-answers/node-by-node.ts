@@ -1,0 +1,158 @@
+// Looks at one node after the other, and compares at the end.
+
+import {
+  allocatable, controllerOf, hostPorts, isFinished, isTerminating, keyOf,
+  matchesNodeSelector, podRequests, portsClash, preferredWeight, tolerates,
+} from '#engine';
+import type { NodeName, v1 } from '#engine';
+import { crowding, REASON, UNSAID } from '../../contract.ts';
+import type { Learner, NodeInfo, Scores } from '../../contract.ts';
+
+class Comparison {
+  readonly #pod: v1.Pod;
+  readonly #soft: number[] = [];
+  readonly #wishes: number[] = [];
+  readonly #siblings: number[] = [];
+  readonly #room: number[] = [];
+  readonly #names: NodeName[] = [];
+
+  constructor(pod: v1.Pod) {
+    this.#pod = pod;
+  }
+
+  add({ node, pods }: NodeInfo): void {
+    const { spec } = this.#pod;
+    this.#names.push(keyOf(node));
+    this.#wishes.push(preferredWeight(this.#pod, node));
+    this.#soft.push((node.spec.taints ?? [])
+      .filter(({ effect }) => effect === 'PreferNoSchedule')
+      .filter((taint) => (spec.tolerations ?? [])
+        .every((toleration) => !tolerates(toleration, taint))).length);
+    const set = controllerOf(this.#pod)?.uid;
+    const staying = pods.filter((each) => !isFinished(each));
+    this.#siblings.push(set === undefined ? 0 : staying.filter((each) =>
+      !isTerminating(each) && controllerOf(each)?.uid === set).length);
+    this.#room.push(this.#roomOn(node, staying));
+  }
+
+  #roomOn(node: v1.Node, there: readonly v1.Pod[]): number {
+    const percents: number[] = [];
+    for (const resource of ['cpu', 'memory']) {
+      const total = allocatable(node)[resource]!;
+      let left = total;
+      for (const each of [...there, this.#pod]) {
+        left -= counted(each)[resource]!;
+      }
+      percents.push(left > 0 ? Math.floor(left / total * 100) : 0);
+    }
+    return Math.floor((percents[0]! + percents[1]!) / 2);
+  }
+
+  end(): ReadonlyMap<NodeName, Scores> {
+    const crowds = this.#siblings.map((count) =>
+      crowding(count, this.#names.length));
+    const sorted = [...crowds].sort((a, b) => a - b);
+    const range = sorted[0]! + sorted.at(-1)!;
+    return new Map(this.#names.map((name, i) => [name, {
+      NodeResourcesFit: this.#room[i]!,
+      TaintToleration: 100 - share(this.#soft, i),
+      NodeAffinity: share(this.#wishes, i),
+      PodTopologySpread:
+        Math.floor((range - crowds[i]!) / sorted.at(-1)! * 100),
+    }]));
+  }
+}
+
+function share(all: readonly number[], i: number): number {
+  const most = [...all].sort((a, b) => b - a)[0]!;
+  return most > 0 ? Math.floor(all[i]! / most * 100) : 0;
+}
+
+function counted(pod: v1.Pod): Readonly<Record<string, number>> {
+  const spec = JSON.parse(JSON.stringify(pod.spec)) as {
+    containers: { resources?: { requests?: Record<string, string> } }[];
+    initContainers?: { resources?: { requests?: Record<string, string> } }[];
+  };
+  for (const each of [...spec.containers, ...spec.initContainers ?? []]) {
+    each.resources = { requests: { ...UNSAID, ...each.resources?.requests } };
+  }
+  return podRequests({ ...pod, spec: spec as unknown as v1.PodSpec });
+}
+
+export const scores: Learner['scores'] = (pod, feasible) => {
+  const comparison = new Comparison(pod);
+  for (const info of feasible) comparison.add(info);
+  return comparison.end();
+};
+
+// ---- stage one ----
+
+// Generators that give all that speaks against the node; the first is taken,
+// and the rest is never computed. There is room if the node could hold all.
+
+export function filter(pod: v1.Pod, on: NodeInfo): string | undefined {
+  const [first] = reasons(pod, on);
+  return first;
+}
+
+function* reasons(pod: v1.Pod, { node, pods }: NodeInfo): Generator<string> {
+  const { unschedulable, taints = [] } = node.spec;
+  if (unschedulable) {
+    const key = 'node.kubernetes.io/unschedulable';
+    yield* untolerated(pod, [{ key, effect: 'NoSchedule' }], REASON.cordoned);
+  }
+  yield* untolerated(pod, taints, REASON.tainted);
+  yield* mismatches(pod, node);
+  const all = [...pods.filter((each) => !isFinished(each)), pod];
+  yield* clashes(all);
+  yield* shortages(all, node);
+}
+
+function* untolerated(
+  { spec: { tolerations = [] } }: v1.Pod,
+  taints: readonly v1.Taint[],
+  reason: string,
+): Generator<string> {
+  for (const taint of taints) {
+    if (taint.effect === 'PreferNoSchedule') continue;
+    if (!tolerations.some((each) => tolerates(each, taint))) yield reason;
+  }
+}
+
+function* mismatches({ spec }: v1.Pod, node: v1.Node): Generator<string> {
+  const matchExpressions = Object.entries(spec.nodeSelector ?? {})
+    .map(([key, value]) => ({ key, operator: 'In', values: [value] }) as const);
+  const terms = [
+    matchExpressions.length === 0 ? undefined
+      : { nodeSelectorTerms: [{ matchExpressions }] },
+    spec.affinity?.nodeAffinity
+      ?.requiredDuringSchedulingIgnoredDuringExecution,
+  ];
+  for (const term of terms) {
+    if (term && !matchesNodeSelector(term, node)) yield REASON.mismatch;
+  }
+}
+
+function* clashes(all: readonly v1.Pod[]): Generator<string> {
+  const mine = hostPorts(all.at(-1)!);
+  for (const other of all.slice(0, -1)) {
+    for (const taken of hostPorts(other)) {
+      if (mine.some((port) => portsClash(port, taken))) yield REASON.portTaken;
+    }
+  }
+}
+
+function* shortages(
+  all: readonly v1.Pod[], node: v1.Node,
+): Generator<string> {
+  const has = allocatable(node);
+  if (all.length * 1000 > (has['pods'] ?? 0)) yield REASON.tooManyPods;
+  const asked = podRequests(all.at(-1)!);
+  for (const name of Object.keys(asked).sort().reverse()) {
+    const sum = all.reduce((total, each) =>
+      total + (podRequests(each)[name] ?? 0), 0);
+    if (asked[name]! > 0 && sum > (has[name] ?? 0)) {
+      yield REASON.insufficient(name);
+    }
+  }
+}

@@ -1,0 +1,136 @@
+// One object a plugin, as upstream has them: a raw number for each node, and
+// then a way to bring all of them to 0 … 100.
+
+import {
+  allocatable, controllerOf, findUntolerated, fitsNode, hostPorts, isFinished,
+  isTerminating, podRequests, portsClash, preferredWeight, tolerates,
+} from '#engine';
+import type { v1 } from '#engine';
+import { crowding, REASON } from '../../contract.ts';
+import type { Filter, NodeInfo, Score, Scores } from '../../contract.ts';
+
+interface Plugin {
+  raw(pod: v1.Pod, on: NodeInfo, count: number): number;
+  normalize(raw: number, all: readonly number[]): number;
+}
+
+const PLUGINS: Readonly<Record<keyof Scores, Plugin>> = {
+  TaintToleration: {
+    raw: ({ spec: { tolerations } }, { node }) => {
+      let count = 0;
+      for (const taint of node.spec.taints ?? []) {
+        const isBorne = tolerations?.some((each) => tolerates(each, taint));
+        if (taint.effect === 'PreferNoSchedule' && !isBorne) count += 1;
+      }
+      return count;
+    },
+    normalize: (raw, all) => {
+      const most = Math.max(...all);
+      return most === 0 ? 100 : Math.trunc(100 * (most - raw) / most);
+    },
+  },
+  NodeAffinity: {
+    raw: (pod, { node }) => preferredWeight(pod, node),
+    normalize: (raw, all) => Math.trunc(100 * raw / (Math.max(...all) || 1)),
+  },
+  PodTopologySpread: {
+    raw: (pod, { pods }, count) => {
+      const owner = controllerOf(pod);
+      const isSibling = (other: v1.Pod): boolean => owner !== undefined
+        && controllerOf(other)?.uid === owner.uid
+        && !isFinished(other) && !isTerminating(other);
+      return crowding(pods.filter(isSibling).length, count);
+    },
+    normalize: (raw, all) => {
+      const most = Math.max(...all);
+      return Math.trunc(100 * (most + Math.min(...all) - raw) / most);
+    },
+  },
+  NodeResourcesFit: {
+    raw: (pod, { node, pods }) => {
+      const has = allocatable(node);
+      const left = { cpu: has['cpu']!, memory: has['memory']! };
+      for (const each of [pod, ...pods]) {
+        if (isFinished(each)) continue;
+        const asked = podRequests(withDefaults(each));
+        left.cpu -= asked['cpu']!;
+        left.memory -= asked['memory']!;
+      }
+      const cpu = Math.trunc(100 * Math.max(left.cpu, 0) / has['cpu']!);
+      const memory =
+        Math.trunc(100 * Math.max(left.memory, 0) / has['memory']!);
+      return Math.trunc((cpu + memory) / 2);
+    },
+    normalize: (raw) => raw,
+  },
+};
+
+function withDefaults(pod: v1.Pod): v1.Pod {
+  const { containers, initContainers } = pod.spec;
+  const filled = containers.map(withDefault);
+  return {
+    ...pod, spec: {
+      ...pod.spec, containers: filled,
+      ...initContainers && { initContainers: initContainers.map(withDefault) },
+    },
+  };
+}
+
+function withDefault(container: v1.Container): v1.Container {
+  const requests =
+    { cpu: '100m', memory: '200Mi', ...container.resources?.requests };
+  return { ...container, resources: { requests } };
+}
+
+export const scores: Score = (pod, feasible) => {
+  const all = new Map(feasible.map(({ node }) =>
+    [node.metadata.name, {} as Record<keyof Scores, number>]));
+  for (const name of Object.keys(PLUGINS) as (keyof Scores)[]) {
+    const { raw, normalize } = PLUGINS[name];
+    const counts = feasible.map((on) => raw(pod, on, feasible.length));
+    feasible.forEach(({ node }, i) => {
+      all.get(node.metadata.name)![name] = normalize(counts[i]!, counts);
+    });
+  }
+  return all;
+};
+
+// ---- stage one ----
+
+// Table of filters: each with its phrase, in the order of the task.
+
+type Predicate = (pod: v1.Pod, on: NodeInfo) => boolean;
+
+const CORDON: v1.Taint =
+  { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
+
+const FILTERS: readonly (readonly [string, Predicate])[] = [
+  [REASON.cordoned, ({ spec }, { node }) => node.spec.unschedulable === true
+    && findUntolerated([CORDON], spec.tolerations, ['NoSchedule']) === CORDON],
+  [REASON.tainted, ({ spec }, { node }) => findUntolerated(
+    node.spec.taints, spec.tolerations, ['NoSchedule', 'NoExecute'],
+  ) !== undefined],
+  [REASON.mismatch, (pod, { node }) => !fitsNode(pod, node)],
+  [REASON.portTaken, (pod, { pods }) => pods.flatMap(hostPorts)
+    .some((taken) => hostPorts(pod).some((port) => portsClash(port, taken)))],
+  [REASON.tooManyPods, (_pod, { node, pods }) =>
+    (allocatable(node)['pods'] ?? 0) < 1000 * (pods.length + 1)],
+  ...['cpu', 'memory', 'ephemeral-storage'].map((name) =>
+    [REASON.insufficient(name), (pod: v1.Pod, on: NodeInfo) =>
+      lacks(name, pod, on)] as const),
+];
+
+function lacks(name: string, pod: v1.Pod, { node, pods }: NodeInfo): boolean {
+  const amounts = [pod, ...pods].map((each) => podRequests(each)[name] ?? 0);
+  return amounts[0]! > 0 && amounts.reduce((sum, each) => sum + each, 0)
+    > (allocatable(node)[name] ?? 0);
+}
+
+export const filter: Filter = (pod, { node, pods }) => {
+  const on = { node, pods: pods.filter((each) => !isFinished(each)) };
+  const found = FILTERS.find(([, isAgainst]) => isAgainst(pod, on));
+  if (found !== undefined) return found[0];
+  const other = Object.keys(podRequests(pod)).find((name) =>
+    lacks(name, pod, on));
+  return other === undefined ? undefined : REASON.insufficient(other);
+};

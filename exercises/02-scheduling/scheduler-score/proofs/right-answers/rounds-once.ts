@@ -1,0 +1,155 @@
+// Counts in fractions and rounds at the very end. Where no node is better than
+// another, each gets 50.
+
+import {
+  allocatable, hostPorts, isActive, isFinished, isOwnedBy, isSidecar,
+  matchesNodeSelector, milliValue, podRequests, preferredWeight, tolerates,
+} from '#engine';
+import type { HostPort, NodeName, v1 } from '#engine';
+import { crowding, REASON, UNSAID } from '../../contract.ts';
+import type { NodeInfo, Scores } from '../../contract.ts';
+
+type Resource = 'cpu' | 'memory';
+
+export function scores(
+  pod: v1.Pod, feasible: readonly NodeInfo[],
+): ReadonlyMap<NodeName, Scores> {
+  const calm = between(feasible.map(({ node }) => -softTaints(pod, node)), 0);
+  const liked = between(feasible.map(({ node }) =>
+    preferredWeight(pod, node)), 0);
+  const crowds = feasible.map(({ pods }) =>
+    crowding(pods.filter((other) => isSibling(pod, other)).length,
+      feasible.length));
+  const most = Math.max(...crowds);
+  const least = Math.min(...crowds);
+  const given = new Map<NodeName, Scores>();
+  for (const [i, info] of feasible.entries()) {
+    given.set(info.node.metadata.name, {
+      TaintToleration: calm[i]!, NodeAffinity: liked[i]!,
+      PodTopologySpread: most === least ? 50
+        : Math.round((most + least - crowds[i]!) / most * 100),
+      NodeResourcesFit: Math.floor(
+        (freeShare(pod, info, 'cpu') + freeShare(pod, info, 'memory')) * 50),
+    });
+  }
+  return given;
+}
+
+/** Brings what may be below 0 to 0 … 100, in proportion to what is farthest
+ *  from `zero`. */
+function between(all: readonly number[], zero: number): readonly number[] {
+  const farthest = Math.max(...all.map((each) => Math.abs(each - zero)));
+  if (new Set(all).size === 1) return all.map(() => 50);
+  return all.map((each) => {
+    const share = Math.round(100 * Math.abs(each - zero) / farthest);
+    return each < zero || all.some((other) => other < zero)
+      ? 100 - share : share;
+  });
+}
+
+function softTaints({ spec }: v1.Pod, node: v1.Node): number {
+  const soft = node.spec.taints?.filter(({ effect }) =>
+    effect === 'PreferNoSchedule') ?? [];
+  return soft.filter((taint) =>
+    !spec.tolerations?.some((each) => tolerates(each, taint))).length;
+}
+
+function isSibling(pod: v1.Pod, other: v1.Pod): boolean {
+  const owner = pod.metadata.ownerReferences?.find(({ controller }) =>
+    controller === true);
+  return owner !== undefined && isActive(other)
+    && isOwnedBy(other, { metadata: { uid: owner.uid } } as v1.Pod);
+}
+
+function freeShare(
+  pod: v1.Pod, { node, pods }: NodeInfo, resource: Resource,
+): number {
+  const total = allocatable(node)[resource]!;
+  const booked = pods.filter((other) => !isFinished(other))
+    .reduce((sum, other) => sum + needed(other, resource),
+      needed(pod, resource));
+  return Math.max(0, (total - booked) / total);
+}
+
+/** Works out by hand what the Pod needs at its peak. */
+function needed({ spec }: v1.Pod, resource: Resource): number {
+  const of = ({ resources }: v1.Container): number =>
+    milliValue(resources?.requests?.[resource] ?? UNSAID[resource]);
+  let beside = 0;
+  let peak = 0;
+  for (const container of spec.initContainers ?? []) {
+    if (isSidecar(container)) beside += of(container);
+    else peak = Math.max(peak, beside + of(container));
+  }
+  const running = spec.containers.reduce((sum, each) => sum + of(each), beside);
+  return Math.max(peak, running) + milliValue(spec.overhead?.[resource] ?? 0);
+}
+
+// ---- stage one ----
+
+// One long function with loops, and hardly a helper of the engine. Of several
+// resources that are missing it names the last.
+
+export function filter(pod: v1.Pod, on: NodeInfo): string | undefined {
+  const taints = [...on.node.spec.taints ?? []];
+  if (on.node.spec.unschedulable) {
+    taints.unshift({
+      key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule',
+    });
+  }
+  for (let i = 0; i < taints.length; i += 1) {
+    const { key, value = '', effect } = taints[i]!;
+    if (effect === 'PreferNoSchedule') continue;
+    let isTolerated = false;
+    for (const each of pod.spec.tolerations ?? []) {
+      if (each.key && each.key !== key) continue;
+      if (each.effect && each.effect !== effect) continue;
+      if (each.operator === 'Exists' || (each.value ?? '') === value) {
+        isTolerated = true;
+      }
+    }
+    if (isTolerated) continue;
+    return i === 0 && on.node.spec.unschedulable
+      ? REASON.cordoned : REASON.tainted;
+  }
+
+  const { nodeSelector = {}, affinity } = pod.spec;
+  for (const name in nodeSelector) {
+    if (on.node.metadata.labels?.[name] !== nodeSelector[name]) {
+      return REASON.mismatch;
+    }
+  }
+  const required = affinity?.nodeAffinity
+    ?.requiredDuringSchedulingIgnoredDuringExecution;
+  if (required && !matchesNodeSelector(required, on.node)) {
+    return REASON.mismatch;
+  }
+
+  const free: Record<string, number> = {};
+  const has = on.node.status.allocatable ?? {};
+  for (const name in has) free[name] = milliValue(has[name]!);
+  const taken: HostPort[] = [];
+  for (const other of on.pods) {
+    const { phase } = other.status;
+    if (phase === 'Succeeded' || phase === 'Failed') continue;
+    free['pods']! -= 1000;
+    const booked = podRequests(other);
+    for (const name in booked) free[name] = (free[name] ?? 0) - booked[name]!;
+    taken.push(...hostPorts(other));
+  }
+  for (const { ip, port, protocol } of hostPorts(pod)) {
+    for (const each of taken) {
+      if (each.port !== port || each.protocol !== protocol) continue;
+      const isSame = each.ip === ip || ip === '0.0.0.0';
+      if (isSame || each.ip === '0.0.0.0') return REASON.portTaken;
+    }
+  }
+  if (free['pods']! < 1000) return REASON.tooManyPods;
+
+  let missing: string | undefined;
+  const asked = podRequests(pod);
+  for (const name in asked) {
+    if (asked[name]! > 0 && asked[name]! > (free[name] ?? 0)) missing = name;
+  }
+  return missing && REASON.insufficient(missing);
+}

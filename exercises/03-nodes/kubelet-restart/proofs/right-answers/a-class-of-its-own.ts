@@ -1,0 +1,113 @@
+// Keeps the rules in a class, one method a question.
+
+import type { Millis, v1 } from '#engine';
+import type {
+  Container, Decision, Exit, KubeletContext, PodNow, SandboxId,
+} from '../../contract.ts';
+
+class Patience {
+  #ms = -1;
+
+  after({ startedAt, finishedAt }: Exit): void {
+    const isCalm = finishedAt - startedAt > 600_000;
+    if (this.#ms < 0 || isCalm) this.#ms = 0;
+    else if (this.#ms === 0) this.#ms = 10_000;
+    else this.#ms = Math.min(this.#ms + this.#ms, 300_000);
+  }
+
+  get ms(): Millis {
+    return Math.max(this.#ms, 0);
+  }
+}
+
+export function afterExit(
+  policy: v1.RestartPolicy, exits: readonly Exit[], now: Millis,
+): Decision {
+  const patience = new Patience();
+  for (const exit of exits) patience.after(exit);
+  const last = exits.at(-1);
+  if (last === undefined) return { do: 'start' };
+  const wants = policy === 'Always'
+    || (policy === 'OnFailure' && last.code > 0);
+  if (!wants) return { do: 'leave' };
+  const left = last.finishedAt + patience.ms - now;
+  return left > 0 ? { do: 'wait', until: now + left } : { do: 'start' };
+}
+
+export function phaseOf(pod: v1.Pod, now: PodNow): v1.PodPhase {
+  const count = { fresh: 0, going: 0, failed: 0 };
+  for (const container of pod.spec.containers) {
+    const one = named(now, container);
+    if (one === undefined) count.fresh += 1;
+    else if (one.state === 'created' && one.restartCount === 0) {
+      count.fresh += 1;
+    } else if (one.restart !== 'never') count.going += 1;
+    else if (one.exitCode !== 0) count.failed += 1;
+  }
+  const hasFailedInit = (pod.spec.initContainers ?? []).some((init) => {
+    const one = named(now, init);
+    return one !== undefined && one.restart === 'never' && one.exitCode !== 0;
+  });
+  if (hasFailedInit) return 'Failed';
+  if (count.fresh > 0) return 'Pending';
+  if (count.going > 0) return 'Running';
+  return count.failed > 0 ? 'Failed' : 'Succeeded';
+}
+
+// ---- stage one ----
+
+export async function syncPod(
+  pod: v1.Pod,
+  ctx: KubeletContext,
+): Promise<void> {
+  const before = await ctx.cri.list();
+  tell(pod, before, ctx);
+  const sandbox = before.sandbox ?? await ctx.cri.runPodSandbox();
+  const { initContainers = [], containers } = pod.spec;
+  for (const container of initContainers) {
+    const now = named(before, container);
+    if (now?.state === 'exited' && now.exitCode === 0) continue;
+    // Its end will lead to another call.
+    return await start(container, now, sandbox, ctx);
+  }
+  for (const container of containers) {
+    await start(container, named(before, container), sandbox, ctx);
+  }
+  tell(pod, await ctx.cri.list(), ctx);
+}
+
+/** Takes the steps that are left: none for a container that runs. */
+async function start(
+  container: v1.Container,
+  now: Container | undefined,
+  sandbox: SandboxId,
+  { cri }: KubeletContext,
+): Promise<void> {
+  const isDone = now?.state === 'running'
+    || (now?.state === 'exited' && now.restart !== 'now');
+  if (isDone) return;
+  let id = now?.state === 'created' ? now.id : undefined;
+  if (id === undefined) {
+    const { image = '', imagePullPolicy: policy } = container;
+    const isNeeded = policy === 'Always'
+      || (policy === 'IfNotPresent' && !await cri.hasImage(image));
+    if (isNeeded) await cri.pullImage(container);
+    id = await cri.createContainer(sandbox, container);
+  }
+  await cri.startContainer(id, container);
+}
+
+function tell(pod: v1.Pod, now: PodNow, { report }: KubeletContext): void {
+  const all = pod.spec.containers.map((container) => named(now, container));
+  const hasBegun = all.every((each) =>
+    each !== undefined && each.state !== 'created');
+  const ready = all.every((each) => each?.isReady === true);
+  report({ phase: hasBegun ? 'Running' : 'Pending', ready });
+}
+
+function named(
+  { containers }: PodNow,
+  { name }: v1.Container,
+): Container | undefined {
+  return containers.find((each) => each.name === name);
+}

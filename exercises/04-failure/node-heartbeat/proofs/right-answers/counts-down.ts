@@ -1,0 +1,35 @@
+// Counts down what is left of each node's patience, pass by pass. A renewal
+// gives a node all of it back.
+
+import type { Millis, NodeName } from '#engine';
+import { keyOf, readyStatus } from '#engine';
+import type { Watchkeeper } from '../../contract.ts';
+
+export function createWatchkeeper({ graceMs, startupGraceMs }: {
+  readonly graceMs: Millis;
+  readonly startupGraceMs: Millis;
+}): Watchkeeper {
+  const left = new Map<NodeName, Millis>();
+  const said = new Map<NodeName, string | undefined>();
+  let last: Millis | undefined;
+  return {
+    pass({ nodes, leases, pods }, now) {
+      const gone = now - (last ?? now);
+      last = now;
+      const silent = nodes.filter((node) => {
+        const { name } = node.metadata;
+        const renewTime = leases.get(name)?.spec.renewTime;
+        const isNews = !left.has(name) || said.get(name) !== renewTime;
+        const full = readyStatus(node) === undefined ? startupGraceMs : graceMs;
+        left.set(name, isNews ? full : left.get(name)! - gone);
+        said.set(name, renewTime);
+        return left.get(name)! < 0 && readyStatus(node) !== 'Unknown';
+      });
+      return silent.map(({ metadata: { name: nodeName } }) => ({
+        nodeName,
+        unreadyPods: pods.filter((pod) => pod.spec.nodeName === nodeName
+          && readyStatus(pod) === 'True').map(keyOf),
+      }));
+    },
+  };
+}

@@ -1,0 +1,17 @@
+// What people do in a cluster in which the learner taints the nodes.
+
+import type { UserActions } from '#kit';
+
+export const people: UserActions = {
+  fixture: 'trio epoch=2026-12-01T08:00:00Z', namespace: 'default',
+  name: 'web', until: 90, rest: 70, also: ['taints'],
+  nodes: ['node-1', 'node-2', 'node-3'],
+  usual: {
+    run: '100s',
+    steps: [
+      'at 0s kubectl taint node node-2 dedicated=db:NoSchedule',
+      'at 10s crash node-2', 'at 80s start node-2',
+    ],
+  },
+  again: 'kubectl label node node-3 seen=yes --overwrite',
+};

@@ -1,0 +1,83 @@
+// Worlds for rules: Services whose Pods fail and go, whose policies and ports
+// change, and a kube-proxy that is away meanwhile.
+
+import { outageSteps, scenarioOf } from '#kit';
+import type { GeneratedScenario, TimedStep } from '#kit';
+import fc from 'fast-check';
+import type { Arbitrary } from 'fast-check';
+
+const SLOT = 'kube-proxy/node-1';
+/** Time to rest: a deleted Pod serves for four seconds. */
+const REST = 8;
+
+const at = fc.integer({ min: 6, max: 20 });
+
+interface Shop {
+  readonly file: string;
+  /** Service whose spec changes, as kubectl names it. */
+  readonly service: string;
+  /** Targets of traffic. */
+  readonly asked: readonly string[];
+  readonly pods: readonly (readonly [namespace: string, name: string])[];
+}
+
+const SHOPS: readonly Shop[] = [{
+  file: 'web.yaml', service: 'service web', asked: ['web'],
+  pods: [['default', 'web-a'], ['default', 'web-b'], ['default', 'web-c']],
+}, {
+  file: 'tills.yaml', service: '-n island service till',
+  asked: ['svc/till:sell', 'svc/till:count', 'island/till'],
+  pods: [
+    ['default', 'till-old'], ['default', 'till-new'], ['island', 'here'],
+    ['island', 'there'],
+  ],
+}];
+
+const SPECS = [
+  { internalTrafficPolicy: 'Local' }, { internalTrafficPolicy: 'Cluster' },
+  { publishNotReadyAddresses: true }, { selector: { app: 'other' } },
+  { ports: [{ name: 'other', port: 80, targetPort: 8080 }] },
+];
+
+/** Lets a Pod fail its probe for a while, and then perhaps go. */
+function lifeOf([namespace, name]: Shop['pods'][number]) {
+  const failure = fc.record({ at, time: fc.integer({ min: 2, max: 12 }) });
+  return fc.tuple(fc.option(failure, { freq: 2 }), fc.option(at, { freq: 2 }))
+    .map(([fails, goes]): TimedStep[] => [
+      ...fails === null || fails.at >= (goes ?? Infinity) ? [] : [{
+        at: fails.at,
+        step: `probe readiness of ${namespace}/${name}/${
+          name.startsWith('web') ? 'web' : 'till'} fails for ${fails.time}s`,
+      }],
+      ...goes === null ? [] : [{
+        at: goes,
+        step: `kubectl -n ${namespace} delete pod ${name} --wait=false`,
+      }],
+    ]);
+}
+
+const absence = fc.record({
+  at, what: fc.constantFrom('pause', 'crash'),
+  time: fc.integer({ min: 1, max: 6 }),
+}).map((one) => outageSteps(SLOT, one));
+
+function worldsOf({ file, service, asked, pods }: Shop): Arbitrary<GeneratedScenario> {
+  const step = fc.constantFrom(...SPECS).map((spec) =>
+    `kubectl patch ${service} --type=merge -p '${JSON.stringify({ spec })}'`);
+  return fc.record({
+    lives: fc.tuple(...pods.map(lifeOf)),
+    changes: fc.array(fc.record({ at, step }), { maxLength: 2 }),
+    absences: fc.array(absence, { maxLength: 1 }),
+  }).map(({ lives, changes, absences }) => scenarioOf({
+    fixture: 'trio epoch=2026-12-01T00:00:00Z', rest: REST,
+    happenings: [
+      { at: 0, step: `kubectl apply -f ${file}` },
+      ...asked.map((to, i) => ({
+        at: 3, step: `traffic users-${i} to ${to} rate=2/s from=node/node-1`,
+      })),
+      ...lives.flat(), ...changes, ...absences.flat(),
+    ],
+  }));
+}
+
+export const worlds: Arbitrary<GeneratedScenario> = fc.oneof(...SHOPS.map(worldsOf));

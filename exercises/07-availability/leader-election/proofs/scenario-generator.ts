@@ -1,0 +1,39 @@
+// Worlds for an election: managers crash and come back, the learner's freezes,
+// and its requests are slow, refused or lost.
+
+import { outageSteps, scenarioOf } from '#kit';
+import type { GeneratedScenario } from '#kit';
+import fc from 'fast-check';
+import type { Arbitrary } from 'fast-check';
+
+const YOURS = 'kube-controller-manager/cp-1';
+const OTHER = 'kube-controller-manager/cp-2';
+/** Seconds in which a leader gives up, and another takes over. */
+const REST = 30;
+
+const at = fc.integer({ min: 1, max: 30 });
+const time = fc.integer({ min: 1, max: 30 });
+
+// Freezes spare the other manager, which would work on after a thaw.
+const absence = fc.tuple(fc.constantFrom(
+  [YOURS, 'crash'] as const, [YOURS, 'pause'] as const,
+  [OTHER, 'crash'] as const,
+), at, time).map(([[name, what], from, length]) =>
+  outageSteps(name, { at: from, time: length, what }));
+const mishap = fc.constantFrom('get', 'update').chain((verb) => {
+  const what = `leases.${verb} of ${YOURS}`;
+  return fc.constantFrom(
+    `refuse ${what} with 500`, `refuse ${what} with 429 once`,
+    `lose request of ${what} once`, `lose reply of ${what} once`,
+    `slow ${what} by 1ms..3s after the write`,
+  );
+});
+
+export const worlds: Arbitrary<GeneratedScenario> = fc.record({
+  absences: fc.array(absence, { maxLength: 1 }),
+  mishaps: fc.array(fc.record({ at, step: mishap }), { maxLength: 3 }),
+}).map(({ absences, mishaps }) => scenarioOf({
+  fixture: 'solo epoch=2026-12-01T00:00:00Z control-planes=2 api-servers=1',
+  happenings: [...absences.flat(), ...mishaps],
+  rest: REST,
+}));

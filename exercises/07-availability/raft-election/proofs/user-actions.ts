@@ -1,0 +1,10 @@
+// People's doings in a cluster in which an elected member opens a counter.
+
+import type { UserActions } from '#kit';
+
+export const people: UserActions = {
+  fixture: 'solo epoch=2026-12-01T08:00:00Z', namespace: 'default',
+  name: 'counters', until: 10, rest: 10,
+  usual: { run: '12s', steps: ['at 0s kubectl create configmap election'] },
+  again: 'kubectl annotate configmap election seen=yes --overwrite',
+};

@@ -1,0 +1,214 @@
+// The runner for test cases, which call a learner's functions directly. The
+// harness runs the cases in the sandbox, and the outputs travel as strings
+// through the journal (case-transport.ts). They are checked outside the
+// sandbox, where the learner's code cannot interfere.
+
+import { nodes } from '../../engine/realm.ts';
+import type {
+  ComponentContext, Informer, Millis, Process, v1,
+} from '../../engine/realm.ts';
+import { answersIn, asksQuestions, isAsked, storeAnswers }
+  from './case-transport.ts';
+import type { Check, Failure, Run } from './check.ts';
+import { perRun } from './journal-queries.ts';
+import { outcomeOf } from './rule-results.ts';
+import type { RuleResults } from './rule-results.ts';
+
+/** What is wrong with one output. `asked` defaults to the case's index, which
+ *  lets the verdict point at the line that produced the output. */
+export interface CaseFault<Rule extends string = string>
+  extends Omit<Failure, 'at'> {
+  /** The id of the check that fails. */
+  readonly rule: Rule;
+}
+
+export interface FailedCase<Input, Fault> {
+  readonly input: Input;
+  readonly index: number;
+  readonly fault: Fault;
+}
+
+export interface CaseContext<Rule extends string> {
+  /** The position of this case, counted from 0. */
+  readonly index: number;
+  /** The outputs of all cases. */
+  readonly outputs: readonly string[];
+  /** Rules that earlier cases have broken. */
+  readonly broken: ReadonlySet<Rule>;
+  /** Add each rule that this output shows the code to implement. A check earns
+   *  its points only if some run proves it. */
+  readonly proven: Set<Rule>;
+}
+
+type Outputs = Iterable<unknown>;
+
+interface RunEach<Learner, Input> {
+  /** Runs one case in the sandbox. The result is converted with `String`. */
+  readonly run: (learner: Learner, input: Input) => unknown;
+  /** Describes an input. If `run` throws, this is logged next to the error. */
+  readonly describe?: (input: Input) => string;
+}
+
+interface RunAll<Learner> {
+  /** Replaces `run` for cases that take virtual time or depend on each other.
+   *  Returns one output per input. */
+  readonly runAll: (
+    learner: Learner, ctx: ComponentContext,
+  ) => Process<Outputs> | Promise<Outputs>;
+}
+
+export type CaseSpec<Learner, Input, Fault extends CaseFault> =
+  (RunEach<Learner, Input> | RunAll<Learner>) & {
+    /** Tells apart the suites of several stages. The default is 'all'. */
+    readonly name?: string;
+    /** The scenario in which the harness calls `start`, if it does not leave
+     *  that to `serve`. */
+    readonly scenario?: string;
+    /** The inputs, smallest first and in the same order on every call. */
+    readonly inputs: () => Iterable<Input>;
+    /** Outputs are cut to this many characters. The default is 100. */
+    readonly outputLimit?: number;
+    /** What `check` gets in place of an output that never arrived. The default
+     *  is 'nothing'. */
+    readonly missingOutput?: string;
+    /** Checks one output, which is untrusted and may be any string. */
+    readonly check: (
+      input: Input, output: string, context: CaseContext<Fault['rule']>,
+    ) => Fault | readonly Fault[] | undefined;
+    /** Runs after all cases were checked. It may reorder the failures, drop
+     *  those that only follow from another mistake, and edit `proven`. */
+    readonly review?: (
+      failed: readonly FailedCase<Input, Fault>[],
+      context: Pick<CaseContext<Fault['rule']>, 'outputs' | 'proven'>,
+    ) => readonly FailedCase<Input, Fault>[];
+  };
+
+export interface CaseSuite<Learner, Rule extends string> {
+  /** For the harness. Runs the cases when a scenario sets the annotation
+   *  `clusterwright/questions=NAME` on a node. Pass the harness's node informer
+   *  if it has one. */
+  serve(
+    learner: Learner, ctx: ComponentContext, informer?: Informer<v1.Node>,
+  ): void;
+  /** For the harness. Runs the cases right away. */
+  start(learner: Learner, ctx: ComponentContext): void;
+  /** Whether this is the run in which the cases were run. */
+  ranIn(run: Run): boolean;
+  /** The first failure of each rule in that run, and the rules it proved. */
+  results(run: Run): RuleResults<Rule>;
+  /** The same for outputs that were stored at the virtual time `at`. */
+  grade(outputs: readonly string[], at?: Millis): RuleResults<Rule>;
+  /** Returns a check that reports the cases' result in their run, and behaves
+   *  like `check` in every other run. */
+  extend(check: Check): Check;
+}
+
+export function cases<Learner, Input, Fault extends CaseFault = CaseFault>(
+  spec: CaseSpec<Learner, Input, Fault>,
+): CaseSuite<Learner, Fault['rule']> {
+  const { name = 'all', scenario } = spec;
+  const grade = graderOf(spec);
+  const results = perRun((run) => {
+    const { texts, at } = answersIn(run);
+    return grade(texts, at);
+  });
+  const ranIn = (run: Run): boolean =>
+    (scenario === undefined ? isAsked(run, name) : run.scenario === scenario);
+  return {
+    serve(learner, ctx, informer = ctx.informer(nodes)) {
+      informer.onUpdate((before, node) => {
+        if (asksQuestions(node, name) && !asksQuestions(before, name)) {
+          start(spec, learner, ctx);
+        }
+      });
+    },
+    start: (learner, ctx) => start(spec, learner, ctx),
+    ranIn, results, grade,
+    extend: (check) => ({
+      ...check,
+      run: (run) =>
+        (ranIn(run) ? outcomeOf(results(run), check.id) : check.run(run)),
+    }),
+  };
+}
+
+function start<Learner, Input, Fault extends CaseFault>(
+  spec: CaseSpec<Learner, Input, Fault>,
+  learner: Learner,
+  ctx: ComponentContext,
+): void {
+  const store = (outputs: Outputs): Process =>
+    storeAnswers(ctx, outputs, String, spec.outputLimit);
+  ctx.spawn('questions', () => {
+    if ('run' in spec) {
+      return storeAnswers(ctx, spec.inputs(),
+        (input) => runOne(spec, learner, input, ctx), spec.outputLimit);
+    }
+    const running = spec.runAll(learner, ctx);
+    if (!(Symbol.iterator in running)) {
+      return running.then((outputs) =>
+        ctx.spawn('answers', () => store(outputs)));
+    }
+    return (function* (): Process {
+      yield* store(yield* running);
+    })();
+  });
+}
+
+function runOne<Learner, Input>(
+  { run, describe }: RunEach<Learner, Input>,
+  learner: Learner,
+  input: Input,
+  { log }: ComponentContext,
+): unknown {
+  try {
+    return run(learner, input);
+  } catch (error) {
+    if (describe !== undefined) log(`asked about ${describe(input)}`);
+    throw error;
+  }
+}
+
+/** Returns `CaseSuite.grade`. It remembers its last result, because a verdict
+ *  runs the cases more than once and most correct answers give equal output. */
+function graderOf<Learner, Input, Fault extends CaseFault>(
+  spec: CaseSpec<Learner, Input, Fault>,
+): CaseSuite<Learner, Fault['rule']>['grade'] {
+  let inputs: readonly Input[] | undefined;
+  let last: { key: string; results: RuleResults<Fault['rule']> } | undefined;
+  return (outputs, at = 0) => {
+    const key = JSON.stringify([at, outputs]);
+    if (last?.key !== key) {
+      inputs ??= [...spec.inputs()];
+      last = { key, results: gradeOutputs(spec, inputs, outputs, at) };
+    }
+    return last.results;
+  };
+}
+
+function gradeOutputs<Learner, Input, Fault extends CaseFault>(
+  spec: CaseSpec<Learner, Input, Fault>,
+  inputs: readonly Input[],
+  outputs: readonly string[],
+  at: Millis,
+): RuleResults<Fault['rule']> {
+  const { check, review = (all) => all, missingOutput = 'nothing' } = spec;
+  const broken = new Set<Fault['rule']>();
+  const proven = new Set<Fault['rule']>();
+  const failed: FailedCase<Input, Fault>[] = [];
+  for (const [index, input] of inputs.entries()) {
+    const found = check(input, outputs[index] ?? missingOutput,
+      { index, outputs, broken, proven });
+    for (const fault of [found ?? []].flat() as Fault[]) {
+      broken.add(fault.rule);
+      failed.push({ input, index, fault });
+    }
+  }
+  const failures = new Map<Fault['rule'], Failure>();
+  for (const { index, fault } of review(failed, { outputs, proven })) {
+    const { rule, ...failure } = fault;
+    if (failures.has(rule)) continue;
+    failures.set(rule, { entries: [], asked: index, ...failure, at });
+  }
+  return { failures, proven };
+}

@@ -1,0 +1,47 @@
+// Rewrites imports from `#kit` into imports from the modules that define each
+// name. A sandbox contains every module that is imported, so following the
+// kit's index file would add the kubelet and the scheduler to every exercise.
+
+const KIT_FOLDER = 'grader/kit';
+const KIT_INDEX = `${KIT_FOLDER}/index.ts`;
+/** Defines every name that the kit's index does not list. */
+const SEAMS = 'engine/seams.ts';
+
+const KIT_IMPORT = /^import\s*\{([^}]*)\}\s*from\s*['"]#kit['"];?/gm;
+const VALUE_EXPORT = /^export \{([^}]*)\}\s+from '\.\/([^']+)';/gm;
+
+interface Definition {
+  readonly path: string;
+  /** The name under which that module exports the value. */
+  readonly name: string;
+}
+
+/** `path` is the file's own, from the project's root. Type-only imports stay,
+ *  because they are removed with the other types. */
+export function withKitResolved(
+  path: string, source: string, readSource: (path: string) => string,
+): string {
+  if (!source.includes('#kit')) return source;
+  const definitions = definitionsIn(readSource(KIT_INDEX));
+  const toRoot = '../'.repeat(path.split('/').length - 1);
+  return source.replace(KIT_IMPORT, (_, list: string) => namesIn(list)
+    .map(([imported, local]) => {
+      const { path: from, name } = definitions.get(imported)
+        ?? { path: SEAMS, name: imported };
+      return `import { ${name} as ${local} } from '${toRoot}${from}';`;
+    }).join(''));
+}
+
+function definitionsIn(index: string): ReadonlyMap<string, Definition> {
+  return new Map([...index.matchAll(VALUE_EXPORT)].flatMap(([, list, file]) =>
+    namesIn(list!).map(([name, exported]) =>
+      [exported, { path: `${KIT_FOLDER}/${file!}`, name }] as const)));
+}
+
+/** Parses 'a, b as c, type D' into [['a', 'a'], ['b', 'c']]. */
+function namesIn(list: string): (readonly [string, string])[] {
+  return list.replace(/\/\/.*|\/\*[^]*?\*\//g, '').split(',')
+    .map((item) => item.trim().split(/\s+/))
+    .filter(([first]) => first !== '' && first !== 'type')
+    .map((words) => [words[0]!, words.at(-1)!]);
+}

@@ -1,0 +1,41 @@
+// Holds the rules by which rollout judges a step against the engine's own step,
+// which does what upstream's does.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { appsv1 } from '#engine';
+import { rollingStep }
+  from '../../../engine/control-plane/controller-manager/deployment/rolling.ts';
+import type { Rollout, Sizes }
+  from '../../../exercises/05-controllers/rollout/contract.ts';
+import { rollouts, describeRollout }
+  from '../../../exercises/05-controllers/rollout/inputs.ts';
+import { faultIn } from '../../../exercises/05-controllers/rollout/model.ts';
+
+function engineSays(now: Rollout): Sizes {
+  const { replicas, newSet, oldSets, ...rollingUpdate } = now;
+  const deployment = { spec: { replicas, strategy: { rollingUpdate } } };
+  const step = rollingStep(deployment as appsv1.Deployment, newSet, oldSets);
+  return {
+    newSet: step.newSet,
+    oldSets: step.oldSets.at(-1) ?? oldSets.map((set) => set.replicas),
+  };
+}
+
+test('the engine\'s own step breaks no rule', () => {
+  for (const now of rollouts()) {
+    assert.equal(faultIn(now, engineSays(now)), undefined, describeRollout(now));
+  }
+});
+
+test('no share depends on whether it is multiplied or divided first', () => {
+  for (const { replicas, maxSurge, maxUnavailable } of rollouts()) {
+    for (const bound of [maxSurge, maxUnavailable]) {
+      if (typeof bound === 'number') continue;
+      const percent = Number.parseInt(bound, 10);
+      for (const round of [Math.ceil, Math.floor]) {
+        assert.equal(round(percent / 100 * replicas),
+          round(percent * replicas / 100), `${bound} of ${replicas}`);
+      }
+    }
+  }
+});
