@@ -16,7 +16,7 @@ import { withRetries } from './retries.ts';
 import { neededRights, nodeNameIn, roleText } from './rights.ts';
 import type { Right } from './rights.ts';
 import type { SlotChoice } from './slot-choice.ts';
-import { strangerText } from './stranger.ts';
+import { strangerText } from './server-check.ts';
 import { Unable } from './unable.ts';
 
 export interface Found {

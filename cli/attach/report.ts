@@ -8,12 +8,12 @@ import { fieldsOf, groupResource, textOf } from '../../engine/entry/client.ts';
 import type { ApiRequest, Outcome } from '../../engine/entry/client.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { counted, hanging } from '../terminal/wrap.ts';
-import type { Loss } from './freshness.ts';
+import type { Loss } from './cache-freshness.ts';
 import { isWrite } from './http-message.ts';
-import { Repeats } from './repeats.ts';
+import { Repeats } from './repeated-messages.ts';
 import { nodeNameIn } from './rights.ts';
-import type { SafeWireObserver } from './safe-wire.ts';
-import { SeenObjects } from './seen-objects.ts';
+import type { SafeWireObserver } from './guarded-connection.ts';
+import { SeenObjects } from './object-history.ts';
 import type { HostClock } from './wall-clock.ts';
 import type { HostObserver } from './wall-host.ts';
 

@@ -162,7 +162,7 @@ const NODE_LEASES = {
 
 /** A kubelet has a node of its own, and its Pods. Upstream's node authorizer
  *  and the admission plugin NodeRestriction say the same of it; here the rest
- *  of what they say is in node/own-node.ts. */
+ *  of what they say is in node/kubelet-guard.ts. */
 function kubeletRights(nodeName: string): readonly Right[] {
   return [
     { group: '', resource: 'nodes', verbs: [...READ, 'create'] },

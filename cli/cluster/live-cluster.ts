@@ -11,14 +11,14 @@ import { createServedCluster } from '../../engine/entry/serving.ts';
 import type { TokenSigner } from '../../engine/entry/serving.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import type { DataFolder } from './data/folder.ts';
-import type { Snapshot } from './data/records.ts';
+import type { Snapshot } from './data/log-format.ts';
 import type { StoreFile } from './data/store-file.ts';
 import { Gateway } from './gateway.ts';
 import { Housekeeping } from './housekeeping.ts';
 import type { Bounds } from './housekeeping.ts';
-import { Pacer } from './pacer.ts';
-import { ServedStore } from './served-store.ts';
-import { COMMANDS } from './wire/streams/session.ts';
+import { Pacer } from './real-time-pacer.ts';
+import { ServedStore } from './persistent-etcd.ts';
+import { COMMANDS } from './wire/streams/exec-session.ts';
 
 export interface LiveOptions {
   readonly nodes: number;

@@ -4,7 +4,7 @@ import type { Cluster, JournalEntry, SlotFill } from '@clusterwright/engine';
 import { UsageError } from '../terminal/arguments.ts';
 import { ADMIN, MASTERS, newSecrets, signerOf } from './access/secrets.ts';
 import type { Secrets } from './access/secrets.ts';
-import { Sender } from './access/sender.ts';
+import { Sender } from './access/authenticated-client.ts';
 import { passingFolder, writeCredentials } from './data/credential-files.ts';
 import { BOUNDS } from './housekeeping.ts';
 import type { Bounds } from './housekeeping.ts';
@@ -15,7 +15,7 @@ import type { Limits } from './http/limits.ts';
 import { hostsOf, listen, LOOPBACK, urlOf } from './http/listener.ts';
 import type { Reading } from './http/metrics.ts';
 import { LiveCluster } from './live-cluster.ts';
-import { PLUGS } from './plugs.ts';
+import { PLUGS } from './server-hooks.ts';
 
 export interface ServerOptions {
   /** The address to listen on. Defaults to loopback. */

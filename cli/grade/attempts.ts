@@ -3,11 +3,11 @@
 //   123-456 - Ada Lovelace - Mar 1, 2026 1020 AM/keep-one.ts
 
 import type { Folder } from './folder.ts';
-import type { CodeResult, SearchScope } from './found.ts';
-import { handedIn } from './handed-in.ts';
-import type { LearnerWork } from './handed-in.ts';
-import { foundIn, joined } from './joined.ts';
-import { timeIn } from './sent-files.ts';
+import type { CodeResult, SearchScope } from './code-result.ts';
+import { handedIn } from './learner-work.ts';
+import type { LearnerWork } from './learner-work.ts';
+import { foundIn, joined } from './merge-submissions.ts';
+import { timeIn } from './lms-file-names.ts';
 
 export interface Attempt {
   readonly folder: Folder;

@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ROOT, runnable } from '../course/files.ts';
-import type { Answer } from './judges.ts';
+import type { Answer } from './worker-pool.ts';
 import { PLAN } from './plan.ts';
 import type { GradePlan, Judged, Noted, PlannedTest } from './plan.ts';
 import { playwright } from './site.ts';

@@ -14,8 +14,8 @@ import { InOrder } from './in-order.ts';
 import { writeVerdict } from './outputs.ts';
 import {
   courseDigest, digestFrom, GradingRecord, keyOf, RECORD,
-} from './record.ts';
-import type { RowName } from './record.ts';
+} from './grading-log.ts';
+import type { RowName } from './grading-log.ts';
 import type { GradeRequest, Shard } from './request.ts';
 import type { Submitted } from './submissions.ts';
 

@@ -4,7 +4,7 @@ import { listRows } from '@clusterwright/grader';
 import type { Graded, ListRow } from '@clusterwright/grader';
 import type { Terminal } from '../terminal/terminal.ts';
 import { hanging } from '../terminal/wrap.ts';
-import type { RowName } from './record.ts';
+import type { RowName } from './grading-log.ts';
 
 export class InOrder {
   readonly #terminal: Terminal;

@@ -3,7 +3,7 @@
 
 import { loadExercise } from '../course/exercises.ts';
 import { TextJudge } from '../judging/judging.ts';
-import type { Answer, Task } from './judges.ts';
+import type { Answer, Task } from './worker-pool.ts';
 
 const judge = new TextJudge(Number(process.argv[2]));
 

@@ -11,10 +11,10 @@ import type { Format } from '../../grader/writers/index.ts';
 import type { Place } from '../course/course.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';
-import { gradedText, writeLearners } from './learner-files.ts';
-import type { RowName } from './record.ts';
+import { gradedText, writeLearners } from './feedback-files.ts';
+import type { RowName } from './grading-log.ts';
 import type { GradeRequest, ReporterName } from './request.ts';
-import { writeWhole } from './write-whole.ts';
+import { writeWhole } from './atomic-write.ts';
 
 type Wanted = Pick<GradeRequest, 'out' | 'reporters'>
   & Partial<Pick<GradeRequest, 'shard'>>;

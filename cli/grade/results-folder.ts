@@ -3,8 +3,8 @@
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Folder } from './folder.ts';
-import { RECORD } from './record.ts';
-import { LEARNERS } from './written-texts.ts';
+import { RECORD } from './grading-log.ts';
+import { LEARNERS } from './feedback-folder.ts';
 
 /** Returns the class folder without any results folders, including this run's
  *  `out`. */

@@ -4,9 +4,9 @@
 import type { Place } from '../course/course.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import { didYouMean } from '../terminal/suggest.ts';
-import { learnersIn } from './learners.ts';
-import type { Learner } from './learners.ts';
-import { unfetchedIn } from './unfetched.ts';
+import { learnersIn } from './find-learners.ts';
+import type { Learner } from './find-learners.ts';
+import { unfetchedIn } from './failed-clones.ts';
 
 export interface Submitted {
   /** 'ada' */

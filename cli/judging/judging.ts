@@ -9,7 +9,7 @@ import { LocalTrialHost } from '../../grader/judge/trial-host.ts';
 import type { TrialHost } from '../../grader/judge/trial-host.ts';
 import { earlierOf } from '../course/exercise-parts.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
-import { Engines } from '../engines/engines.ts';
+import { Engines } from '../engines/worker-pool.ts';
 import { hop } from '../hop.ts';
 import { ChildSandboxes } from '../sandbox/child-sandbox.ts';
 

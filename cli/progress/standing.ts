@@ -19,7 +19,7 @@ import type { Terminal } from '../terminal/terminal.ts';
 import {
   hasStrayStanding, learnerFolder, shownPath, STANDING_FILE, WORK,
 } from './learner-folder.ts';
-import { unicodeText } from './text.ts';
+import { unicodeText } from './text-encoding.ts';
 
 export interface ExerciseStanding
   extends Pick<ExerciseProgress, 'failed'> {

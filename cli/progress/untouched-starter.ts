@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import type { Place } from '../course/course.ts';
 import { learnerText } from '../course/exercise-files.ts';
-import { withPlainLines } from './text.ts';
+import { withPlainLines } from './text-encoding.ts';
 
 /** The `digestOf` each released starter, by exercise. */
 const RELEASED: Readonly<Record<string, readonly string[]>> = {

@@ -7,7 +7,7 @@ import {
 import { dirname, join } from 'node:path';
 import { keptOf, newestFirst } from '../../grader/progress/index.ts';
 import type { Written } from '../../grader/progress/index.ts';
-import { sourceText } from './text.ts';
+import { sourceText } from './text-encoding.ts';
 
 /** The name of the versions folder inside an exercise's folder. */
 export const VERSIONS = '.versions';

@@ -13,7 +13,7 @@ import type {
 import { places } from '../course/course.ts';
 import type { Place } from '../course/course.ts';
 import type { Standing } from './standing.ts';
-import { withPlainLines } from './text.ts';
+import { withPlainLines } from './text-encoding.ts';
 import { isStarter } from './untouched-starter.ts';
 import { keepVersions, versionsIn, writtenIn } from './versions.ts';
 import { ensureFile, folderOf, placeOf, readLearnerFile } from './workplace.ts';

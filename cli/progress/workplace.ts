@@ -10,7 +10,7 @@ import { learnerTextAt } from '../course/exercise-files.ts';
 import { refreshEditorFiles } from './editor-files.ts';
 import { shownPath, WORK } from './learner-folder.ts';
 import { freeName } from './standing.ts';
-import { readSavedSource } from './text.ts';
+import { readSavedSource } from './text-encoding.ts';
 
 const BYTES_MAX = 1_000_000;
 

@@ -10,7 +10,7 @@ import type {
   Program, Sandbox, SandboxMaker,
 } from '../../grader/sandbox/sandbox.ts';
 import { Child } from './child.ts';
-import { workClock } from './work-clock.ts';
+import { workClock } from './cpu-time-clock.ts';
 
 const wallClock: WallClock = {
   after(ms, run) {

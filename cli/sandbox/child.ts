@@ -9,8 +9,8 @@ import type { Socket } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { RealmFault } from '@clusterwright/engine';
 import { framed, FrameReader } from './frames.ts';
-import { residentIn } from './resident.ts';
-import { Work } from './work-clock.ts';
+import { residentIn } from './resident-memory.ts';
+import { Work } from './cpu-time-clock.ts';
 
 const BOOTSTRAP = fileURLToPath(new URL('./bootstrap.mjs', import.meta.url));
 

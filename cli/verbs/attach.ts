@@ -32,7 +32,7 @@ import { placeNamed } from '../course/course.ts';
 import type { Place } from '../course/course.ts';
 import { loadExercise } from '../course/exercises.ts';
 import { ChildSandboxes } from '../sandbox/child-sandbox.ts';
-import { renaming, renamingOn } from '../terminal/given-file.ts';
+import { renaming, renamingOn } from '../terminal/rename-file-locations.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { labelled } from '../terminal/verdict-text.ts';
 import { placeOf, readLearnerFile } from '../progress/workplace.ts';

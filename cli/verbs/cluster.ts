@@ -4,13 +4,13 @@
 import { isIP } from 'node:net';
 import type { JournalEntry } from '@clusterwright/engine';
 import { cleanLine } from '@clusterwright/grader';
-import type { LearnerComponent } from '../cluster/learner.ts';
+import type { LearnerComponent } from '../cluster/learner-component.ts';
 import { startServer } from '../cluster/server.ts';
 import type { RunningServer, ServerOptions } from '../cluster/server.ts';
 import { bannerLines, row } from '../cluster/view/banner.ts';
-import { LivePicture } from '../cluster/view/live-picture.ts';
-import { servePage } from '../cluster/view/page.ts';
-import type { Page } from '../cluster/view/page.ts';
+import { LivePicture } from '../cluster/view/live-view.ts';
+import { servePage } from '../cluster/view/page-server.ts';
+import type { Page } from '../cluster/view/page-server.ts';
 import { screenLines } from '../cluster/view/screen.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';
 import type { Read } from '../terminal/arguments.ts';
@@ -95,7 +95,7 @@ async function learnerOf(read: Read): Promise<LearnerComponent | undefined> {
   const exercise = read.text('with');
   if (exercise !== undefined) {
     // Import lazily: this loads a compiler, which most clusters do not need.
-    const { loadLearner } = await import('../cluster/learner.ts');
+    const { loadLearner } = await import('../cluster/learner-component.ts');
     return loadLearner(exercise, read.text('file'));
   }
   if (read.text('file') === undefined) return undefined;

@@ -19,7 +19,7 @@ import { placeOf, readLearnerFile } from '../progress/workplace.ts';
 import { ChildSandboxes } from '../sandbox/child-sandbox.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';
 import type { Read } from '../terminal/arguments.ts';
-import { renaming } from '../terminal/given-file.ts';
+import { renaming } from '../terminal/rename-file-locations.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { hanging } from '../terminal/wrap.ts';
 

@@ -11,7 +11,7 @@ import { ChildSandboxes } from '../sandbox/child-sandbox.ts';
 import { readArguments } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { counted, hanging } from '../terminal/wrap.ts';
-import { folderWatcher } from './watch/saves.ts';
+import { folderWatcher } from './watch/file-watcher.ts';
 
 interface Finding {
   readonly about: string;

@@ -6,15 +6,15 @@ import { ROOT } from '../course/files.ts';
 import { topOf } from '../course/own-exercises.ts';
 import { judgeInBrowser } from '../grade/browser.ts';
 import { Grading, notJudged } from '../grade/grading.ts';
-import { judgeAll } from '../grade/judges.ts';
-import type { Answer } from '../grade/judges.ts';
+import { judgeAll } from '../grade/worker-pool.ts';
+import type { Answer } from '../grade/worker-pool.ts';
 import {
   exitOf, expectReaders, isOfOne, writeOutputs,
 } from '../grade/outputs.ts';
 import { GRADE_OPTIONS, requestOf } from '../grade/request.ts';
 import type { GradeRequest } from '../grade/request.ts';
 import { builtSite } from '../grade/site.ts';
-import { tellWhenStopped } from '../grade/stopped.ts';
+import { tellWhenStopped } from '../grade/interrupt-message.ts';
 import { submissionsIn } from '../grade/submissions.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';

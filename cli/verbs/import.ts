@@ -5,7 +5,7 @@ import {
 } from '../../grader/progress/index.ts';
 import type { Progress } from '../../grader/progress/index.ts';
 import { openStanding } from '../progress/standing.ts';
-import { readSavedText } from '../progress/text.ts';
+import { readSavedText } from '../progress/text-encoding.ts';
 import { unpack } from '../progress/work-folder.ts';
 import type { Change } from '../progress/work-folder.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';

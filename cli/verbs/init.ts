@@ -8,11 +8,11 @@ import type { Place } from '../course/course.ts';
 import { loadExercise } from '../course/exercises.ts';
 import { ROOT } from '../course/files.ts';
 import { learnerFolder, shownPath } from '../progress/learner-folder.ts';
-import { nextPlace } from '../progress/next.ts';
+import { nextPlace } from '../progress/next-exercise.ts';
 import { openStanding } from '../progress/standing.ts';
 import { ensureFile, placeOf } from '../progress/workplace.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';
-import { PROBLEM } from '../terminal/problems.ts';
+import { PROBLEM } from '../terminal/editor-diagnostics.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 
 export async function runInit(

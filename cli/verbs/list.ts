@@ -3,7 +3,7 @@
 import { places } from '../course/course.ts';
 import type { Place } from '../course/course.ts';
 import { shownPath, STANDING_FILE } from '../progress/learner-folder.ts';
-import { nextPlace } from '../progress/next.ts';
+import { nextPlace } from '../progress/next-exercise.ts';
 import { openStanding } from '../progress/standing.ts';
 import type { Standing } from '../progress/standing.ts';
 import { readArguments } from '../terminal/arguments.ts';

@@ -12,8 +12,9 @@ import { InOrder } from '../grade/in-order.ts';
 import {
   exitOf, expectReaders, writeOutputs, writeVerdict,
 } from '../grade/outputs.ts';
-import { keyOf, readRecord, RECORD } from '../grade/record.ts';
-import type { ReadRecord, RecordedVerdict, RowName } from '../grade/record.ts';
+import { keyOf, readRecord, RECORD } from '../grade/grading-log.ts';
+import type { ReadRecord, RecordedVerdict, RowName }
+  from '../grade/grading-log.ts';
 import { GRADE_OPTIONS, outputOf } from '../grade/request.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';

@@ -1,9 +1,9 @@
 // clusterwright play: shows a scenario as frames of nodes and Pods, one for
 // each moment at which something happens.
 
-import { pictureLines } from '../play/picture.ts';
-import { picturesOf } from '../play/pictures.ts';
-import type { Picture } from '../play/pictures.ts';
+import { pictureLines } from '../play/render-frame.ts';
+import { picturesOf } from '../play/frames.ts';
+import type { Picture } from '../play/frames.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';
 import { listenToKeys } from '../terminal/keys.ts';
 import type { Terminal } from '../terminal/terminal.ts';

@@ -6,7 +6,7 @@ import type { GrownFile } from '@clusterwright/grader';
 import { placeBefore, placeNamed } from '../course/course.ts';
 import type { Place } from '../course/course.ts';
 import { loadExercise } from '../course/exercises.ts';
-import { keepPresent } from '../progress/present.ts';
+import { keepPresent } from '../progress/current-file.ts';
 import { openStanding } from '../progress/standing.ts';
 import { placeOf, readLearnerFile, resetFile } from '../progress/workplace.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';

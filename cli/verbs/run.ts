@@ -9,8 +9,8 @@ import { loadExercise } from '../course/exercises.ts';
 import { exitOf, TextJudge } from '../judging/judging.ts';
 import type { Judging } from '../judging/judging.ts';
 import { sideBySideLines, sideBySideOf } from '../judging/side-by-side.ts';
-import { lineFrom, sayValues } from '../judging/values.ts';
-import { nextPlace } from '../progress/next.ts';
+import { lineFrom, sayValues } from '../judging/line-values.ts';
+import { nextPlace } from '../progress/next-exercise.ts';
 import { notePoints } from '../progress/points.ts';
 import { openStanding } from '../progress/standing.ts';
 import type { Standing } from '../progress/standing.ts';
@@ -20,9 +20,9 @@ import {
 } from '../progress/workplace.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';
 import type { Read } from '../terminal/arguments.ts';
-import { renaming, renamingOn } from '../terminal/given-file.ts';
-import type { Renaming } from '../terminal/given-file.ts';
-import { problemLines } from '../terminal/problems.ts';
+import { renaming, renamingOn } from '../terminal/rename-file-locations.ts';
+import type { Renaming } from '../terminal/rename-file-locations.ts';
+import { problemLines } from '../terminal/editor-diagnostics.ts';
 import { didYouMean } from '../terminal/suggest.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import {

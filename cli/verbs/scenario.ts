@@ -13,7 +13,7 @@ import { duration, lateRemark, nameRemarks }
 import type { Remark } from '../../grader/scenario/index.ts';
 import { namesBelow } from '../course/files.ts';
 import { hop } from '../hop.ts';
-import { readSavedSource, readSavedText } from '../progress/text.ts';
+import { readSavedSource, readSavedText } from '../progress/text-encoding.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 
@@ -28,7 +28,7 @@ export async function runScenario(
   });
   const [file] = read.words;
   if (file === undefined) throw new UsageError('expected a scenario file');
-  const { OwnParts } = await import('../progress/own-parts.ts');
+  const { OwnParts } = await import('../progress/learner-components.ts');
   const parts = new OwnParts();
   const session = await playFile(file, read.text('seed'), {
     terminal, load: parts.load,
@@ -89,7 +89,7 @@ export async function withPlayed<T>(
   terminal: Terminal,
   use: (session: Session) => Promise<T>,
 ): Promise<T> {
-  const { OwnParts } = await import('../progress/own-parts.ts');
+  const { OwnParts } = await import('../progress/learner-components.ts');
   const parts = new OwnParts();
   try {
     const { load } = parts;

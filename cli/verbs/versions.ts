@@ -6,7 +6,7 @@ import type { Written } from '../../grader/progress/index.ts';
 import { placeNamed } from '../course/course.ts';
 import type { Place } from '../course/course.ts';
 import { pointsOf } from '../progress/points.ts';
-import { keepPresent, presentText } from '../progress/present.ts';
+import { keepPresent, presentText } from '../progress/current-file.ts';
 import { versionsIn } from '../progress/versions.ts';
 import {
   ensureFile, folderOf, placeOf, resetFile,

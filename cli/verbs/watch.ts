@@ -13,7 +13,7 @@ import { listenToKeys } from '../terminal/keys.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { makeFile } from './run.ts';
 import { Rounds } from './watch/rounds.ts';
-import { onSave } from './watch/saves.ts';
+import { onSave } from './watch/file-watcher.ts';
 import { Screen } from './watch/screen.ts';
 
 interface Tools {

@@ -6,7 +6,7 @@ import type {
   Cluster, JournalEntry, WhichAttempt,
 } from '@clusterwright/engine';
 import { harmless } from '@clusterwright/grader';
-import { whyLines } from '../play/decision.ts';
+import { whyLines } from '../play/scheduling-explanation.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';
 import { didYouMean } from '../terminal/suggest.ts';
 import type { Terminal } from '../terminal/terminal.ts';

@@ -58,7 +58,7 @@ const SPECIAL: readonly Suite[] = [
     title: 'slow tests of attach', tier: 'keyed', reads: RUNNER,
     tests: testsIn('unit/cli/attach', 'attached-kubelet', 'attached-run',
       'attached-scheduler', 'hostile-file', 'kubeconfigs', 'kubelet-outage',
-      'own-lease', 'unplugged', 'verb'),
+      'lease-holder', 'unplugged', 'verb'),
   },
   {
     title: 'slow tests of the runner', tier: 'keyed',

@@ -206,7 +206,7 @@ function layerOf(path: string): Layer | undefined {
   }
   if (path === 'grader/kit/index.ts') {
     return {
-      sees: ['grader/', 'engine/seams.ts'],
+      sees: ['grader/', ...DOORS, 'engine/seams.ts'],
       advice: 'the kit offers the engine\'s hooks through engine/seams.ts',
     };
   }

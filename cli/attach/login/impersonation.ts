@@ -3,8 +3,8 @@
 
 import { fieldsOf } from '../../../engine/entry/client.ts';
 import { Unable } from '../unable.ts';
-import { textIn, textsIn } from './entries.ts';
-import type { Entry } from './entries.ts';
+import { textIn, textsIn } from './kubeconfig-entries.ts';
+import type { Entry } from './kubeconfig-entries.ts';
 
 type Headers = Readonly<Record<string, string | string[]>>;
 

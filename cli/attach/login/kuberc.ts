@@ -6,10 +6,10 @@ import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { fieldsOf } from '../../../engine/entry/client.ts';
-import { unicodeText } from '../../progress/text.ts';
+import { unicodeText } from '../../progress/text-encoding.ts';
 import { Unable } from '../unable.ts';
-import { yamlDocuments } from './entries.ts';
-import type { Fields } from './entries.ts';
+import { yamlDocuments } from './kubeconfig-entries.ts';
+import type { Fields } from './kubeconfig-entries.ts';
 
 export interface Kuberc {
   readonly file: string;

@@ -9,17 +9,18 @@ import { text } from 'node:stream/consumers';
 import { isatty } from 'node:tty';
 import { sep } from 'node:path';
 import { fieldsOf, textOf } from '../../../engine/entry/client.ts';
-import { plainText } from '../plain-text.ts';
+import { plainText } from '../sanitize-text.ts';
 import { Unable } from '../unable.ts';
 import { isSame } from './credential.ts';
 import type { Credential, KeyPair, Login } from './credential.ts';
 import { batchArguments, isBatchFile } from './batch-file.ts';
-import { isOn, parsedYaml, pathFrom, textIn, textsIn } from './entries.ts';
-import type { Entry, Fields } from './entries.ts';
+import { isOn, parsedYaml, pathFrom, textIn, textsIn }
+  from './kubeconfig-entries.ts';
+import type { Entry, Fields } from './kubeconfig-entries.ts';
 import { pluginPolicy } from './plugin-policy.ts';
 import type { PluginPolicy } from './plugin-policy.ts';
-import { programAt, thisMachine, variable } from './program.ts';
-import type { Platform } from './program.ts';
+import { programAt, thisMachine, variable } from './find-executable.ts';
+import type { Platform } from './find-executable.ts';
 
 export interface PluginHost {
   readonly env: NodeJS.ProcessEnv;

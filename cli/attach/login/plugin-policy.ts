@@ -7,8 +7,8 @@ import { posix, win32 } from 'node:path';
 import { Unable } from '../unable.ts';
 import { readKuberc } from './kuberc.ts';
 import type { Kuberc } from './kuberc.ts';
-import { programAt } from './program.ts';
-import type { Platform } from './program.ts';
+import { programAt } from './find-executable.ts';
+import type { Platform } from './find-executable.ts';
 
 /** Returns the reason why a plugin may not run, or undefined if it may. `path`
  *  is the resolved path of its executable, if one was found. */

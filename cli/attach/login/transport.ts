@@ -6,7 +6,7 @@ import { Agent } from 'node:https';
 import { createSecureContext, getCACertificates } from 'node:tls';
 import type { SecureContext } from 'node:tls';
 import { Unable } from '../unable.ts';
-import type { ClusterInfo } from './cluster.ts';
+import type { ClusterInfo } from './kubeconfig-cluster.ts';
 import type { KeyPair } from './credential.ts';
 
 export type Peer = Pick<

@@ -5,17 +5,17 @@
 import type { JournalEntry } from '@clusterwright/engine';
 import { ApiWire } from '../api-wire.ts';
 import type { Connection } from '../connection.ts';
-import type { Owner } from '../lease-wire.ts';
+import type { Owner } from '../lease-connection.ts';
 import type { Report } from '../report.ts';
 import { removalRights } from '../rights.ts';
 import type { LeaseName } from '../rights.ts';
 import { turnstile } from '../turnstile.ts';
 import type { HostClock } from '../wall-clock.ts';
 import type { Host, HostOptions } from '../wall-host.ts';
-import { Machine } from './machine.ts';
-import { NodeTracker } from './node-sight.ts';
-import { NodeWire } from './node-wire.ts';
-import { Removal } from './removal.ts';
+import { Machine } from './simulated-machine.ts';
+import { NodeTracker } from './node-tracker.ts';
+import { NodeWire } from './kubelet-connection.ts';
+import { Removal } from './node-cleanup.ts';
 
 export interface VirtualNodeOptions {
   readonly name: string;

@@ -6,7 +6,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { TLSSocket } from 'node:tls';
 import type { Credentials } from '../../../engine/entry/serving.ts';
-import { Refusal, unauthorized } from '../refusal.ts';
+import { Refusal, unauthorized } from '../http-errors.ts';
 import { ADMIN, isSameSecret, MASTERS } from './secrets.ts';
 
 const AUTHENTICATED = 'system:authenticated';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { credentialFiles, KUBECONFIG } from '../access/secrets.ts';
 import type { Secrets } from '../access/secrets.ts';
-import { inFolder, readIfThere, replaceFile } from './files.ts';
+import { inFolder, readIfThere, replaceFile } from './atomic-files.ts';
 
 /** Writes the files and returns the kubeconfig's path. Keeps a kubeconfig that
  *  still points at this server, as it holds the user's contexts and

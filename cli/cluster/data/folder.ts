@@ -9,11 +9,11 @@ import { UsageError } from '../../terminal/arguments.ts';
 import { CREDENTIAL_FILES, KUBECONFIG } from '../access/secrets.ts';
 import {
   inFolder, readIfThere, replaceFile, syncFolder, UNFINISHED,
-} from './files.ts';
+} from './atomic-files.ts';
 import type { LoadOptions } from './load-log.ts';
 import { lock, LOCK } from './lock.ts';
-import { checkVersion, VERSION } from './records.ts';
-import type { Snapshot } from './records.ts';
+import { checkVersion, VERSION } from './log-format.ts';
+import type { Snapshot } from './log-format.ts';
 import { BACKUP_NAME } from './recovery.ts';
 import { StoreFile } from './store-file.ts';
 import { watermarkPath } from './watermark.ts';

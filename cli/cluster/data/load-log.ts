@@ -5,9 +5,9 @@ import fs from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { UsageError } from '../../terminal/arguments.ts';
 import { counted } from '../../terminal/wrap.ts';
-import { readIfThere, replaceFile } from './files.ts';
-import { Damage, Lines, linesOf, readRecords } from './records.ts';
-import type { ParsedLog, Snapshot } from './records.ts';
+import { readIfThere, replaceFile } from './atomic-files.ts';
+import { Damage, Lines, linesOf, readRecords } from './log-format.ts';
+import type { ParsedLog, Snapshot } from './log-format.ts';
 import { recoverLog } from './recovery.ts';
 import {
   isCovered, readWatermark, revisionOnly, watermarkPath,

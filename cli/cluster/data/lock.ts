@@ -6,7 +6,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { UsageError } from '../../terminal/arguments.ts';
-import { OWNER_ONLY } from './files.ts';
+import { OWNER_ONLY } from './atomic-files.ts';
 
 export const LOCK = 'lock';
 const SQLITE_BUSY = 5;

@@ -4,9 +4,9 @@ import fs from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { KeyValue } from '../../../engine/entry/serving.ts';
 import { counted } from '../../terminal/wrap.ts';
-import { readIfThere, replaceFile, syncFolder } from './files.ts';
-import { applyCommit, checkVersion, Lines, linesOf } from './records.ts';
-import type { Commit, Head, Snapshot } from './records.ts';
+import { readIfThere, replaceFile, syncFolder } from './atomic-files.ts';
+import { applyCommit, checkVersion, Lines, linesOf } from './log-format.ts';
+import type { Commit, Head, Snapshot } from './log-format.ts';
 import {
   readWatermark, revisionOnly, saveWatermark, watermarkPath,
 } from './watermark.ts';

@@ -5,11 +5,11 @@ import fs from 'node:fs';
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
 import type { Change } from '../../../engine/entry/serving.ts';
-import { inFolder, replaceFile, writeAll } from './files.ts';
+import { inFolder, replaceFile, writeAll } from './atomic-files.ts';
 import { loadLog } from './load-log.ts';
 import type { LoadedLog, LoadOptions } from './load-log.ts';
-import { lineOf, linesOf } from './records.ts';
-import type { Commit, Snapshot } from './records.ts';
+import { lineOf, linesOf } from './log-format.ts';
+import type { Commit, Snapshot } from './log-format.ts';
 import { advanceWatermark, revisionOnly, saveWatermark } from './watermark.ts';
 import type { Watermark } from './watermark.ts';
 

@@ -5,8 +5,8 @@
 import fs from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { z } from 'zod';
-import { readIfThere, replaceFile } from './files.ts';
-import { checksummed, Lines } from './records.ts';
+import { readIfThere, replaceFile } from './atomic-files.ts';
+import { checksummed, Lines } from './log-format.ts';
 
 const schema = z.object({
   /** Last revision that clients may have seen. */

@@ -1,8 +1,8 @@
 // Reads a request's body.
 
 import type { IncomingMessage } from 'node:http';
-import type { Decoded } from '../plugs.ts';
-import { Refusal } from '../refusal.ts';
+import type { Decoded } from '../server-hooks.ts';
+import { Refusal } from '../http-errors.ts';
 
 /** Rejects with a 413 if the body is too large, or a 400 if it is truncated. An
  *  oversized body is drained, so that the client can read the response. */

@@ -5,11 +5,11 @@
 
 import type { ServerResponse } from 'node:http';
 import type { Outcome } from '../../../engine/entry/client.ts';
-import { responseOf } from '../access/sender.ts';
+import { responseOf } from '../access/authenticated-client.ts';
 import type { Listener } from '../gateway.ts';
-import type { Encoder } from '../plugs.ts';
-import { JSON_TYPE, responseTo } from '../refusal.ts';
-import { headersOf, writeAnswer } from './answer.ts';
+import type { Encoder } from '../server-hooks.ts';
+import { JSON_TYPE, responseTo } from '../http-errors.ts';
+import { headersOf, writeAnswer } from './write-response.ts';
 import type { Limits } from './limits.ts';
 
 /** Caches each event's encoding and content type, for all watches to share. */

@@ -4,7 +4,7 @@ import { cleanLine } from '@clusterwright/grader';
 import type { Look } from '../../terminal/terminal.ts';
 import { counted } from '../../terminal/wrap.ts';
 import { isLoopback, LOOPBACK } from '../http/listener.ts';
-import type { LearnerComponent } from '../learner.ts';
+import type { LearnerComponent } from '../learner-component.ts';
 import type { RunningServer, ServerOptions } from '../server.ts';
 
 export interface BannerInfo {

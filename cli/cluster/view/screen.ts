@@ -1,7 +1,7 @@
 // Fits the live view of a served cluster in the terminal, below the banner.
 
-import { pictureLines } from '../../play/picture.ts';
-import type { Picture } from '../../play/pictures.ts';
+import { pictureLines } from '../../play/render-frame.ts';
+import type { Picture } from '../../play/frames.ts';
 import type { Look } from '../../terminal/terminal.ts';
 import { counted } from '../../terminal/wrap.ts';
 

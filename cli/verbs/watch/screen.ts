@@ -8,7 +8,7 @@ import { places } from '../../course/course.ts';
 import type { Place } from '../../course/course.ts';
 import type { LoadedExercise } from '../../course/exercises.ts';
 import { replayLink } from '../../judging/replay-link.ts';
-import { nextPlace } from '../../progress/next.ts';
+import { nextPlace } from '../../progress/next-exercise.ts';
 import type { Standing } from '../../progress/standing.ts';
 import { placeOf, readLearnerFile } from '../../progress/workplace.ts';
 import { UsageError } from '../../terminal/arguments.ts';

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '@clusterwright/engine';
-import { pictureLines } from '../../../cli/play/picture.ts';
-import { picturesOf } from '../../../cli/play/pictures.ts';
+import { pictureLines } from '../../../cli/play/render-frame.ts';
+import { picturesOf } from '../../../cli/play/frames.ts';
 import type { Look } from '../../../cli/terminal/terminal.ts';
 
 const PLAIN = { width: 100, ink: (_: string, text: string) => text } as Look;

@@ -5,11 +5,11 @@
 
 import { rootOf, structOf, valuesOf } from '../../../../engine/entry/wire.ts';
 import type { Struct } from '../../../../engine/entry/wire.ts';
-import { layoutOf } from '../protobuf/layout.ts';
-import type { FieldLayout } from '../protobuf/layout.ts';
+import { layoutOf } from '../protobuf/field-layout.ts';
+import type { FieldLayout } from '../protobuf/field-layout.ts';
 import { messageIn, messageOf, META } from '../protobuf/messages.ts';
 import type { KindName, Message } from '../protobuf/messages.ts';
-import { described, markersOf } from './comments.ts';
+import { described, markersOf } from './proto-comments.ts';
 import { COMPONENTS, KIND } from './schema.ts';
 import type { Schema, Schemas } from './schema.ts';
 

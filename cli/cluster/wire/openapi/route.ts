@@ -5,9 +5,9 @@
 import { createHash } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
 import type { HttpResponse } from '../../../../engine/entry/serving.ts';
-import type { Sender } from '../../access/sender.ts';
-import { headersOf, writeAnswer } from '../../http/answer.ts';
-import { JSON_TYPE } from '../../refusal.ts';
+import type { Sender } from '../../access/authenticated-client.ts';
+import { headersOf, writeAnswer } from '../../http/write-response.ts';
+import { JSON_TYPE } from '../../http-errors.ts';
 import { encodeSwagger } from './gnostic.ts';
 import type { Document } from './schema.ts';
 import { version2 } from './version-2.ts';

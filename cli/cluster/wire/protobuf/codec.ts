@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { rootOf, structOf } from '../../../../engine/entry/wire.ts';
 import type { Struct } from '../../../../engine/entry/wire.ts';
 import { fromJson, toJson } from './convert.ts';
-import type { Fields } from './forms.ts';
+import type { Fields } from './json-forms.ts';
 import { kindName, messageIn, messageOf, META, RUNTIME } from './messages.ts';
 import type { Message } from './messages.ts';
 

@@ -2,10 +2,10 @@
 // it.
 
 import type { Struct } from '../../../../engine/entry/wire.ts';
-import { FORMS } from './forms.ts';
-import type { Fields } from './forms.ts';
-import { layoutOf } from './layout.ts';
-import type { FieldLayout } from './layout.ts';
+import { FORMS } from './json-forms.ts';
+import type { Fields } from './json-forms.ts';
+import { layoutOf } from './field-layout.ts';
+import type { FieldLayout } from './field-layout.ts';
 import type { Message } from './messages.ts';
 
 export function toJson(

@@ -8,12 +8,12 @@ import { pipeline } from 'node:stream/promises';
 import type { ApiRequest, parseUrl } from '../../../../engine/entry/client.ts';
 import { logOptionsOf } from '../../../../engine/entry/wire.ts';
 import type { LogOptions, LogOutcome } from '../../../../engine/entry/wire.ts';
-import type { Sender } from '../../access/sender.ts';
-import { headersOf } from '../../http/answer.ts';
-import { Refusal } from '../../refusal.ts';
+import type { Sender } from '../../access/authenticated-client.ts';
+import { headersOf } from '../../http/write-response.ts';
+import { Refusal } from '../../http-errors.ts';
 import { bytesOf } from './byte-text.ts';
-import { messageOf, podAsker } from './pod.ts';
-import type { AskPod } from './pod.ts';
+import { messageOf, podAsker } from './pod-subresources.ts';
+import type { AskPod } from './pod-subresources.ts';
 
 /** How long one poll waits for new lines. It must be below the server's
  *  one-minute request timeout. */

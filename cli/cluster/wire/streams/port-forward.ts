@@ -4,7 +4,7 @@
 
 import { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
-import { Refusal } from '../../refusal.ts';
+import { Refusal } from '../../http-errors.ts';
 import { SpdyConnection } from './spdy.ts';
 import { checkedPort } from './tunnel.ts';
 import type { Tunnel } from './tunnel.ts';

@@ -7,11 +7,11 @@
 import type { IncomingMessage } from 'node:http';
 import type { HttpRequest } from '../../../../engine/entry/client.ts';
 import type { EndpointSlice, List, v1 } from '../../../../engine/index.ts';
-import type { Sender } from '../../access/sender.ts';
-import { writeAnswer } from '../../http/answer.ts';
-import type { Route } from '../../plugs.ts';
-import { Refusal } from '../../refusal.ts';
-import { messageOf, podAsker, SERVER } from './pod.ts';
+import type { Sender } from '../../access/authenticated-client.ts';
+import { writeAnswer } from '../../http/write-response.ts';
+import type { Route } from '../../server-hooks.ts';
+import { Refusal } from '../../http-errors.ts';
+import { messageOf, podAsker, SERVER } from './pod-subresources.ts';
 import { Tunnel, writeDelivery } from './tunnel.ts';
 
 const PROXY = new RegExp('^(/api/v1/namespaces/([\\w-]+)/(pods|services)/'

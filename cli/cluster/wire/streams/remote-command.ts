@@ -5,14 +5,14 @@
 import type { Readable } from 'node:stream';
 import { ENDLESS_MS } from '../../../../engine/entry/wire.ts';
 import type { ExecOutcome, LogOutcome } from '../../../../engine/entry/wire.ts';
-import { Refusal } from '../../refusal.ts';
+import { Refusal } from '../../http-errors.ts';
 import { bytesOf, textOf, TextReader } from './byte-text.ts';
-import { Keyboard } from './keyboard.ts';
+import { Keyboard } from './line-discipline.ts';
 import { linesFrom } from './log.ts';
-import { messageOf } from './pod.ts';
-import type { AskPod } from './pod.ts';
-import { Session } from './session.ts';
-import type { Input, Step } from './session.ts';
+import { messageOf } from './pod-subresources.ts';
+import type { AskPod } from './pod-subresources.ts';
+import { Session } from './exec-session.ts';
+import type { Input, Step } from './exec-session.ts';
 
 export interface CommandOptions {
   /** The program and its arguments, or undefined for attach. */

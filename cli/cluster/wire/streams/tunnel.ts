@@ -6,10 +6,10 @@ import { createServer } from 'node:http';
 import type { ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Delivery, Packet } from '../../../../engine/entry/wire.ts';
-import { Refusal } from '../../refusal.ts';
+import { Refusal } from '../../http-errors.ts';
 import { bytesOf } from './byte-text.ts';
-import { messageOf } from './pod.ts';
-import type { AskPod } from './pod.ts';
+import { messageOf } from './pod-subresources.ts';
+import type { AskPod } from './pod-subresources.ts';
 
 const LOOPBACK = '127.0.0.1';
 const ANSWER_MS = 30_000;

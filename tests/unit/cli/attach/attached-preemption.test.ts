@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { v1 } from '#cluster';
-import { PreemptionGuard } from '../../../../cli/attach/less-important.ts';
+import { PreemptionGuard } from '../../../../cli/attach/preemption-guard.ts';
 import { loadExercise } from '../../../../cli/course/exercises.ts';
 import {
   ChildSandboxes,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '@clusterwright/engine';
-import { LivePicture } from '../../../../cli/cluster/view/live-picture.ts';
+import { LivePicture } from '../../../../cli/cluster/view/live-view.ts';
 import { screenLines } from '../../../../cli/cluster/view/screen.ts';
 
 const LOOK = { width: 80, ink: (_: string, text: string) => text };

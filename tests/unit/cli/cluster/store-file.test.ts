@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { readRecords } from '../../../../cli/cluster/data/records.ts';
+import { readRecords } from '../../../../cli/cluster/data/log-format.ts';
 import { StoreFile } from '../../../../cli/cluster/data/store-file.ts';
 import { createStore } from '../../../../engine/entry/serving.ts';
 

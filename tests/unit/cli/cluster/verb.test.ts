@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { after, test } from 'node:test';
 import type { TestContext } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { markupOf } from '../../../../cli/cluster/view/page-text.ts';
+import { markupOf } from '../../../../cli/cluster/view/page-html.ts';
 import { runMain } from '../../../../cli/main.ts';
 import { ask, until } from '../../../harness/served.ts';
 import { BIN, serveInProcess } from '../../../harness/served-process.ts';

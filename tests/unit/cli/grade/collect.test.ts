@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { unfetchedIn } from '../../../../cli/grade/unfetched.ts';
+import { unfetchedIn } from '../../../../cli/grade/failed-clones.ts';
 import { createTerminal } from '../../../../cli/terminal/terminal.ts';
 import { runCollect } from '../../../../cli/verbs/collect.ts';
 import { folderWith } from '../../../harness/class-folder.ts';

@@ -3,7 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { decodeObject, encodeObject }
   from '../../../../../cli/cluster/wire/protobuf/codec.ts';
-import { layoutOf } from '../../../../../cli/cluster/wire/protobuf/layout.ts';
+import { layoutOf }
+  from '../../../../../cli/cluster/wire/protobuf/field-layout.ts';
 import { messageOf }
   from '../../../../../cli/cluster/wire/protobuf/messages.ts';
 import type { Message }

@@ -1,0 +1,42 @@
+// Content negotiation for protobuf request and response bodies.
+// Upstream: apiserver/pkg/endpoints/handlers/negotiation.
+
+import type { ApiRequest } from '../../../../engine/entry/client.ts';
+import type { Decoded, Encoder } from '../../server-hooks.ts';
+import { JSON_TYPE, Refusal } from '../../http-errors.ts';
+import { decodeObject, encodeEvent, encodeObject } from './codec.ts';
+import { hasMessages } from './messages.ts';
+
+const PROTOBUF = 'application/vnd.kubernetes.protobuf';
+
+export function decodeBody(bytes: Buffer): Decoded {
+  try {
+    const body = bytes.length === 0 ? '' : decodeObject(bytes);
+    return { type: JSON_TYPE, body };
+  } catch (error) {
+    throw new Refusal(400, 'BadRequest', (error as Error).message);
+  }
+}
+
+/** Returns a protobuf encoder for the Accept header. Returns undefined for
+ *  Tables and for custom resources (except metadata-only requests), which have
+ *  no protobuf form, so that the engine rejects the request. */
+export function encoderFor(
+  accept: string,
+  about: ApiRequest | undefined,
+): Encoder | undefined {
+  const isBuiltIn = about === undefined || hasMessages(about);
+  const range = accept.split(',').map((each) => each.trim()).find((each) =>
+    each.startsWith(PROTOBUF) && (each.includes('as=')
+      ? each.includes('as=PartialObjectMetadata') : isBuiltIn));
+  if (range === undefined) return undefined;
+  return {
+    accept: range.replace(PROTOBUF, JSON_TYPE),
+    answer(body) {
+      const bytes = encodeObject(body);
+      return bytes && { type: PROTOBUF, bytes };
+    },
+    watchType: `${PROTOBUF};stream=watch`,
+    event: (event) => encodeEvent(event as Parameters<typeof encodeEvent>[0]),
+  };
+}

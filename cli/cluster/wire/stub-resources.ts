@@ -1,0 +1,56 @@
+// Stubs for the CSI and device resources that this cluster does not have.
+// kube-scheduler schedules nothing until it has listed them, so lists are empty
+// and watches are silent. Discovery omits them, and other requests get a 404.
+
+import { once } from 'node:events';
+import type { ApiRequest } from '../../../engine/entry/client.ts';
+import { headersOf, writeAnswer } from '../http/write-response.ts';
+import type { Route } from '../server-hooks.ts';
+import { JSON_TYPE } from '../http-errors.ts';
+
+const KINDS = new Map([
+  ['resource.k8s.io/v1/deviceclasses', 'DeviceClass'],
+  ['resource.k8s.io/v1/resourceclaims', 'ResourceClaim'],
+  ['resource.k8s.io/v1/resourceslices', 'ResourceSlice'],
+  ['storage.k8s.io/v1/csidrivers', 'CSIDriver'],
+  ['storage.k8s.io/v1/csinodes', 'CSINode'],
+  ['storage.k8s.io/v1/csistoragecapacities', 'CSIStorageCapacity'],
+  ['storage.k8s.io/v1/volumeattachments', 'VolumeAttachment'],
+]);
+/** The fixed resourceVersion of these lists, which never change. */
+const resourceVersion = '1';
+const WATCH_SECONDS_MAX = 1_800;
+const headers = { 'Content-Type': JSON_TYPE };
+
+export function emptyKindRoute(
+  { verb, group, version, resource, options = {} }: ApiRequest,
+  path: string,
+): Route | undefined {
+  const apiVersion = `${group}/${version}`;
+  const kind = KINDS.get(`${apiVersion}/${resource}`);
+  if (kind === undefined || verb === 'get') return undefined;
+  return async (response, sender) => {
+    // The engine authorizes first, so a 404 means that RBAC allows the request.
+    const answer = await sender.http(
+      { method: 'GET', path: `${path}?watch=${verb === 'watch'}` });
+    if (answer.code !== 404) return writeAnswer(response, answer);
+    if (verb === 'list') {
+      const metadata = { resourceVersion };
+      const body = { kind: `${kind}List`, apiVersion, metadata, items: [] };
+      return writeAnswer(response, { code: 200, headers, body });
+    }
+    if (response.destroyed) return;
+    response.writeHead(200, headersOf(headers)).flushHeaders();
+    if (options.sendInitialEvents === true) {
+      const annotations = { 'k8s.io/initial-events-end': 'true' };
+      const metadata = { resourceVersion, annotations };
+      const object = { kind, apiVersion, metadata };
+      response.write(`${JSON.stringify({ type: 'BOOKMARK', object })}\n`);
+    }
+    const seconds = Math.min(options.timeoutSeconds || Infinity,
+      WATCH_SECONDS_MAX);
+    const timer = setTimeout(() => response.end(), seconds * 1_000);
+    await once(response, 'close');
+    clearTimeout(timer);
+  };
+}

@@ -1,0 +1,57 @@
+// The result of looking for an exercise's code: its text, or why there is none.
+
+import type { Place } from '../course/course.ts';
+import { NO_TEXT, sourceText } from '../progress/text-encoding.ts';
+import type { SavedFile } from './folder.ts';
+import { bytesOf, sentenceOf } from './read-errors.ts';
+import { fencedIn, PROGRAMS } from './extract-code.ts';
+
+export type CodeResult =
+  | {
+    readonly text: string;
+    /** The source file's name for messages, such as keep-one.ts or lab.zip. */
+    readonly from: string;
+    readonly path?: string;
+    readonly savedAt?: number;
+    /** Whether the code is the exercise's unchanged starter. */
+    readonly isStarter?: boolean;
+    /** Whether several folders, perhaps of different people, had this code. */
+    readonly isShared?: boolean;
+    /** A note for the teacher on how the code was found. */
+    readonly note?: string;
+  }
+  | { readonly problem: string };
+
+export type Code = Extract<CodeResult, { readonly text: string }>;
+
+/** The context for searching submissions: which exercises to look for. */
+export interface SearchScope {
+  /** The exercises being graded. */
+  readonly places: readonly Place[];
+  /** All exercises in the course, since a file may answer an ungraded one. */
+  readonly course: readonly Place[];
+  /** The file names that the exercises expect. */
+  readonly files: ReadonlySet<string>;
+  /** Whether all files are known to belong to one learner. */
+  readonly isOne: boolean;
+}
+
+const BYTES_MAX = 1_000_000;
+
+export function codeOf(name: string, file: SavedFile): CodeResult {
+  try {
+    const text = sourceText(bytesOf(file, BYTES_MAX));
+    if (text === undefined) return { problem: `${name} ${NO_TEXT}` };
+    if (text.trim() === '') return { problem: `${name} is empty` };
+    const code = PROGRAMS.test(name) ? fencedIn(text) : undefined;
+    return {
+      text: code ?? text, from: name, savedAt: file.savedAt,
+      ...code !== undefined && {
+        note: `the code in ${name} counts, without the words around it`,
+      },
+      ...file.path === undefined ? {} : { path: file.path },
+    };
+  } catch (error) {
+    return { problem: `${name} ${sentenceOf(error)}` };
+  }
+}

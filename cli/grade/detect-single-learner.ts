@@ -1,0 +1,70 @@
+// Decides whether a folder holds one learner's work or a whole class's. A class
+// folder may also contain a stray answer next to the learners' folders.
+
+import { WORK } from '../progress/learner-folder.ts';
+import { hasNamed } from './find-answer-file.ts';
+import { copyName } from './renamed-copies.ts';
+import type { Folder } from './folder.ts';
+import type { SearchScope } from './code-result.ts';
+import { FOREIGN, handedIn, packedIn } from './learner-work.ts';
+import type { LearnerWork } from './learner-work.ts';
+
+const EXPORT = /^clusterwright-progress/;
+
+interface Teller extends SearchScope {
+  readonly skip: (sentence: string) => void;
+}
+
+/** Whether the folder called `name` holds the work of a single learner. */
+export function isOneLearners(
+  folder: Folder, name: string, look: Teller,
+): boolean {
+  if (!hasOwnWork(folder, look)) return false;
+  if (look.isOne) return true;
+  const others = othersWith(folder, look);
+  if (others.length > 1) return false;
+  if (others.length === 1) {
+    look.skip(`${name} counts as one learner's work, and ${others[0]} in it as `
+      + 'an older copy');
+  }
+  return true;
+}
+
+/** Whether the folder is itself a submission: a work folder, a clone that
+ *  contains one, or uploaded answer files. */
+function hasOwnWork(folder: Folder, look: SearchScope): boolean {
+  const { places } = look;
+  const names = [...folder.files.keys()];
+  // Several exports would be different people's, numbered by the browser.
+  if (names.filter((name) => EXPORT.test(name)).length === 1
+    || names.includes('exercise.txt')
+    || places.some(({ spec }) => hasNamed(folder, spec.file, look))) {
+    return true;
+  }
+  const holdsExercise = ({ folders }: Folder): boolean =>
+    places.some(({ slug }) => folders.has(slug));
+  const work = folder.folders.get(WORK);
+  return holdsExercise(folder) || (work !== undefined && holdsExercise(work));
+}
+
+/** Lists the subfolders and archives that answer the most commonly answered
+ *  exercise, and so might be other learners. */
+function othersWith(folder: Folder, look: SearchScope): readonly string[] {
+  const isOwn = (name: string): boolean => name === WORK
+    || FOREIGN.includes(name)
+    || look.places.some(({ slug }) => copyName(name, slug) !== undefined);
+  const all: [string, LearnerWork][] = [
+    ...[...folder.folders].filter(([name]) => !isOwn(name))
+      .map(([name, each]): [string, LearnerWork] =>
+        [name, handedIn(each, look)]),
+    ...[...folder.files].filter(([name]) => !EXPORT.test(name)
+      && !isOwn(name.replace(/\.[^.]*$/, '')))
+      .map(([name, file]): [string, LearnerWork] =>
+        [name, packedIn(name, file, look)]),
+  ];
+  return look.places.map(({ slug }) => all.filter(([, { found }]) => {
+    const one = found.get(slug);
+    return one !== undefined && 'text' in one;
+  }).map(([name]) => name))
+    .reduce((most, names) => (names.length > most.length ? names : most), []);
+}

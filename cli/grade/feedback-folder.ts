@@ -1,0 +1,51 @@
+// Manages the folder of feedback files. A hidden manifest records what the
+// grader wrote, so that a file is deleted when its learner is gone, but never
+// if a teacher added or edited it.
+
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { parsedJson } from '../json.ts';
+import { writeWhole } from './atomic-write.ts';
+
+export const LEARNERS = 'learners';
+const LIST = '.written.json';
+/** The manifest: the hash of each feedback file, by file name. */
+const schema = z.record(z.string().regex(/^[^/\\]+\.txt$/), z.string());
+
+export class FeedbackFolder {
+  readonly #folder: string;
+  readonly #before: ReadonlyMap<string, string>;
+  readonly #now = new Map<string, string>();
+
+  constructor(out: string) {
+    this.#folder = join(out, LEARNERS);
+    const path = join(this.#folder, LIST);
+    const { data = {} } = schema.safeParse(existsSync(path)
+      ? parsedJson(readFileSync(path, 'utf8')) : {});
+    this.#before = new Map(Object.entries(data));
+  }
+
+  write(name: string, text: string): void {
+    writeWhole(this.#folder, name, text);
+    this.#now.set(name, digestOf(text));
+  }
+
+  /** Saves the manifest. With `isWhole`, first deletes the unedited files that
+   *  this run did not write. */
+  close(isWhole: boolean): void {
+    for (const [name, digest] of isWhole ? this.#before : []) {
+      const path = join(this.#folder, name);
+      if (!this.#now.has(name) && existsSync(path)
+        && digestOf(readFileSync(path, 'utf8')) === digest) rmSync(path);
+    }
+    const all = isWhole ? this.#now : [...this.#before, ...this.#now];
+    writeWhole(this.#folder, LIST,
+      `${JSON.stringify(Object.fromEntries(all), null, 2)}\n`);
+  }
+}
+
+function digestOf(text: string): string {
+  return createHash('sha256').update(text).digest('hex');
+}

@@ -1,0 +1,27 @@
+// Tells the user what was saved when grading is interrupted by a signal.
+
+import type { Terminal } from '../terminal/terminal.ts';
+import { RECORD } from './grading-log.ts';
+
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/** On a signal, prints what was saved and re-raises the signal, so that calling
+ *  scripts see it. Returns a function that removes the handlers. */
+export function tellWhenStopped(
+  out: string | undefined, terminal: Terminal,
+): () => void {
+  const forget = (): void => {
+    for (const signal of SIGNALS) process.off(signal, tell);
+  };
+  const tell = (signal: NodeJS.Signals): void => {
+    forget();
+    terminal.complain(out === undefined
+      ? 'stopped, and nothing is kept: with --out DIR the same command would '
+        + 'go on from here'
+      : `stopped: the verdicts so far are kept in ${out}/${RECORD}, and the `
+        + 'same command goes on from there');
+    process.kill(process.pid, signal);
+  };
+  for (const signal of SIGNALS) process.on(signal, tell);
+  return forget;
+}
