@@ -1,6 +1,6 @@
-// `npm run bench -- --against COMMIT [NAME…]`: the same rows on this tree and
-// on COMMIT, which is installed from its own lockfile in a folder beside. Both
-// take turns, so that a busy moment of the machine hits both.
+// `npm run bench -- --against COMMIT [NAME…]` runs the same benchmarks on this
+// tree and on COMMIT, which is installed from its own lockfile in a temporary
+// folder. The two alternate, so that background load affects both equally.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
@@ -15,7 +15,7 @@ import type { Row } from './row.ts';
 
 const HERE = fileURLToPath(new URL('..', import.meta.url));
 const TURNS = 3;
-/** Measurements that one process makes of a row, so that its code gets warm. */
+/** How many times one process runs a benchmark, so that the JIT warms up. */
 const REPEATS = 3;
 
 export interface Side {
@@ -24,14 +24,15 @@ export interface Side {
   readonly value: number;
 }
 
-/** Measures a row REPEATS times in this process, and gives the median. */
+/** Runs a benchmark REPEATS times in this process and returns the median. */
 export async function measureSide({ title, unit, ours }: Row): Promise<Side> {
   const values: number[] = [];
   for (let i = 0; i < REPEATS; i += 1) values.push(await ours());
   return { title, unit, value: median(values) };
 }
 
-/** 1 if a row breaks off in this tree. */
+/** Prints a comparison for each named benchmark. Returns exit code 1 if any of
+ *  them crashes in this tree. */
 export function compareWith(commit: string, names: readonly string[]): number {
   const sha = execFileSync('git', ['rev-parse', '--short=12', `${commit}^{}`],
     { cwd: HERE, encoding: 'utf8' }).trim();
@@ -51,8 +52,9 @@ export function compareWith(commit: string, names: readonly string[]): number {
   return failed === 0 ? 0 : 1;
 }
 
-/** Installs a checkout of the commit once, and gives it the rows of this tree:
- *  its own ones may measure something else. */
+/** Checks out and installs the commit, once, and returns its folder. Copies
+ *  this tree's benchmarks into it, because the commit's own versions may
+ *  measure something else. */
 function installed(sha: string): string {
   const folder = join(tmpdir(), `clusterwright-${sha}`);
   if (!existsSync(folder)) {
@@ -76,7 +78,8 @@ function installed(sha: string): string {
   return folder;
 }
 
-/** Undefined if the row broke off there. */
+/** Runs a benchmark in the checkout at `root`. Returns undefined if it
+ *  fails. */
 function sideOf(root: string, name: string): Side | undefined {
   const { status, stdout } = spawnSync(
     process.execPath, [join('bench', 'run.ts'), '--side', name],

@@ -1,4 +1,4 @@
-// Weighs what a program keeps in memory.
+// Measures heap usage for the memory benchmarks.
 
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -6,7 +6,7 @@ import { runInNewContext } from 'node:vm';
 setFlagsFromString('--expose-gc');
 const collect = runInNewContext('gc') as () => void;
 
-/** Collects what nobody needs any more, and weighs the rest. */
+/** Forces a garbage collection and returns the heap bytes still in use. */
 export function heapBytes(): number {
   collect();
   return process.memoryUsage().heapUsed;

@@ -1,5 +1,5 @@
-// The workbench as a learner has it: a built course, served on loopback, and a
-// Chromium in which somebody clicks Run. Times are counted from the click.
+// Measures the exercise page as a learner uses it: builds the course, serves it
+// on loopback, and clicks Run in Chromium. Times start at the click.
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
@@ -13,11 +13,12 @@ import { places } from '../cli/course/course.ts';
 import { BROWSER_ARGS, browserPath } from '../scripts/browser.mjs';
 import { serve } from '../scripts/serve.mjs';
 
-/** Milliseconds from the click; absent what never came. */
+/** When each result appeared, in milliseconds after the click on Run. A field
+ *  is absent if that result never appeared. */
 export interface Shown {
-  /** A failed check, open and explained. */
+  /** When the first failed check was expanded with its explanation. */
   readonly failed?: number;
-  /** The provisional verdict. */
+  /** When the provisional verdict appeared. */
   readonly provisional?: number;
   readonly whole: number;
 }
@@ -36,8 +37,8 @@ export function exercises(): Promise<LoadedExercise[]> {
   return Promise.all(places().map(({ slug }) => loadExercise(slug)));
 }
 
-/** Opens an exercise in a fresh profile, puts the text into the editor, lets
- *  the page get ready as it does while somebody types, and runs it. */
+/** Opens an exercise in a fresh browser profile, enters `text` in the editor,
+ *  lets the page warm up as it would while a learner types, and clicks Run. */
 export async function shown(slug: string, text: string): Promise<Shown> {
   const page = await browser.newPage();
   try {
@@ -55,7 +56,8 @@ export async function shown(slug: string, text: string): Promise<Shown> {
   }
 }
 
-/** Nobody runs a text in the second in which they have typed it. */
+/** The pause between typing and clicking Run. No learner runs code
+ *  instantly. */
 const READING_MS = 4_000;
 const WHOLE_MS_MAX = 120_000;
 

@@ -1,5 +1,5 @@
-// Runs the scheduler without an API server: Pods from its queue find their
-// nodes, and each binding is confirmed at once. Nodes and Pods are those of
+// Runs the scheduler without an API server: it schedules the Pods in its queue,
+// and each binding is confirmed immediately. The nodes and Pods match those in
 // upstream's test/integration/scheduler_perf.
 import { createRandom } from '../engine/kernel/random.ts';
 import type * as v1 from '../engine/machinery/api/v1.ts';
@@ -11,7 +11,8 @@ import { cpuMs } from './cpu.ts';
 
 const ZONE = 'topology.kubernetes.io/zone';
 
-/** Requires a Pod of the same colour in the zone, as all of these Pods do. */
+/** Required affinity to a Pod labeled color=blue in the same zone. Every Pod in
+ *  this benchmark has that label. */
 export const BESIDE_BLUE: Partial<v1.PodSpec> = {
   affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{
     labelSelector: { matchLabels: { color: 'blue' } }, topologyKey: ZONE,
@@ -37,8 +38,8 @@ const CONTAINERS = [{
   resources: { requests: { cpu: '100m', memory: '500Mi' } },
 }];
 
-/** Makes a Pod as the API server gives it. It shares with others of its
- *  template what they share there, too. */
+/** Builds a Pod as the API server would return it. As on the server, Pods from
+ *  one template share their labels and containers in memory. */
 function podNumbered(i: number, more: Partial<v1.PodSpec>): v1.Pod {
   const name = `pod-${i}`;
   return {
@@ -85,7 +86,8 @@ export class SchedulerAlone {
     for (let i = 0; i < nodes; i += 1) this.#cache.setNode(nodeNumbered(i));
   }
 
-  /** Places so many Pods, and gives the CPU time that one takes, in us. */
+  /** Schedules `count` Pods and returns the CPU time per Pod, in
+   *  microseconds. */
   place(count: number): number {
     for (let i = 0; i < count; i += 1) {
       this.#queue.add(podNumbered(this.#pods, this.#more));

@@ -1,5 +1,6 @@
-// Load on `clusterwright cluster` in a process of its own: 1,000 ConfigMaps of
-// 2 kB, a watch on each, and requests of which every fifth is an update.
+// A load test for `clusterwright cluster`, run in a separate process: 1,000
+// ConfigMaps of 2 kB, one watch on each, and a stream of requests in which
+// every fifth is an update.
 
 import assert from 'node:assert/strict';
 import { globalAgent } from 'node:https';
@@ -17,10 +18,10 @@ const WARM_UP = 6_000;
 const REQUESTS = 10_000;
 
 export interface Load {
-  /** Processor time of the server for one request, in µs. */
+  /** The server's CPU time per request, in microseconds. */
   readonly cpuMicros: number;
   readonly getP99Ms: number;
-  /** Requests that were answered in a second; at most 2,000 are sent. */
+  /** Requests answered per second. At most 2,000 per second are sent. */
   readonly perSecond: number;
 }
 
@@ -54,7 +55,8 @@ function configMap(index: number, round: number): object {
   };
 }
 
-/** Returns what counts the events of all watches. */
+/** Creates the ConfigMaps and watches each. Returns a function that gives the
+ *  total number of watch events received so far. */
 async function watchAll(server: Target): Promise<() => number> {
   let events = 0;
   for (let i = 0; i < OBJECTS; i += 1) {
@@ -70,8 +72,8 @@ async function watchAll(server: Target): Promise<() => number> {
   return () => events;
 }
 
-/** Sends at the aim's rate, or as fast as answers come. Returns how long each
- *  get took, in ms. */
+/** Sends requests at the target rate, or as fast as the server responds if that
+ *  is slower. Returns the latency of each GET, in milliseconds. */
 async function send(
   server: Target,
   first: number,

@@ -1,14 +1,16 @@
-// Workload of the rows about kube-proxy: 1,000 Services with ten endpoints
-// each on a cluster of one node. A component writes them, so no Pod has to run.
+// The workload of the kube-proxy benchmarks: 1,000 Services with ten endpoints
+// each on a one-node cluster. A custom controller writes the EndpointSlices
+// directly, so no Pods have to run.
 
 import { createCluster } from '@clusterwright/engine';
 import type { Cluster, Component } from '@clusterwright/engine';
 
 const SERVICES = 1_000;
 const ENDPOINTS = 10;
-/** Time between two changes, in which kube-proxy's pause ends. */
+/** The time between endpoint changes. It is long enough for kube-proxy's pause
+ *  between syncs to end. */
 export const CHANGE_MS = 1_100;
-/** Time from which the writer changes one endpoint after the other. */
+/** The simulated time at which the writer starts changing endpoints. */
 const CHANGES_FROM_MS = 600_000;
 
 function slice(number: number, isFirstReady: boolean) {
@@ -45,14 +47,16 @@ const writer: Component = (ctx) => ctx.spawn('write', function* () {
   }
 });
 
-/** Gives the cluster with all rules written, right before the first change. */
+/** Returns a cluster with all kube-proxy rules written, just before the first
+ *  endpoint change. */
 export function manyServices(): Cluster {
   const cluster = createCluster({ slots: { 'controllers/writer': writer } });
   cluster.run(CHANGES_FROM_MS - CHANGE_MS);
   return cluster;
 }
 
-/** Throws unless the kernel has taken so many ports' rules since an entry. */
+/** Throws unless rules for at least `count` Service ports have been written
+ *  since the journal entry at index `since`. */
 export function expectWritten(
   cluster: Cluster,
   since: number,

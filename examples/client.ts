@@ -1,4 +1,4 @@
-// Requests to the API server.
+// API reference examples for `ctx.client`, which sends API requests.
 
 import type {
   appsv1, CallOptions, Client, DeleteOptions, EventRecorder, ExecOptions,

@@ -1,4 +1,4 @@
-// What a component is, and what its ctx offers.
+// API reference examples for components and their `ctx`.
 
 import type {
   Component, ComponentContext, ComponentName, Reconcile, ReconcileResult,

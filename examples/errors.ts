@@ -1,4 +1,4 @@
-// How requests fail.
+// API reference examples for API errors.
 
 import {
   ApiError, isAlreadyExists, isConflict, isExpired, isForbidden, isInvalid,

@@ -1,20 +1,21 @@
-// What an example of the reference is: at most three lines that a test runs
-// in a small cluster. The comments in them are what ctx.log says there.
+// The types of the API reference's examples. An example has at most three
+// lines, and a test runs it in a small cluster. The comments in an example are
+// its expected `ctx.log` output.
 
 import type { ApiError, ComponentContext, Informer, v1, Workqueue }
   from '#engine';
 
-/** What every example may use beside its ctx. The pages say so in words. */
+/** Fixtures that every example can use. The reference pages describe them. */
 export interface Given {
-  /** default/web, which runs on the node. */
+  /** The Pod default/web, which runs on node-1. */
   readonly pod: v1.Pod;
-  /** node-1. */
+  /** The node named node-1. */
   readonly node: v1.Node;
-  /** `ctx.informer(pods)`, once it has synced. */
+  /** The result of `ctx.informer(pods)`, already synced. */
   readonly informer: Informer<v1.Pod>;
-  /** `ctx.queue('pods')` */
+  /** The result of `ctx.queue('pods')`. */
   readonly queue: Workqueue;
-  /** What `ctx.client.pods.get('default/gone')` fails with. */
+  /** The error that `ctx.client.pods.get('default/gone')` throws. */
   readonly error: ApiError;
 }
 
@@ -23,5 +24,5 @@ export type Example = (
   given: Given,
 ) => void | Promise<void>;
 
-/** By the name as the reference has it: 'keyOf', 'ctx.log', 'queue.add'. */
+/** Examples by their name in the reference: 'keyOf', 'ctx.log', 'queue.add'. */
 export type Examples = Readonly<Record<string, Example>>;

@@ -1,4 +1,4 @@
-// Questions about objects that many components ask.
+// API reference examples for the helper functions that inspect objects.
 
 import type { Amounts, HostPort, NodeName } from '#engine';
 import {

@@ -1,4 +1,4 @@
-// Informers, and queues of keys.
+// API reference examples for informers and work queues.
 
 import type { Informer, Lister, v1, Workqueue } from '#engine';
 import { keyOf, nodes } from '#engine';

@@ -1,4 +1,4 @@
-// The kinds of objects, and what all objects have.
+// API reference examples for the object types and their common fields.
 
 import type {
   ApiObject, appsv1, coordinationv1, discoveryv1, List, ObjectMeta, policyv1,

@@ -1,4 +1,5 @@
-// The kinds that informers and clients are asked for, one name each.
+// API reference examples for the resource constants, such as `pods`, which are
+// passed to informers and clients.
 
 import {
   configmaps, controllerrevisions, daemonsets, deployments, endpoints,

@@ -1,4 +1,4 @@
-// Time, calls under way, and chance.
+// API reference examples for the clock, pending calls and random numbers.
 
 import type {
   Call, Clock, Key, Millis, Process, Random, Timer, v1, WaitOptions,

@@ -1,23 +1,22 @@
-// Remembers from which sources `npm start` built dist/, so that the next start
-// can serve it at once. No dependencies: it runs on any Node.
+// Records the sources from which `npm start` built dist/, so that the next
+// start can skip the build. It has no dependencies and runs on any Node
+// version.
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-/** All that the site imports, quotes or reads while it is built. */
+/** Everything that the site's build imports, quotes or reads. */
 const SOURCES = [
   'astro.config.mjs', 'content', 'engine', 'examples', 'exercises', 'grader',
   'package-lock.json', 'package.json', 'recordings', 'site',
   join('cli', 'verbs', 'table'), join('tests', 'timelines'), 'tsconfig.json',
 ];
-/** The last file that a build writes. It holds an id made of all the others. */
+/** The last file that a build writes. It has an ID derived from all others. */
 const LAST_BUILT = join('dist', 'service-worker.js');
 const RECORD = join('node_modules', '.cache', 'clusterwright', 'build.json');
 
-/**
- * A digest of every source's path and text, and of the variables that shape a
- * build. So a file that was deleted or renamed counts as a change, too.
- */
+/** Hashes the path and contents of every source file, and the COURSE_*
+ *  variables. Deleting or renaming a file therefore counts as a change. */
 export function sourcesDigest(root, env = process.env) {
   const hash = createHash('sha256');
   for (const name of Object.keys(env).sort()) {
@@ -29,7 +28,8 @@ export function sourcesDigest(root, env = process.env) {
   return hash.digest('hex');
 }
 
-/** Whether dist/ is what the last recorded build made of these sources. */
+/** Whether dist/ is the last recorded build, and was built from these
+ *  sources. */
 export function isBuilt(root, sources) {
   const built = digestAt(join(root, LAST_BUILT));
   try {
@@ -41,8 +41,8 @@ export function isBuilt(root, sources) {
   }
 }
 
-/** `sources` is their digest from before the build: what changed during it
- *  may be missing in dist/. */
+/** Records a finished build. `sources` must be the digest from before the
+ *  build, because changes made during it may be missing from dist/. */
 export function recordBuild(root, sources) {
   const path = join(root, RECORD);
   const built = digestAt(join(root, LAST_BUILT));
@@ -50,11 +50,11 @@ export function recordBuild(root, sources) {
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, `${JSON.stringify({ sources, built })}\n`);
   } catch {
-    // Where nothing can be kept, the next start builds again.
+    // If the record cannot be written, the next start just builds again.
   }
 }
 
-/** Paths below the root, sorted; the path itself if it is a file. */
+/** Lists the files under `path`, sorted, or `path` itself if it is a file. */
 function filesAt(root, path) {
   let entries;
   try {
@@ -68,7 +68,7 @@ function filesAt(root, path) {
       ? filesAt(root, join(path, entry.name)) : [join(path, entry.name)]));
 }
 
-/** Undefined: there is no such file. */
+/** Returns a file's SHA-256 digest, or undefined if it cannot be read. */
 function digestAt(path) {
   try {
     return createHash('sha256').update(readFileSync(path)).digest('hex');

@@ -1,4 +1,4 @@
-// Installs Debian's packages, where we are root on a Debian.
+// Installs packages with apt-get when running as root on Debian.
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { run, say } from './say.mjs';
@@ -20,8 +20,8 @@ function quietly(command, args) {
 let updated;
 
 /**
- * Installs the packages. Says 'not offered' where this machine has no such
- * packages or we are not root, and 'failed' where it should have worked.
+ * Installs the packages. Returns 'not offered' if they are unavailable or we
+ * are not root, and 'failed' if the installation itself fails.
  *
  * @param {readonly string[]} names
  * @returns {Promise<'installed' | 'failed' | 'not offered'>}

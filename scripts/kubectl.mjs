@@ -1,5 +1,5 @@
-// Gets the real kubectl that tests point at their servers: the one on the
-// path if it is a 1.36, else one that Go builds from tests/harness/kubectl/.
+// Provides the real kubectl for tests: the one on the PATH if it is version
+// 1.36, or else one built with Go from tests/harness/kubectl/.
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync } from 'node:fs';
 import { devNull } from 'node:os';
@@ -17,8 +17,8 @@ const STAMP = '-X k8s.io/component-base/version';
 const execute = promisify(execFile);
 
 /**
- * Finds or builds kubectl, or says why its tests are skipped. `isFault` if Go
- * is there and could not build it.
+ * Finds or builds kubectl. Otherwise `sentence` explains why its tests are
+ * skipped, and `isFault` is true if Go is installed but the build failed.
  *
  * @returns {Promise<{ path: string, sentence?: undefined, isFault?: undefined }
  *   | { path?: undefined, sentence: string, isFault: boolean }>}
@@ -55,7 +55,7 @@ async function isOnPath() {
 async function build() {
   const own = `${BUILT}.${process.pid}`;
   mkdirSync(dirname(BUILT), { recursive: true });
-  // Leaving out optimisations shortens the build, and tests do not miss them.
+  // Disabling optimizations shortens the build, and tests do not need them.
   await execute('go', [
     'build', '-trimpath', '-buildvcs=false', '-gcflags=all=-N -l',
     `-ldflags=-s -w ${STAMP}.gitVersion=${VERSION} ${STAMP}.gitMajor=${MAJOR} ${

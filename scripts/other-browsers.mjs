@@ -1,10 +1,11 @@
-// The two other browsers that the long tier plays an exercise in: Firefox and
-// WebKit, which is the engine of Safari. Playwright cannot drive the ones that
-// a machine has, so tests/harness does.
+// Finds or installs Firefox and WebKit (Safari's engine), in which the long
+// test tier runs an exercise. Playwright cannot drive system-installed builds
+// of these browsers, so tests/harness drives them.
 import { existsSync } from 'node:fs';
 import { installFromDebian } from './debian.mjs';
 
-/** Each with the programs that it needs; the first is the one to drive. */
+/** Each browser's programs and Debian packages. Tests drive the first
+ *  program. */
 const BROWSERS = {
   Firefox: { programs: ['/usr/bin/firefox-esr'], packages: ['firefox-esr'] },
   WebKit: {
@@ -14,7 +15,7 @@ const BROWSERS = {
 };
 
 /**
- * The program that drives the browser, or why its tests are skipped.
+ * Returns the program to launch, or the reason to skip the browser's tests.
  *
  * @param {keyof typeof BROWSERS} name
  * @returns {{ path: string, sentence?: undefined }
@@ -28,8 +29,8 @@ export function otherBrowser(name) {
 }
 
 /**
- * Installs what is missing, where that is possible. Gives a sentence for each
- * browser that could not be had; `isFault` if it should have been possible.
+ * Installs missing browsers if possible. Returns a message for each one that is
+ * still missing, with `isFault` set if its installation was tried and failed.
  *
  * @returns {Promise<{ sentence: string, isFault: boolean }[]>}
  */

@@ -1,26 +1,26 @@
-// Makes lib/, the JavaScript and the declarations that the package has in the
-// place of the sources. npm runs it where it packs this folder: as `prepack`
-// for `npm pack`, and as `prepare` for an install from a git address. Here the
-// sources run as they are, so that `npm ci` in the checkout makes nothing.
+// Builds lib/, the JavaScript and type declarations that the npm package ships
+// instead of the sources. npm runs this as `prepack` for `npm pack`, and as
+// `prepare` when installing from a Git URL. A checkout runs the sources
+// directly, so `npm ci` builds nothing.
 import {
   mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync,
 } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Both come with `npm ci`, which whoever packs a fresh clone may not know. */
+/** Imported dynamically, to give a clear error if `npm ci` has not been run. */
 const { blankSourceFile } = await installed('ts-blank-space');
 const { default: ts } = await installed('typescript');
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const LIB = 'lib';
 const FOLDERS = ['engine', 'grader', 'cli', 'exercises'];
-/** A browser that grades needs these, too. */
+/** Extra files that are needed for grading in a browser. */
 const FILES = [
   'playwright.grade.config.ts', 'scripts/browser.mjs', 'scripts/debian.mjs',
   'scripts/say.mjs', 'scripts/serve.mjs',
 ];
-/** What somebody may import, and so needs types. */
+/** The public entry points, which need type declarations. */
 const DOORS = [
   'engine/index.ts', 'engine/realm.ts', 'grader/index.ts',
   'grader/kit/index.ts',
@@ -37,7 +37,8 @@ async function installed(name) {
   }
 }
 
-/** Specifier -> source, for the names that only the checkout knows. */
+/** Maps import specifiers that resolve only in the checkout to their
+ *  sources. */
 function ownNames() {
   const { imports } = readJson('package.json');
   const names = new Map(Object.entries(imports)
@@ -55,7 +56,8 @@ function readJson(path) {
   return JSON.parse(readFileSync(join(ROOT, path), 'utf8'));
 }
 
-/** Sources below a folder, from the top and with forward slashes. */
+/** Lists a folder's source files, relative to the root, with forward
+ *  slashes. */
 function sourcesIn(folder) {
   return readdirSync(join(ROOT, folder), { withFileTypes: true })
     .filter(({ name }) => name !== 'node_modules')
@@ -66,8 +68,8 @@ function sourcesIn(folder) {
     });
 }
 
-/** The texts that name a module: of imports, of their types, and of
- *  `new URL('./process.ts', import.meta.url)`, which starts one. */
+/** Finds all module specifiers: in imports, in import types, and in `new
+ *  URL('./process.ts', import.meta.url)`, which launches a module. */
 function specifiersIn(node, found = []) {
   const named = node.moduleSpecifier ?? typeArgument(node)
     ?? (isImportCall(node) || isOwnUrl(node) ? node.arguments[0] : undefined);
@@ -91,8 +93,8 @@ function isOwnUrl(node) {
     && ts.isMetaProperty(node.arguments[1].expression);
 }
 
-/** The text with each import leading to what is in lib/. `source` is its
- *  syntax, or that of the text that it was before types became blanks. */
+/** Rewrites the imports in `text` to point into lib/. `source` is the syntax
+ *  tree of `text`, or of the original before its types were blanked. */
 function withImports(text, source, path, names) {
   let changed = '';
   let end = 0;
@@ -121,8 +123,7 @@ function write(path, text) {
   writeFileSync(target, text);
 }
 
-/** Blanks stand where the types were, so a stack trace has the source's
- *  lines. */
+/** Types are replaced by spaces, so stack traces keep the source's lines. */
 function writeJavaScript(names) {
   for (const path of [...FOLDERS.flatMap(sourcesIn), ...FILES]) {
     const source = parsed(path, readFileSync(join(ROOT, path), 'utf8'));
@@ -136,8 +137,8 @@ function parsed(path, text) {
   return ts.createSourceFile(path, text, ts.ScriptTarget.ESNext);
 }
 
-/** Throws what the compiler has to say, if it is not content. Whether all
- *  types hold is asked elsewhere, and takes three times as long. */
+/** Emits the .d.ts files and throws on compiler errors. Type checking is
+ *  skipped, because it runs elsewhere and takes three times as long. */
 function writeDeclarations(names) {
   const config = ts.getParsedCommandLineOfConfigFile(
     join(ROOT, 'engine', 'tsconfig.json'), {
@@ -166,17 +167,18 @@ function refuse(...diagnostics) {
   }));
 }
 
-/** npm also runs `prepare` after `npm ci`, and only where it packs a folder
- *  it says which one that is. */
+/** Whether npm is packing. It also runs `prepare` after `npm ci`, but sets
+ *  `npm_package_resolved` only when it packs a folder. */
 function isPacking({ npm_lifecycle_event: event, npm_package_resolved: from }) {
   return event !== 'prepare' || from !== undefined;
 }
 
-/** What the packed package.json says otherwise than the checkout's:
- *  - If the checkout's own had a command `clusterwright`, `npx clusterwright`
- *    would take the folder for a package that it has to install.
- *  - npm warns of `prepare` in a package that is no registry's, or refuses it.
- *  - `private` keeps `npm publish` from publishing a checkout by mistake. */
+/** Switches package.json between its packed and checkout forms:
+ *  - Only the packed form has the `clusterwright` command. In a checkout, it
+ *    would make `npx clusterwright` try to install the folder as a package.
+ *  - Only the checkout has `prepare`, because npm warns about or rejects it in
+ *    a package that does not come from a registry.
+ *  - Only the checkout is `private`, so that it is not published by mistake. */
 function writeManifest(isPacked) {
   const { name, version, ...rest } = readJson('package.json');
   const { prepack, postpack, ...scripts } = rest.scripts;
@@ -200,6 +202,6 @@ else if (isPacking(process.env)) {
   rmSync(join(ROOT, LIB), { recursive: true, force: true });
   writeJavaScript(names);
   writeDeclarations(names);
-  // At the end, so that a failure leaves the checkout as it was.
+  // Do this last, so that a failure leaves package.json unchanged.
   writeManifest(true);
 }

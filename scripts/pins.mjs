@@ -1,6 +1,7 @@
-// `npm run pins`: says for which platform npm has a newer Node than the pinned
-// one, within its release line. Security releases come without a word to this
-// project, and a test must not ask the network for them.
+// `npm run pins`: reports the platforms for which npm has a newer Node than the
+// pinned one, within the same major version. It is a manual command because
+// nothing notifies this project of security releases, and tests must not use
+// the network.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,8 +9,8 @@ import { isNewer } from '../cli/pinned-node.mjs';
 import { ROOT, run, say } from './say.mjs';
 
 /**
- * The newest of these versions that may take the place of the pinned one;
- * undefined if there is none.
+ * Returns the newest published release with the pinned major version, or
+ * undefined if none is newer than the pinned one.
  *
  * @param {string} pinned
  * @param {readonly string[]} published
@@ -18,7 +19,7 @@ import { ROOT, run, say } from './say.mjs';
 export function successorOf(pinned, published) {
   const [line] = pinned.split('.');
   return published
-    // What is no release has a dash and a name behind it.
+    // Skip prereleases, which have a suffix after a dash.
     .filter((version) => version.startsWith(`${line}.`)
       && /^[\d.]+$/.test(version) && isNewer(version, pinned))
     .reduce((newest, version) => (newest === undefined
@@ -29,7 +30,7 @@ async function publishedOf(name) {
   const question = ['view', name, 'versions', '--json'];
   const { code, output } = await run('npm', question,
     { quiet: true, what: `asking for the versions of ${name}` });
-  // With a single version it is no list.
+  // For a single version, npm prints a string instead of an array.
   return code === 0 ? [JSON.parse(output)].flat() : undefined;
 }
 

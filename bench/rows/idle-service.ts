@@ -1,5 +1,5 @@
-// Main-thread time of the hour of the row idle-hour if the Pods have a Service,
-// and so each node a kube-proxy, and nobody sends a request.
+// Measures main-thread time for the idle-hour benchmark with a Service added,
+// so that every node runs a kube-proxy. There is no traffic.
 
 import { cpuMs } from '../cpu.ts';
 import { deploy, emptyCluster } from '../deployment.ts';

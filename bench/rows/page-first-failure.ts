@@ -1,5 +1,6 @@
-// From the click on Run to a failed check that is open and explained, over the
-// starters and near-misses of all exercises: what 95 of 100 learners wait.
+// Measures the time from clicking Run until a failed check is shown with its
+// explanation: the 95th percentile over the starter code and the known wrong
+// answers of all exercises.
 
 import { exercises, shown } from '../page.ts';
 import type { Row } from '../row.ts';

@@ -1,5 +1,5 @@
-// From the click on Run to the provisional verdict on a right solution: each
-// scenario was played once. The slowest exercise counts.
+// Measures the time from clicking Run on a correct solution to the provisional
+// verdict, when each scenario has run once. Reports the slowest exercise.
 
 import { exercises, shown } from '../page.ts';
 import type { Row } from '../row.ts';

@@ -1,6 +1,6 @@
-// From the click on Run to the whole verdict on a right solution, each against
-// its aim: 5 s, and 10 s for the largest exercise. The one that misses its aim
-// by most counts, as if its aim were 5 s.
+// Measures the time from clicking Run on a correct solution to the final
+// verdict. The target is 5 s, or 10 s for the largest exercise. Reports the
+// worst exercise, with its time scaled to the 5 s target.
 
 import { exercises, shown } from '../page.ts';
 import type { Row } from '../row.ts';

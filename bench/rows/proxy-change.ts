@@ -1,5 +1,5 @@
-// Main-thread time of one endpoint's change among 10,000, from the write of its
-// EndpointSlice until the kernel has the new rule.
+// Measures main-thread time for changing one of 10,000 endpoints, from the
+// EndpointSlice write until the node's kernel has the new rule.
 
 import { cpuMs } from '../cpu.ts';
 import type { Row } from '../row.ts';

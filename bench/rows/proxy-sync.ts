@@ -1,5 +1,6 @@
-// Main-thread time from the start of a kube-proxy until its kernel has all
-// rules: both lists, the rules, the kernel's check and the journal's entry.
+// Measures main-thread time from the start of kube-proxy until the node's
+// kernel has all rules. This covers listing Services and EndpointSlices,
+// building and validating the rules, and writing the journal entry.
 
 import { cpuMs } from '../cpu.ts';
 import type { Row } from '../row.ts';

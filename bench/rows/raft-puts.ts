@@ -1,5 +1,5 @@
-// Main-thread time of 10,000 puts that three members of etcd commit, sent by
-// 100 clients at a time.
+// Measures main-thread time for a three-member etcd cluster to commit 10,000
+// puts from 100 concurrent clients.
 
 import { EtcdMembers } from '../../tests/harness/etcd-members.ts';
 import { cpuMs } from '../cpu.ts';

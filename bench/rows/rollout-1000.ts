@@ -1,5 +1,5 @@
-// Main-thread time of a rolling update of 1,000 Pods on 20 nodes, from the new
-// image until every Pod has it, against its budget.
+// Measures main-thread time for a rolling update of 1,000 Pods on 20 nodes,
+// from setting the new image until every Pod runs it.
 
 import type { appsv1, Cluster } from '@clusterwright/engine';
 import { cpuMs } from '../cpu.ts';
@@ -25,7 +25,7 @@ function rollOut(cluster: Cluster): void {
   let seen = 0;
   let isDone = false;
   const isOver = cluster.runUntil(({ journal }) => {
-    // Looks again once the journal has grown: nothing else changes the answer.
+    // The result can only change when the journal grows, so recheck only then.
     if (journal.length !== seen) {
       seen = journal.length;
       isDone = hasRolledOut(cluster);
@@ -35,7 +35,7 @@ function rollOut(cluster: Cluster): void {
   if (!isOver) throw new Error('the update did not end in time');
 }
 
-/** Tells whether the second version of the Deployment is everywhere. */
+/** Whether the Deployment's second generation is fully rolled out. */
 function hasRolledOut(cluster: Cluster): boolean {
   const { status } = cluster.object<appsv1.Deployment>(
     'deployments.apps', 'default/web',

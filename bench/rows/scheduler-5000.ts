@@ -1,4 +1,5 @@
-// One scheduling cycle among 5,000 nodes, as in upstream's SchedulingBasic.
+// Measures one scheduling cycle with 5,000 nodes, like upstream's
+// SchedulingBasic benchmark.
 import type { Row } from '../row.ts';
 import { SchedulerAlone } from '../scheduler.ts';
 

@@ -1,5 +1,5 @@
-// Memory that a scheduler needs for 5,000 nodes with 50,000 Pods, objects and
-// all: the heap with them less the heap before, after a collection each.
+// Measures the scheduler's memory for 5,000 nodes and 50,000 Pods, including
+// the API objects: the growth of the heap, read after garbage collection.
 
 import { heapBytes } from '../heap.ts';
 import type { Row } from '../row.ts';
@@ -16,7 +16,7 @@ export const row: Row = {
     const scheduler = new SchedulerAlone(5_000);
     scheduler.place(PODS);
     const kept = heapBytes() - before;
-    // Keeps the scheduler from being collected before it has been weighed.
+    // Keeps the scheduler from being garbage-collected before the measurement.
     scheduler.place(1);
     return kept;
   },

@@ -1,5 +1,5 @@
-// Measures how fast Pods that require others near them find a node among 5,000,
-// as upstream's benchmark SchedulingPodAffinity does.
+// Measures scheduling of Pods with required Pod affinity on 5,000 nodes, like
+// upstream's SchedulingPodAffinity benchmark.
 import type { Row } from '../row.ts';
 import { BESIDE_BLUE, SchedulerAlone } from '../scheduler.ts';
 

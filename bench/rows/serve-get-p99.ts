@@ -1,5 +1,5 @@
-// Time within which a client has the answers to 99 of 100 gets, while it sends
-// 2,000 requests a second. The client needs a core of its own.
+// Measures the p99 latency of GET requests while the client sends 2,000
+// requests per second. The client needs a CPU core of its own.
 
 import type { Row } from '../row.ts';
 import { underLoad } from '../served.ts';

@@ -1,5 +1,5 @@
-// Processor time that the server's process spends on one request, TLS and the
-// events of watches included. One core serves 2,000 a second at 500 µs each.
+// Measures the server's CPU time per request, including TLS and watch events.
+// At 500 µs per request, one core serves 2,000 requests per second.
 
 import type { Row } from '../row.ts';
 import { underLoad } from '../served.ts';

@@ -1,4 +1,5 @@
-// Time from the start of `clusterwright cluster` until /readyz has answered.
+// Measures the time from starting `clusterwright cluster` until /readyz
+// responds.
 
 import assert from 'node:assert/strict';
 import { ask } from '../../tests/harness/served.ts';

@@ -1,6 +1,6 @@
-// The objects that a command changes: those of its files, those that it names,
-// or those that a selector finds.
-// Upstream: cli-runtime/pkg/resource/builder.go. Same choice and words.
+// Selects the objects that a command changes: from files, by name, or by
+// selector.
+// Upstream: cli-runtime/pkg/resource/builder.go. Same selection and messages.
 
 import type { Process } from '../kernel/process.ts';
 import { keyOf } from '../machinery/api/key.ts';
@@ -16,20 +16,20 @@ import { BY_FILE, chosenTargets } from './targets.ts';
 import type { Target } from './targets.ts';
 
 export interface Chosen extends Target {
-  /** The file that names the object, if it comes from one. */
+  /** The file that the object came from, if any. */
   readonly source?: string;
-  /** The object as that file says it. */
+  /** The object as written in that file. */
   readonly manifest?: ApiObject;
 }
 
 export interface Choice {
   readonly chosen: readonly Chosen[];
-  /** Errors of files that could not be read. The others still count. */
+  /** Errors from unreadable files. The remaining files are still processed. */
   readonly problems: readonly Error[];
 }
 
-/** What a verb says where its command line names no object, or names one that
- *  --local must not ask the server for. */
+/** A command's own error messages: `none` for when no object is specified, and
+ *  `local` for when --local is used with objects that are not in a file. */
 export interface Refusals {
   readonly none?: string;
   readonly local?: string;
@@ -38,7 +38,8 @@ export interface Refusals {
 const LOCAL = 'you must specify resources by --filename when --local is set.\n'
   + BY_FILE;
 
-/** `words` are the arguments that name objects. */
+/** Finds the objects that the command line selects. `words` are the positional
+ *  arguments that name objects. */
 export function* choose(
   invocation: Invocation,
   words: readonly string[] = invocation.args.words,
@@ -76,7 +77,7 @@ function refuseContradictions(args: Arguments): void {
     + 'mean --dry-run=client?');
 }
 
-/** Throws a UsageError if objects are named beside a file. */
+/** Throws a UsageError if resource arguments are given along with a file. */
 function refuseWords([first]: readonly string[]): void {
   if (first === undefined) return;
   throw new UsageError(first.includes('/')
@@ -85,7 +86,7 @@ function refuseWords([first]: readonly string[]): void {
       + 'resource arguments as well');
 }
 
-/** The object as the server has it; with --local as its file says. */
+/** Fetches the object from the server. With --local, returns its manifest. */
 export function* objectOf(
   { args, client }: Invocation,
   { resource, key, manifest }: Chosen,

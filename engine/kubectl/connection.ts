@@ -1,8 +1,8 @@
-// How a command reaches the API server: where that is, as whom the command
-// asks (--as, --as-group, --as-uid, --token), and what -v tells of it.
+// Sets up a command's connection to the API server: the address, the
+// credentials (--as, --as-group, --as-uid, --token) and request logging (-v).
 // Upstream: cli-runtime/pkg/genericclioptions/config_flags.go and client-go's
-// transport/round_trippers.go. Same; different: there is one server, and nobody
-// has a certificate.
+// transport/round_trippers.go. Same behavior, except that there is only one
+// server and client certificates are not supported.
 
 import type { Stream } from '../kernel/realm.ts';
 import { ApiError } from '../machinery/api/errors.ts';
@@ -25,8 +25,8 @@ export interface Connection {
   readonly network: Pick<Network, 'open' | 'call'>;
 }
 
-/** The command's own client, unless it asks as somebody or tells its requests.
- *  Throws an error if the command means a server that nobody runs. */
+/** Returns the default connection, wrapped if the command sets credentials or
+ *  logs requests. Throws if it targets a server other than this cluster's. */
 export function connectionFor(
   ctx: ServerContext,
   args: Arguments,
@@ -61,7 +61,8 @@ export function connectionFor(
   return { client, network: { open, call } };
 }
 
-/** 'https://localhost:6443/' and '127.0.0.1:6443' are the cluster's own. */
+/** Throws a connection error unless `server` is this cluster's address, such as
+ *  'https://localhost:6443/' or '127.0.0.1:6443'. */
 function refuseElsewhere(server: string): void {
   const host = server.replace(/^\w+:\/\//, '').replace(/\/$/, '')
     .replace(/^localhost:/, '127.0.0.1:');
@@ -96,7 +97,7 @@ function credentialsIn(
   };
 }
 
-/** HTTP says it in its headers. */
+/** Attaches credentials to a request. An HTTP request gets them as headers. */
 function said(message: ApiMessage, as: Credentials | undefined): ApiMessage {
   if (as === undefined) return message;
   if ('api' in message) return { ...message, as };

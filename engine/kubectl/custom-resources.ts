@@ -1,7 +1,7 @@
-// Kinds that kubectl has not compiled in: what the server says of them. It is
-// asked once a line names something unknown.
-// Upstream: client-go/discovery and restmapper, which ask first, and keep the
-// answer on disk.
+// Discovers resource types that are not built into kubectl. Discovery runs only
+// when a command names an unknown type.
+// Upstream: client-go/discovery and restmapper, which run discovery up front
+// and cache the result on disk.
 
 import type { Process } from '../kernel/process.ts';
 import { apiVersionOf, resourceOfKind } from '../machinery/api/resource.ts';
@@ -30,7 +30,8 @@ interface Discovery {
   }[];
 }
 
-/** In the order in which words find them: the preferred version first. */
+/** Fetches the custom resource types in lookup order, preferred version
+ *  first. */
 function* customResources(
   { client }: Pick<Invocation, 'client'>,
 ): Process<readonly CustomResource[]> {
@@ -54,7 +55,8 @@ function* customResources(
     resourceOfKind(apiVersionOf(resource), resource.kind) === undefined);
 }
 
-/** Runs a verb, and once more with all kinds if one was unknown. */
+/** Runs a command. If it names an unknown type, runs discovery and retries
+ *  once. */
 export function* runKnowing(
   run: (invocation: Invocation) => Process<number>,
   invocation: Invocation,

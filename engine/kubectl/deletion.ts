@@ -1,6 +1,7 @@
-// How objects are deleted, and waited for until they are gone: by delete, and
-// by apply and replace where they force.
-// Upstream: kubectl/pkg/cmd/delete/delete_flags.go and wait/delete.go. Same.
+// Deletes objects and waits until they are gone. Used by `delete`, `apply
+// --force` and `replace --force`.
+// Upstream: kubectl/pkg/cmd/delete/delete_flags.go and wait/delete.go. Same
+// behavior.
 
 import type { Process } from '../kernel/process.ts';
 import type { ApiObject, Millis } from '../machinery/api/meta.ts';
@@ -34,13 +35,13 @@ export const DELETION: Flags = {
 
 const POLICIES: Readonly<Record<string, string>> = {
   background: 'Background', foreground: 'Foreground', orphan: 'Orphan',
-  // Old forms of the flag.
+  // Deprecated boolean values of --cascade.
   true: 'Background', false: 'Orphan',
 };
 
 export interface Deletion {
   readonly propagationPolicy: string;
-  /** Absent: what the object says itself. */
+  /** If absent, the object's own grace period applies. */
   readonly gracePeriodSeconds?: number;
 }
 
@@ -58,12 +59,11 @@ export function deletionIn(args: Arguments): Deletion {
 }
 
 export interface Asked extends Target {
-  /** Which object of that name is meant. */
+  /** The deleted object's UID, to tell it from a new one with the same name. */
   readonly uid: string | undefined;
 }
 
-/** Asks the server to delete an object, or with --dry-run=server whether it
- *  would. */
+/** Sends the DELETE request, as a dry run if --dry-run=server is set. */
 export function* deleteTarget(
   invocation: Invocation,
   target: Target,
@@ -79,8 +79,8 @@ export function* deleteTarget(
   return { ...target, uid: uidOf(answer) };
 }
 
-/** Of what was deleted: the server answers with the object while it is still
- *  there, and with a Status that names it once it is gone. */
+/** Reads the UID from a DELETE response. The server returns the object if it
+ *  still exists, and a Status with its UID if it is already gone. */
 function uidOf(answer: unknown): string | undefined {
   const { metadata, details } = answer as {
     readonly metadata?: { readonly uid?: string };
@@ -89,9 +89,9 @@ function uidOf(answer: unknown): string | undefined {
   return metadata?.uid ?? details?.uid;
 }
 
-/** Looks, then watches until its deletion, and looks again if the watch ends
- *  before. Another object of the same name is not waited for. Throws a
- *  UsageError at the time `end`; 0 has no end. */
+/** Waits until the object with this UID is gone: lists, then watches, and lists
+ *  again if the watch closes. Throws a UsageError at the deadline `end`, where
+ *  0 means no deadline. */
 export function* untilGone(
   { client, clock }: Pick<Invocation, 'client' | 'clock'>,
   { resource, name, key, uid }: Asked,

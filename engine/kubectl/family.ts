@@ -1,12 +1,14 @@
-// Verbs that do nothing by themselves: `kubectl set` wants `image` behind it.
-// Upstream: kubectl/pkg/cmd/util DefaultSubCommandRun. Same words.
+// Parent commands that only group subcommands, such as `set` in `kubectl set
+// image`.
+// Upstream: kubectl/pkg/cmd/util DefaultSubCommandRun. Same messages.
 
 import type { Process } from '../kernel/process.ts';
 import { misuse } from './errors.ts';
 import { helpOf } from './help.ts';
 import type { Invocation, Verb, Verbs } from './invocation.ts';
 
-/** `name` is the family's own words: 'set', 'create secret'. */
+/** Builds a parent command. `name` is its full path, such as 'set' or 'create
+ *  secret'. */
 export function family(
   name: string,
   about: string,
@@ -15,7 +17,7 @@ export function family(
 ): Verb {
   const verb: Verb = {
     about, usage: 'COMMAND', flags: {}, members, examples,
-    // eslint-disable-next-line require-yield -- a verb is a process
+    // eslint-disable-next-line require-yield -- `run` must be a generator
     *run({ args, complain }: Invocation): Process<number> {
       const { words } = args;
       if (words.length > 0) {

@@ -1,6 +1,6 @@
-// Values of flags that are more than one text: numbers, lists, pairs.
-// Upstream: spf13/pflag. Same words about what is no number; different: a list
-// has no quotes.
+// Parses typed flag values: numbers, durations, lists and key=value pairs.
+// Upstream: spf13/pflag. Same messages for invalid numbers, but list values
+// cannot be quoted.
 
 import { parseDuration } from '../machinery/api/duration.ts';
 import type { Millis } from '../machinery/api/meta.ts';
@@ -8,7 +8,8 @@ import { flagOf } from './arguments.ts';
 import type { Arguments } from './arguments.ts';
 import { UsageError } from './errors.ts';
 
-/** `flag` with its letter as errors name it: 'r, --replicas' is '-r, …'. */
+/** Parses an integer flag. `letter` is its short form, which error messages
+ *  include: '-r, --replicas'. */
 export function wholeNumber(
   args: Arguments,
   flag: string,
@@ -23,7 +24,7 @@ export function wholeNumber(
     + `strconv.ParseInt: parsing "${text}": invalid syntax`);
 }
 
-/** '30s', '5m' */
+/** Parses a duration flag, such as '30s' or '5m', into milliseconds. */
 export function durationIn(
   args: Arguments,
   flag: string,
@@ -46,7 +47,7 @@ export function listOf(args: Arguments, flag: string): readonly string[] {
     (text === '' ? [] : text.split(',')));
 }
 
-/** All values of a flag that may be repeated, with their commas. */
+/** Returns all values of a repeatable flag, without splitting at commas. */
 export function repeated(args: Arguments, flag: string): readonly string[] {
   return args.flags.get(flag) ?? [];
 }
@@ -59,12 +60,13 @@ export function required(args: Arguments, ...flags: readonly string[]): void {
   throw new UsageError(`required flag(s) ${missing.join(', ')} not set`);
 }
 
-/** '8080' is a number, 'http' a name. */
+/** Parses an IntOrString: '8080' becomes a number, and 'http' stays a
+ *  string. */
 export function intOrString(text: string): number | string {
   return /^\d+$/.test(text) ? Number(text) : text;
 }
 
-/** Reads 'app=web,tier=front'. */
+/** Parses labels such as 'app=web,tier=front'. */
 export function labelsIn(
   text: string,
 ): Readonly<Record<string, string>> {

@@ -1,20 +1,20 @@
-// Ports that kubectl port-forward is asked for, as numbers of the Pod.
+// Resolves the port arguments of `kubectl port-forward` to Pod port numbers.
 // Upstream: kubectl/pkg/cmd/portforward and pkg/util/service_port.go, and
-// parsePorts of client-go/tools/portforward. Same words.
+// parsePorts of client-go/tools/portforward. Same messages.
 
 import type * as v1 from '../machinery/api/v1.ts';
 import { UsageError } from './errors.ts';
 
 export interface ForwardedPort {
-  /** Port of the reader's machine; 0 for any. */
+  /** The local port to listen on. 0 picks any free port. */
   readonly local: number;
   readonly remote: number;
 }
 
 const PORT_MAX = 65_535;
 
-/** Reads '8080:80', '80', ':80' or '8080:http'. With a Service the second part
- *  is one of its ports, and stands for that port's target. */
+/** Parses '8080:80', '80', ':80' or '8080:http'. For a Service, the remote part
+ *  names a Service port and resolves to its `targetPort`. */
 export function forwardedPort(
   word: string,
   pod: v1.Pod,

@@ -1,8 +1,8 @@
-// Values as Go prints them: by fmt, and by encoding/json.
+// Formats values as Go's fmt and encoding/json packages do.
 
 import { sorted } from './sorted.ts';
 
-/** 'map[app:web]', '[a b]', '<nil>' */
+/** Formats a value like Go's %v: 'map[app:web]', '[a b]', '<nil>'. */
 export function goText(value: unknown): string {
   if (value === null || value === undefined) return '<nil>';
   if (Array.isArray(value)) return `[${value.map(goText).join(' ')}]`;
@@ -15,7 +15,7 @@ export function goText(value: unknown): string {
 
 const ESCAPED = /[<>&\u2028\u2029]/g;
 
-/** Fields in the order of their names, and nothing that HTML would read. */
+/** Serializes like Go's encoding/json: sorted keys, HTML characters escaped. */
 export function goJson(value: unknown, indent?: number): string {
   return JSON.stringify(sorted(value), null, indent).replace(ESCAPED, (sign) =>
     `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`);

@@ -1,10 +1,10 @@
-// What `kubectl VERB --help` and `kubectl` alone print.
-// Upstream: kubectl/pkg/util/templates. Same order of parts; the sentences are
-// our own.
+// The help text for `kubectl VERB --help` and for `kubectl` with no arguments.
+// Upstream: kubectl/pkg/util/templates. Same sections in the same order, but
+// the wording is our own.
 
 import type { Flag, Flags, Verb, Verbs } from './invocation.ts';
 
-/** `path` is the verb's own words: 'rollout status'. */
+/** Returns a command's help. `path` is its full name, like 'rollout status'. */
 export function helpOf(path: string, verb: Verb): string[] {
   const { about, usage, flags, examples = [], members } = verb;
   const lines = [about];
@@ -47,7 +47,7 @@ const GROUPS: readonly (readonly [title: string, verbs: string])[] = [
   ['Settings Commands', 'label annotate completion'],
 ];
 
-/** The lines that `kubectl` alone prints: each verb once, without aliases. */
+/** Returns the output of a bare `kubectl`: all commands, without aliases. */
 export function overview(verbs: Verbs): string[] {
   const grouped = new Set(['options']);
   const groups = GROUPS.map(([title, names]) => {
@@ -69,7 +69,7 @@ export function overview(verbs: Verbs): string[] {
   ];
 }
 
-/** The longest name of a verb is cluster-info or port-forward. */
+/** The width of the name column. It fits 'cluster-info' and 'port-forward'. */
 const WIDTH = 13;
 
 function lineOf(name: string, { about }: Verb, width: number): string {

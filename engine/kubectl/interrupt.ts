@@ -1,6 +1,6 @@
-// Ctrl-C: a command's process is ended from outside, wherever it waits.
-// Upstream: kubectl/pkg/util/interrupt. Different: any command can be ended,
-// and it leaves with the code that a shell gives.
+// Ctrl-C support: terminates a running command wherever it is waiting.
+// Upstream: kubectl/pkg/util/interrupt. Unlike upstream, any command can be
+// interrupted, and it exits with the code that a shell would report.
 
 import { runProcess } from '../kernel/process.ts';
 import type { Process, Wait } from '../kernel/process.ts';
@@ -19,7 +19,7 @@ export class Interruptible implements Wait {
     this.#process = process;
   }
 
-  /** Runs the process to its end, or until somebody interrupts it. */
+  /** Runs the process until it finishes or is interrupted. */
   *run(): Process<number> {
     yield this;
     const outcome = this.#outcome!;

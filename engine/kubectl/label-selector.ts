@@ -1,5 +1,6 @@
-// 'app=web,tier in (a,b)' as a LabelSelector.
-// Upstream: apimachinery/pkg/apis/meta/v1 ParseToLabelSelector. Same.
+// Parses a selector string such as 'app=web,tier in (a,b)' into a
+// LabelSelector.
+// Upstream: apimachinery/pkg/apis/meta/v1 ParseToLabelSelector. Same behavior.
 
 import type { LabelSelector } from '../machinery/api/meta.ts';
 import { parseRequirements, SelectorProblem }

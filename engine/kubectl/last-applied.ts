@@ -1,5 +1,5 @@
-// The note of what was applied last, which an object carries.
-// Upstream: kubectl/pkg/util/apply.go. Same annotation and text.
+// Reads and writes the last-applied-configuration annotation.
+// Upstream: kubectl/pkg/util/apply.go. Same annotation and format.
 
 import type { ApiObject } from '../machinery/api/meta.ts';
 import { LAST_APPLIED } from '../machinery/api/well-known.ts';
@@ -8,8 +8,8 @@ import { isMap, without } from './patches/json.ts';
 import type { Json } from './patches/json.ts';
 import { sorted } from './sorted.ts';
 
-/** The configuration that was last applied; an empty one if the object has no
- *  such annotation. Throws a UsageError if that holds something else. */
+/** Returns the last applied configuration, or {} if the annotation is missing.
+ *  Throws a UsageError if the annotation is not a JSON object. */
 export function lastAppliedTo({ metadata }: ApiObject): Json {
   const text = metadata.annotations?.[LAST_APPLIED] ?? '';
   const value = text === '' ? {} : parsed(text) ?? {};
@@ -17,7 +17,7 @@ export function lastAppliedTo({ metadata }: ApiObject): Json {
   throw new UsageError('invalid JSON document');
 }
 
-/** Anybody may have written the text: what is no JSON comes back as it is. */
+/** Any client can write the annotation, so invalid JSON is returned as is. */
 function parsed(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -37,7 +37,7 @@ export function noteOf(object: ApiObject): string {
   return `${JSON.stringify(sorted(plainOf(object)))}\n`;
 }
 
-/** The object with the note of itself. */
+/** Returns the object with its last-applied annotation set to its own JSON. */
 export function withLastApplied(object: ApiObject): ApiObject {
   const { metadata } = plainOf(object);
   const annotations = {

@@ -1,7 +1,8 @@
-// Ports of the machine on which kubectl runs: port-forward listens on them, and
-// the terminal's programs connect to them. Upstream: the kernel's loopback.
-// Different: a connection waits for a command that is about to listen, because
-// no time passes here between two lines that somebody types.
+// Simulates the local ports of the machine that runs kubectl. `port-forward`
+// listens on them, and programs in the terminal connect to them.
+// Upstream: the kernel's loopback. Unlike there, a connection waits for a
+// command that is about to listen, because no simulated time passes between two
+// typed commands.
 
 import type { Process } from '../kernel/process.ts';
 import type { Delivery, Packet } from '../machinery/packets/packet.ts';
@@ -9,15 +10,16 @@ import { Signal } from '../machinery/base/signal.ts';
 
 export type Listener = (packet: Packet) => Process<Delivery>;
 
-/** First port that Linux gives to whoever asks for any. */
+/** The first port of Linux's ephemeral range, used when port 0 is requested. */
 const EPHEMERAL = 32_768;
 
 export class LocalPorts {
   readonly #listeners = new Map<number, Listener>();
-  /** Commands that are about to listen; each is fired once it knows. */
+  /** One signal per command that is about to listen. It fires once the command
+   *  has resolved its ports. */
   readonly #preparing = new Set<Signal>();
 
-  /** Holds connections back while `work` finds out on which ports to listen. */
+  /** Delays connections while `work` determines which ports to listen on. */
   *prepare<T>(work: Process<T>): Process<T> {
     const done = new Signal();
     this.#preparing.add(done);
@@ -29,7 +31,8 @@ export class LocalPorts {
     }
   }
 
-  /** Opens a port, or with 0 any free one; undefined if it is taken. */
+  /** Listens on a port (0 picks a free one) and returns its number, or
+   *  undefined if it is in use. */
   listen(asked: number, listener: Listener): number | undefined {
     let port = asked || EPHEMERAL;
     while (asked === 0 && this.#listeners.has(port)) port += 1;

@@ -1,7 +1,7 @@
-// Kinds that every Kubernetes 1.36 has and this cluster has not. Whoever asks
-// for one is told so, for no definition would help.
+// Built-in kinds of Kubernetes 1.36 that this cluster does not serve. They get
+// their own error message, because installing a CRD would not help.
 
-/** Group ('' for the core one), kind and short name. */
+/** One kind per line: group (empty for core), kind, and optional short name. */
 const KINDS = ` PodTemplate
  ComponentStatus cs
 admissionregistration.k8s.io MutatingAdmissionPolicy
@@ -29,8 +29,8 @@ storage.k8s.io VolumeAttributesClass vac`.split('\n').map((line) => {
   return { group, kind, short };
 });
 
-/** Says that the cluster lacks the kind which a manifest names; undefined if it
- *  is none of KINDS. */
+/** Returns the error message for a manifest of an unserved kind, or undefined
+ *  if the kind is not in KINDS. */
 export function notServedKind(
   group: string,
   kind: string,
@@ -39,8 +39,8 @@ export function notServedKind(
     ? sentence(kind) : undefined;
 }
 
-/** Says that the cluster lacks the kind which a command names, as 'hpa' or
- *  'horizontalpodautoscalers.autoscaling'; undefined if it is none of KINDS. */
+/** Returns the error message for a type argument, such as 'csr' or
+ *  'csinodes.storage.k8s.io', or undefined if it is not in KINDS. */
 export function notServedWord(word: string): string | undefined {
   const [name = '', ...rest] = word.toLowerCase().split('.');
   const group = rest.join('.');

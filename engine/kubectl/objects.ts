@@ -1,6 +1,7 @@
-// The objects that somebody wants to look at, and how they are read.
-// Upstream: cli-runtime/pkg/resource/builder.go and visitor.go. Same choice
-// and the same words where it cannot be meant.
+// Resolves the resource arguments of read commands such as `get` and
+// `describe`, and fetches the objects.
+// Upstream: cli-runtime/pkg/resource/builder.go and visitor.go. Same selection
+// and error messages.
 
 import type { Process } from '../kernel/process.ts';
 import { parseDuration } from '../machinery/api/duration.ts';
@@ -18,9 +19,10 @@ import { typeAndName, typesNamed } from './targets.ts';
 
 export interface Wanted {
   readonly resource: Resource;
-  /** Absent if all objects are wanted, or those that selectors choose. */
+  /** The object's name. If absent, the objects are listed, subject to
+   *  selectors. */
   readonly name?: string;
-  /** '' is every namespace. */
+  /** The namespace, or '' for all namespaces. */
   readonly namespace: string;
 }
 
@@ -29,7 +31,7 @@ export interface Found {
   readonly object: ApiObject;
 }
 
-/** Objects that the arguments or the files of a command line name. */
+/** Returns the objects requested by the command's arguments or files. */
 export function wantedObjects(invocation: Invocation): readonly Wanted[] {
   const { args } = invocation;
   if (args.flags.has('filename') || args.flags.has('kustomize')) {
@@ -88,7 +90,8 @@ export function* findObjects(
   return foundIn(wanted.resource, yield* read(invocation, wanted));
 }
 
-/** The items of a list say neither their kind nor its version. */
+/** Extracts a response's objects and adds `apiVersion` and `kind`, which list
+ *  items lack. */
 export function foundIn(resource: Resource, body: unknown): readonly Found[] {
   const type = { apiVersion: apiVersionOf(resource), kind: resource.kind };
   const { items = [body] } = body as { readonly items?: readonly unknown[] };
@@ -99,7 +102,7 @@ export function foundIn(resource: Resource, body: unknown): readonly Found[] {
 type Query = Readonly<Record<string, string | undefined>>;
 
 export interface ReadOptions {
-  /** Which form of the answer; by default the object itself. */
+  /** The Accept header. The default requests the plain JSON object. */
   readonly accept?: string;
   readonly query?: Query;
 }
@@ -134,7 +137,8 @@ export function refusalIn(code: number, body: unknown): ApiError {
     + 'resource', { code });
 }
 
-/** --request-timeout: '30s', or a number of seconds; 0 has no end. */
+/** Parses --request-timeout: a duration such as '30s', or a number of seconds.
+ *  Returns undefined for 0, which means no timeout. */
 export function requestTimeout(args: Arguments): Millis | undefined {
   const text = flagOf(args, 'request-timeout') ?? '0';
   const ms = /^\d+$/.test(text) ? Number(text) * 1_000 : parseDuration(text);
@@ -144,8 +148,7 @@ export function requestTimeout(args: Arguments): Millis | undefined {
     + '(e.g. 1s | 2m | 3h)');
 }
 
-/** Adds to an error of a list request which resource and selectors it was
- *  for. */
+/** Adds the resource and the selectors to a failed list request's message. */
 function whileListing(
   error: ApiError,
   { resource: { group, version, resource } }: Wanted,
@@ -162,7 +165,7 @@ function whileListing(
   return new ApiError(reason, `${doing}: ${message}`, { code });
 }
 
-/** The path of a collection or an object, with the query of the flags. */
+/** Builds the URL path of a collection or object, with selectors from flags. */
 export function pathOf(
   args: Arguments,
   { resource, name, namespace }: Wanted,

@@ -1,13 +1,13 @@
-// Flags, and values of flags, that older versions of kubectl had.
+// Warnings about deprecated flags and flag values.
 // Upstream: pflag's deprecation, GetDryRunStrategy of pkg/cmd/util and
-// parseCascadingFlag of pkg/cmd/delete. Same words.
+// parseCascadingFlag of pkg/cmd/delete. Same messages.
 
 import type { Clock } from '../machinery/contract/component.ts';
 import type { Arguments } from './arguments.ts';
 import type { Verb } from './invocation.ts';
 import { klogHead } from './request-log.ts';
 
-/** Says for each one on the command line what to write in its place. */
+/** Returns a warning for each deprecated flag or value on the command line. */
 export function warningsOfOld(
   { flags }: Verb,
   args: Arguments,

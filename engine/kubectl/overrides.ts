@@ -1,5 +1,6 @@
-// --overrides: changes an object that run or expose made of flags, before it is
-// sent. Upstream: kubectl/pkg/cmd/util/override_options.go. Same.
+// --overrides: patches the object that `run` or `expose` generated, before it
+// is sent.
+// Upstream: kubectl/pkg/cmd/util/override_options.go. Same behavior.
 
 import type { Resource } from '../machinery/api/resource.ts';
 import { flagOf } from './arguments.ts';

@@ -1,7 +1,8 @@
-// Which Pod a command means that names one, or what makes some: 'web',
-// 'pod/web', 'deploy/web', 'job/backup', 'svc/web'.
+// Resolves an argument such as 'web', 'pod/web', 'deploy/web', 'job/backup' or
+// 'svc/web' to a Pod and its default container.
 // Upstream: kubectl/pkg/polymorphichelpers (GetFirstPod, SelectorsForObject)
-// and pkg/util/podutils. Different: nobody waits for a Pod to come.
+// and pkg/util/podutils. Unlike upstream, this does not wait for a Pod to
+// appear.
 
 import type { Process } from '../kernel/process.ts';
 import { conditionOf, isPodReady } from '../machinery/api/conditions.ts';
@@ -13,7 +14,7 @@ import { UsageError } from './errors.ts';
 import type { Invocation } from './invocation.ts';
 import { target, typeAndName } from './targets.ts';
 
-/** The Pod, and out of how many it was chosen. */
+/** The selected Pod, and the number of candidates. */
 export interface ChosenPod {
   readonly pod: v1.Pod;
   readonly among: number;
@@ -27,8 +28,8 @@ export function* chosenPod(
   return { pod: pods[0]!, among: pods.length };
 }
 
-/** All Pods that are meant, at least one. The first most likely has logs to
- *  show. */
+/** Returns the matching Pods, at least one, starting with the Pod most likely
+ *  to have logs. */
 export function* podsOf(
   { client, args }: Invocation,
   word: string,
@@ -51,8 +52,8 @@ export function* podsOf(
 
 const PHASES = ['Running', 'Unknown', 'Pending'];
 
-/** Sorts the Pods first that most likely have logs to show: bound, running,
- *  ready, and long so. */
+/** Sorts Pods by how likely they are to have logs: scheduled, running, ready,
+ *  and ready the longest. */
 function byUse(a: v1.Pod, b: v1.Pod): number {
   return Number(!a.spec.nodeName) - Number(!b.spec.nodeName)
     || phaseOf(a) - phaseOf(b)
@@ -80,8 +81,8 @@ function compared(a = '', b = ''): number {
   return a === b ? 0 : a < b ? -1 : 1;
 }
 
-/** The container that the Pod's annotation names as the default, else the
- *  first. */
+/** Returns the container named by the default-container annotation, or else the
+ *  first container. */
 export function usualContainer(
   pod: v1.Pod,
   complain: (line: string) => void,
@@ -109,7 +110,8 @@ function containersOf({ spec }: v1.Pod): readonly AnyContainer[] {
   return [...containers, ...ephemeralContainers, ...initContainers];
 }
 
-/** 'app, debugger-x (ephem), first (init)' */
+/** Lists a Pod's containers, such as 'app, debugger-x (ephem), first
+ *  (init)'. */
 export function containerNames(pod: v1.Pod): string {
   const { ephemeralContainers = [], initContainers = [] } = pod.spec;
   return containersOf(pod).map((container) => {

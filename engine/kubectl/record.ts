@@ -1,7 +1,7 @@
-// --record: notes at an object which command line changed it; `kubectl rollout
-// history` shows that.
-// Upstream: cli-runtime/pkg/genericclioptions/record_flags.go. Same text;
-// different: the values of a flag that is repeated stand together.
+// --record: saves the command line in the change-cause annotation, which
+// `kubectl rollout history` shows.
+// Upstream: cli-runtime/pkg/genericclioptions/record_flags.go. Same format,
+// except that the values of a repeated flag are grouped together.
 
 import type { ObjectMeta } from '../machinery/api/meta.ts';
 import { isOn } from './arguments.ts';
@@ -16,8 +16,8 @@ export const RECORD: Flag = {
   help: 'Notes this command line at the object.',
 };
 
-/** An object, or a patch of one, with the command line as an annotation if
- *  --record asks for it. */
+/** Adds the change-cause annotation to an object or patch if --record is
+ *  set. */
 export function recorded<T extends object>(args: Arguments, object: T): T {
   if (!isOn(args, 'record')) return object;
   const { metadata } = object as { readonly metadata?: Partial<ObjectMeta> };

@@ -1,7 +1,6 @@
-// What `-v=6` tells: each request with its address, its answer's code and how
-// long it took.
-// Upstream: client-go/transport/round_trippers.go, by klog. Same lines;
-// different: higher levels tell no more.
+// The request log of `-v=6`: each request's URL, status code and latency.
+// Upstream: client-go/transport/round_trippers.go, by klog. Same lines, but
+// higher levels add no more detail.
 
 import type { Call } from '../kernel/call.ts';
 import { isApiError } from '../machinery/api/errors.ts';
@@ -10,7 +9,7 @@ import type { ApiMessage, ApiRequest, Verb }
   from '../machinery/contract/request.ts';
 import { SERVER } from './settings.ts';
 
-/** The lowest -v that tells of requests. */
+/** The lowest -v level at which requests are logged. */
 export const LOG_LEVEL = 6;
 
 const METHODS: Readonly<Record<Verb, string>> = {
@@ -34,7 +33,7 @@ export class RequestLog {
     this.#write = write;
   }
 
-  /** Writes a line when the request has its answer. */
+  /** Logs one line when the request completes. */
   tell(message: ApiMessage, call: Call<unknown>): void {
     const start = this.#clock.now();
     const { verb, path } = 'http' in message
@@ -53,8 +52,8 @@ export class RequestLog {
   }
 }
 
-/** Begins a line of klog: 'W0101 00:00:20.000000       1 helpers.go:719]'.
- *  `level` is I for information, W for a warning. */
+/** Formats a klog header: 'W0101 00:00:20.000000       1 helpers.go:719]'.
+ *  `level` is I for info or W for warning. */
 export function klogHead(
   clock: Clock,
   level: 'I' | 'W',

@@ -1,7 +1,7 @@
-// Requests that kubectl sends as HTTP, for what other requests cannot say: how
-// strictly fields are looked at, dry runs, and the warnings that come back.
+// Sends requests as raw HTTP, for features that the typed client lacks: field
+// validation, dry runs and warning headers.
 // Upstream: cli-runtime/pkg/resource Helper, with client-go/rest's warning
-// handler. Same queries.
+// handler. Same query parameters.
 
 import type { Process } from '../kernel/process.ts';
 import { ApiError, fromStatus } from '../machinery/api/errors.ts';
@@ -13,7 +13,7 @@ import { UsageError } from './errors.ts';
 import type { Invocation } from './invocation.ts';
 import { sorted } from './sorted.ts';
 
-/** The address of a request. Without a name it means the whole collection. */
+/** The target of a request. Without a name, it is the whole collection. */
 export interface Place {
   readonly resource: Resource;
   readonly namespace?: string | undefined;
@@ -23,24 +23,25 @@ export interface Place {
 
 export interface Sent extends Place {
   readonly method: HttpRequest['method'];
-  /** Parameters; those that are undefined are left out. */
+  /** Query parameters. Undefined values are omitted. */
   readonly query?: Readonly<Record<string, string | undefined>>;
   readonly contentType?: string;
   readonly body?: unknown;
 }
 
-/** The address of an object. Throws a UsageError if it has no name. */
+/** Returns an object's request target. Throws a UsageError if it has no
+ *  name. */
 export function placeOf(resource: Resource, { metadata }: ApiObject): Place {
   const { namespace, name } = metadata;
-  // A manifest may say anything, a number or null too.
+  // Manifests are not validated yet, so the name could be a number or null.
   if (typeof name === 'string' && name !== '') {
     return { resource, namespace, name };
   }
   throw new UsageError('resource name may not be empty');
 }
 
-/** Sends a request and returns the answer's body. Prints the server's warnings;
- *  throws an ApiError if it refuses. */
+/** Sends a request, prints the server's warnings and returns the response body.
+ *  Throws an ApiError if the request fails. */
 export function* send(
   { client, warn }: Pick<Invocation, 'client' | 'warn'>,
   { method, query = {}, contentType, body: sent, ...place }: Sent,
@@ -80,7 +81,7 @@ function queryOf(query: Readonly<Record<string, string | undefined>>): string {
   return parts.length === 0 ? '' : `?${parts.join('&')}`;
 }
 
-/** RFC 7234: 299 - "text", 299 - "text" */
+/** Parses the Warning header (RFC 7234): `299 - "text", 299 - "text"`. */
 export function warningsIn(
   headers: Readonly<Record<string, string>>,
 ): readonly string[] {

@@ -1,6 +1,7 @@
-// What kubectl knows of the API's types: how a patch merges each field.
+// The schema information that kubectl needs: each field's patch strategy.
 // Upstream: the patch tags that kubectl reads from the server's OpenAPI or has
-// compiled in. Same tags; who puts a cluster together hands them in.
+// compiled in. Same tags, but here the code that assembles the cluster injects
+// them.
 
 import type { Resource } from '../machinery/api/resource.ts';
 import type { Json } from './patches/json.ts';
@@ -9,8 +10,8 @@ export interface Schema {
   /** The type of a resource's objects; undefined for a custom resource. */
   rootOf(resource: Resource): Struct | undefined;
   structOf(name: string): Struct | undefined;
-  /** `target` as a strategic patch leaves it; without a struct as a merge patch
-   *  does. */
+  /** Applies a strategic merge patch, or a JSON merge patch if there is no
+   *  `struct`. */
   patched(target: Json, patch: Json, struct: Struct | undefined): Json;
   /** Applies a JSON patch, which is a list of operations. */
   changedBy(target: Json, operations: readonly unknown[]): Json;
@@ -24,10 +25,10 @@ export interface Field {
   readonly type: Type;
   /** A patch merges this list instead of replacing it. */
   readonly isMerged: boolean;
-  /** The field that tells items of a merged list apart; '' for a list of
-   *  scalars. */
+  /** The field that identifies items in a merged list, or '' for scalar
+   *  lists. */
   readonly mergeKey: string;
-  /** A patch names the keys that stay. */
+  /** Whether the field uses the `retainKeys` patch strategy. */
   readonly retainsKeys: boolean;
 }
 
@@ -36,7 +37,7 @@ export type Type =
   | { readonly kind: 'struct'; readonly name: string }
   | { readonly kind: 'list' | 'map'; readonly of: Type };
 
-/** The struct inside a field, its list or its map. */
+/** Returns the struct type of a field, or of its list or map elements. */
 export function innerOf(
   schema: Schema,
   type: Type | undefined,

@@ -1,23 +1,23 @@
-// What a kubeconfig says: clusters, users, and contexts that name one of each
-// and a namespace.
-// Upstream: client-go/tools/clientcmd. Same entries and words. Different: the
-// settings live with the cluster and not in a file; a context that names no
-// cluster or user means those that there are from the start.
+// An in-memory kubeconfig: clusters, users, and contexts, which combine a
+// cluster, a user and a namespace.
+// Upstream: client-go/tools/clientcmd. Same entries and messages. Unlike
+// upstream, the settings are stored with the cluster instead of in a file, and
+// a context without a cluster or user falls back to the built-in ones.
 
 import { flagOf } from './arguments.ts';
 import type { Arguments } from './arguments.ts';
 import { UsageError } from './errors.ts';
 
 export const SERVER = 'https://127.0.0.1:6443';
-/** The names of the cluster, and of who asks it. */
+/** The names of the built-in cluster and user. */
 export const CLUSTER = 'clusterwright';
 export const USER = 'admin';
 
-/** Texts by the names that a kubeconfig gives them. */
+/** The fields of one cluster, context or user, by their kubeconfig names. */
 export type Entry = Readonly<Record<string, string>>;
 type Section = 'clusters' | 'contexts' | 'users';
 
-/** Kept from one command to the next. */
+/** The kubeconfig, which persists between commands. */
 export class Settings implements Readonly<Record<Section, Map<string, Entry>>> {
   readonly clusters = new Map<string, Entry>([[CLUSTER, { server: SERVER }]]);
   readonly contexts = new Map<string, Entry>([
@@ -26,25 +26,25 @@ export class Settings implements Readonly<Record<Section, Map<string, Entry>>> {
   readonly users = new Map<string, Entry>([[USER, {}]]);
   current = CLUSTER;
 
-  /** The namespace of commands that name none. */
+  /** The namespace for commands that do not specify one. */
   get namespace(): string {
     return this.contexts.get(this.current)?.['namespace'] || 'default';
   }
 
-  /** The context that counts for a command. Throws a UsageError if --context
-   *  names none. */
+  /** Returns the context that a command uses. Throws a UsageError if --context
+   *  names one that does not exist. */
   contextFor(args: Arguments): Entry {
     return this.#named(args, 'context', 'contexts', this.current);
   }
 
-  /** The address that a command's requests go to. */
+  /** Returns the API server address that a command uses. */
   serverFor(args: Arguments): string {
     const { cluster = '' } = this.contextFor(args);
     const { server } = this.#named(args, 'cluster', 'clusters', cluster);
     return flagOf(args, 'server') || server || SERVER;
   }
 
-  /** Who a command's requests come from; no fields mean the admin. */
+  /** Returns a command's credentials. An empty entry means the admin user. */
   userFor(args: Arguments): Entry {
     const { user = '' } = this.contextFor(args);
     const given = ['client-certificate', 'client-key', 'token']

@@ -1,18 +1,18 @@
-// What somebody may have meant who typed a verb that there is not.
-// Upstream: spf13/cobra SuggestionsFor. Same choice.
+// "Did you mean this?" suggestions for unknown commands.
+// Upstream: spf13/cobra SuggestionsFor. Same suggestions.
 
 import type { Verbs } from './invocation.ts';
 
-/** A verb is suggested if at most so many letters differ. */
+/** The largest edit distance at which a command is suggested. */
 const DISTANCE_MAX = 2;
 
-/** Words of other tools, and what they are called here. */
+/** Maps commands from other tools to their kubectl equivalents. */
 const MEANT: Readonly<Record<string, string>> = {
   inspect: 'describe', list: 'get', ls: 'get', remove: 'delete', rm: 'delete',
   stats: 'top',
 };
 
-/** Lines to put behind the complaint; '' if nothing is alike. */
+/** Returns the text to append to the error, or '' if nothing is similar. */
 export function didYouMean(word: string, verbs: Verbs): string {
   const typed = word.toLowerCase();
   const found = Object.keys(verbs).sort().filter((name) =>
@@ -23,7 +23,7 @@ export function didYouMean(word: string, verbs: Verbs): string {
     .join('\n')}`;
 }
 
-/** Levenshtein's: letters put in, left out or exchanged. */
+/** The Levenshtein distance: insertions, deletions and substitutions. */
 function distance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, j) => j);
   for (let i = 1; i <= a.length; i += 1) {

@@ -1,37 +1,38 @@
-// Lines of a shell, in which kubectl is one command among others.
+// Interfaces for running a shell command line that combines kubectl with other
+// commands.
 
 import type { Process } from '../kernel/process.ts';
 import type { Outcome } from './invocation.ts';
 import type { Files } from './manifests/sources.ts';
 
-/** Called with each text when it is printed. */
+/** Receives each piece of output as it is printed. */
 export type Hear = (stream: 'stdout' | 'stderr', text: string) => void;
 
 export interface TypedLine {
-  /** 'kubectl get pods | grep web' */
+  /** The command line, such as 'kubectl get pods | grep web'. */
   readonly line: string;
-  /** Number by which the line can be interrupted. */
+  /** The ID to pass to `interrupt` to stop this command line. */
   readonly id: number;
   readonly stdin: string;
   readonly files: Files;
   readonly hear: Hear;
 }
 
-/** Runs one kubectl of a line; the result is its exit code. */
+/** Runs one kubectl command of a shell line and returns its exit code. */
 export type TypedKubectl = (
   args: readonly string[],
   input: {
     readonly stdin: string;
     readonly files: Files;
-    /** Called with the function that ends this one command. */
+    /** Receives a function that kills this one command. */
     readonly onStart: (kill: () => void) => void;
   },
   hear: Hear,
 ) => Process<number>;
 
 export interface LineRunner {
-  /** Runs a line, and each kubectl in it by what is handed in. */
+  /** Runs a command line, using `kubectl` for each kubectl command in it. */
   run(line: TypedLine, kubectl: TypedKubectl): Process<Outcome>;
-  /** Ends a line that is busy with something else than kubectl. */
+  /** Interrupts a command line that is running something other than kubectl. */
   interrupt(id: number): void;
 }

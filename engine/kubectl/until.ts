@@ -1,4 +1,4 @@
-// Waits until an object is as somebody wants it.
+// Watches an object until it meets a condition.
 // Upstream: client-go/tools/watch UntilWithSync.
 
 import type { Process } from '../kernel/process.ts';
@@ -8,8 +8,8 @@ import { UsageError } from './errors.ts';
 import type { Invocation } from './invocation.ts';
 import type { Target } from './targets.ts';
 
-/** The object as it was when `isSo` first held. Throws if it is deleted, or if
- *  the time is over; 0 has no end. */
+/** Returns the object as soon as `isSo` is true. Throws a UsageError if the
+ *  object is deleted or `limitMs` passes, where 0 means no limit. */
 export function* until<T extends ApiObject>(
   { client, clock }: Invocation,
   { resource, name, key }: Target,

@@ -1,5 +1,6 @@
-// Changes as the server tells them, until somebody has seen enough.
-// Upstream: client-go/tools/watch. Different: who watches says how long.
+// Streams watch events from the API server until the caller stops.
+// Upstream: client-go/tools/watch. Unlike upstream, the caller sets the
+// timeout.
 
 import type { Process } from '../kernel/process.ts';
 import { fromStatus } from '../machinery/api/errors.ts';
@@ -17,12 +18,12 @@ export interface Change {
 interface WatchRequest {
   readonly path: string;
   readonly accept?: string;
-  /** When the watch ends; by default after --request-timeout, or never. */
+  /** How long to watch. Defaults to --request-timeout, or no limit. */
   readonly timeoutMs?: Millis | undefined;
 }
 
-/** Tells each change until `tell` says false, the time is up or the server
- *  ends the watch. Gives whether `tell` ended it. */
+/** Passes each event to `tell` until it returns false, the timeout expires or
+ *  the server closes the watch. Returns true if `tell` stopped it. */
 export function* changesFrom(
   { network, clock, args }: Invocation,
   { path, accept = 'application/json', timeoutMs = requestTimeout(args) }:

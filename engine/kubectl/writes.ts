@@ -1,5 +1,7 @@
-// How commands write objects: with the flags that they share.
-// Upstream: cli-runtime/pkg/resource Helper and kubectl/pkg/cmd/util. Same.
+// Reads, creates and patches objects, honoring shared flags such as --dry-run,
+// --validate and --field-manager.
+// Upstream: cli-runtime/pkg/resource Helper and kubectl/pkg/cmd/util. Same
+// behavior.
 
 import type { Process } from '../kernel/process.ts';
 import { isNotFound } from '../machinery/api/errors.ts';
@@ -23,7 +25,7 @@ const VALIDATIONS: Readonly<Record<string, string>> = {
   false: 'Ignore',
 };
 
-/** Query parameters for a write that no --validate is for. */
+/** Query parameters for a write by a command that has no --validate flag. */
 export function changeQuery(args: Arguments, manager: string): Query {
   return {
     dryRun: dryRunIn(args) === 'server' ? 'All' : undefined,
@@ -76,8 +78,9 @@ export function* createObject(
   });
 }
 
-/** Creates an object that a verb made of flags. With --dry-run=client it is
- *  only returned, and has a namespace if the command line names one. */
+/** Creates an object that a command generated from flags. With
+ *  --dry-run=client, just returns it, with a namespace only if --namespace was
+ *  given. */
 export function* createMade(
   invocation: Invocation,
   resource: Resource,
@@ -109,8 +112,8 @@ export const PATCH_TYPES = {
   json: 'json-patch', merge: 'merge-patch', strategic: 'strategic-merge-patch',
 };
 
-/** The object as a patch leaves it. Nothing is sent with --dry-run=client or
- *  --local: the patch is applied here. */
+/** Patches an object and returns the result. With --dry-run=client or --local,
+ *  the patch is applied locally and nothing is sent. */
 export function* patchObject(
   invocation: Invocation,
   { resource, object }: Pick<Manifest, 'resource' | 'object'>,
@@ -132,8 +135,7 @@ export function* patchObject(
   });
 }
 
-/** Notes the command line at an object that it has changed, if --record asks
- *  for it. */
+/** With --record, patches the change-cause annotation onto a changed object. */
 export function* noteCause(
   invocation: Invocation,
   target: Pick<Manifest, 'resource' | 'object'>,

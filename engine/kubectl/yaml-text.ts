@@ -1,43 +1,42 @@
-// Objects as YAML, to the byte as kubectl writes them: which texts get which
-// quotes, and where long ones break.
-// Upstream: go.yaml.in/yaml/v2 (encode.go, emitterc.go). Same text, but for
-// what upstream's own reader would read as another text or not at all: U+0085,
-// U+2028 and U+2029 are escaped, and so are U+007F to U+009F. After a byte
-// order mark at the start only what has to be escaped is.
+// Serializes objects to YAML exactly as kubectl does, including its choice of
+// quotes and its line wrapping.
+// Upstream: go.yaml.in/yaml/v2 (encode.go, emitterc.go). Same output, except
+// where upstream's would not parse back to the same string: U+0085, U+2028,
+// U+2029 and U+007F to U+009F are escaped. Also, in a string that starts with a
+// byte order mark, only the characters that need it are escaped.
 
 import { utf8 } from '../machinery/api/base64.ts';
 import { plainValue } from './manifests/plain-scalar.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** A text breaks at the first space behind this column. */
+/** A string wraps at the first space after this column. */
 const WIDTH = 80;
-/** What is longer, in bytes, is no simple key and stands behind `? `. */
+/** A key longer than this many bytes is written in the explicit `? ` form. */
 const KEY_MAX = 128;
 
 const DATE = '\\d{4}-(?:0?[1-9]|1[0-2])-(?:0?[1-9]|[12]\\d|3[01])';
 const HOUR = '(?:[01]?\\d|2[0-3])(?::[0-5]?\\d){2}(?:[.,]\\d+)?';
-/** Texts that other readers of YAML take for times or for numbers to the base
- *  60. */
+/** Strings that other YAML parsers read as timestamps or base-60 numbers. */
 const MISREAD = new RegExp(`^(?:${DATE}(?: ${HOUR}|[Tt]${HOUR}(?:Z|[-+]\\d\\d`
   + ':\\d\\d))?|[-+]?\\d[\\d_]*(?::[0-5]?\\d)+(?:\\.[\\d_]*)?)$');
 
-/** Matches texts that YAML would misread without quotes. */
+/** Matches strings that YAML would misread without quotes. */
 const NEEDS_QUOTES
   = /^[\s#,[\]{}&*!|>'"%@`]|^[-?:](?:\s|$)|^(?:---|\.\.\.)|:(?:\s|$)|\s#|\s$/;
-/** Characters that only escapes in double quotes can say, or say safely: older
- *  readers take U+2028 for a line end. */
+/** Characters that must be escaped inside double quotes. This includes U+2028,
+ *  which older parsers treat as a line break. */
 const ESCAPED
   = /[^\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd]/;
-/** Escapes with a letter of their own. */
+/** Characters that have a single-letter escape. */
 const LETTERS: Readonly<Record<string, string>> = {
   '\0': '0', '\x07': 'a', '\b': 'b', '\t': 't', '\n': 'n', '\v': 'v',
   '\f': 'f', '\r': 'r', '\x1b': 'e', '"': '"', '\\': '\\', '\x85': 'N',
   '\u2028': 'L', '\u2029': 'P',
 };
 
-/** Numbers within names count as numbers: port2 comes before port10. What is
- *  no letter comes before what is one. */
+/** Orders keys naturally: port2 comes before port10, and non-letters come
+ *  before letters. */
 function byName(a: string, b: string): number {
   const at = [...a].findIndex((sign, i) => sign !== b[i]);
   if (at < 0 || at >= b.length) return a.length - b.length;
@@ -52,7 +51,7 @@ function byName(a: string, b: string): number {
     || (left < right ? -1 : 1);
 }
 
-/** An object as YAML with sorted fields, without a final line end. */
+/** Serializes a value to YAML with sorted keys and no trailing newline. */
 export function yamlText(value: unknown): string {
   return block(value, '');
 }
@@ -61,7 +60,7 @@ function isEmpty(value: object): boolean {
   return Object.keys(value).length === 0;
 }
 
-/** Lines that begin at `indent`, the first of which is already indented. */
+/** Formats a value in block style. Every line but the first gets `indent`. */
 function block(value: unknown, indent: string): string {
   if (typeof value !== 'object' || value === null || isEmpty(value)) {
     return scalar(value, indent, indent.length);
@@ -103,7 +102,8 @@ function isLongKey(name: string): boolean {
     || name.length > KEY_MAX / 3 && utf8(name).length > KEY_MAX;
 }
 
-/** `column` is where it begins; what is a key has none, and never breaks. */
+/** Formats a string that starts at `column`. Keys pass -Infinity, so that they
+ *  never wrap. */
 function text(value: string, indent: string, column: number): string {
   if (typeof plainValue(value) !== 'string' || MISREAD.test(value)) {
     return `"${value}"`;
@@ -116,7 +116,8 @@ function text(value: string, indent: string, column: number): string {
   return broken(`'${value.replaceAll("'", "''")}'`, indent, column);
 }
 
-/** Breaks at the first of several spaces, too; the next one is escaped then. */
+/** Double-quotes a string. It may wrap at the first of several spaces, and then
+ *  the next space is escaped. */
 function doubleQuoted(value: string, indent: string, column: number): string {
   const signs = [...value];
   let line = '"';
@@ -148,7 +149,8 @@ function escaped(sign: string): string {
   return `\\${mark}${code.toString(16).toUpperCase().padStart(length, '0')}`;
 }
 
-/** The sign says how many line ends there are at the end: none, one, more. */
+/** Formats a literal block (`|`). The chomping indicator encodes the trailing
+ *  newlines: '-' for none, nothing for one, '+' for more. */
 function literal(value: string, indent: string): string {
   const hint = /^[ \n]/.test(value) ? '2' : '';
   const chomp = !value.endsWith('\n')
@@ -158,7 +160,7 @@ function literal(value: string, indent: string): string {
   return `|${hint}${chomp}\n${lines.join('\n')}`;
 }
 
-/** Breaks at single spaces, but at none that a quote touches. */
+/** Wraps a string at single spaces, except those next to an enclosing quote. */
 function broken(value: string, indent: string, column: number): string {
   const parts = value.split(' ');
   const isQuote = (part: string): boolean => part === "'" || part === '"';

@@ -1,6 +1,6 @@
 // gang.mjs
-// Binds Pods with one value of the label `gang` together or not at all. The
-// label `gang-size` says how many they are.
+// Gang scheduling: Pods with the same `gang` label are bound all together or
+// not at all. The `gang-size` label gives the number of Pods in the gang.
 
 /** @type {import('clusterwright').SchedulerPlugin} */
 export const gang = {
@@ -17,7 +17,7 @@ export const gang = {
     return undefined;
   },
 
-  // Frees the others' room, too, if one has waited in vain.
+  // If one Pod fails or times out, rejects the rest to free their reservations.
   unreserve(pod, nodeName, { waitingPods }) {
     for (const each of membersOf(pod.metadata.labels?.gang, waitingPods)) {
       each.reject('its gang is not complete');

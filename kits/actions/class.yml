@@ -1,6 +1,6 @@
-# In a repository of the teacher's own, as .github/workflows/class.yml: judges
-# the repositories that learners.txt lists, in four parts at once. Learners
-# must not be able to write here, because the class's key is here.
+# Save as .github/workflows/class.yml in the teacher's repository. Grades the
+# repositories listed in learners.txt, in four parallel jobs. Learners must not
+# have write access to this repository, because it holds the class key.
 name: Class
 on: workflow_dispatch
 permissions:
@@ -26,11 +26,11 @@ jobs:
             --allow-remote=all "${CLUSTERWRIGHT:?says where the grader is}"
         env:
           CLUSTERWRIGHT: ${{ vars.CLUSTERWRIGHT }}
-      # 1 says that somebody's work could not be fetched. The others are judged
-      # all the same, and then Grade fails and says whose it was.
+      # Exit code 1 means that a learner's work could not be fetched. The rest
+      # are still graded, and then the Grade step fails and names the learner.
       - name: Collect
         run: clusterwright collect learners.txt class || [ $? -eq 1 ]
-      # 1 says that somebody has not passed, which is no fault of this job.
+      # Exit code 1 means that a learner did not pass. That is not a job error.
       - name: Grade
         run: |
           clusterwright grade class --here --out results \

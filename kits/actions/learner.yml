@@ -1,5 +1,5 @@
-# In a learner's repository, as .github/workflows/grade.yml: judges what is
-# pushed and writes what fails beside the learner's own lines.
+# Save as .github/workflows/grade.yml in a learner's repository. Grades each
+# push and shows failures as annotations on the learner's code.
 name: Grade
 on: [push, pull_request]
 permissions:
@@ -12,7 +12,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 24
-      # Before the checkout, so that no file of the learner's has a say in it.
+      # Install before the checkout, so the learner's files cannot affect it.
       - name: Install the grader
         run: |
           npm install --global --install-links --allow-git=all \

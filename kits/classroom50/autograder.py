@@ -1,8 +1,8 @@
-"""Classroom 50 starts this file; clusterwright judges.
+"""Classroom 50 runs this file, which calls clusterwright to do the grading.
 
-It leaves result.json in the current folder and ends with 0 if somebody was
-judged, however that went. Otherwise it ends with 1 and leaves no result, which
-Classroom 50 takes for the grader's fault and not for the learner's.
+If the submission was graded, pass or fail, this writes result.json to the
+current folder and exits with 0. Otherwise it exits with 1 and writes no result,
+which Classroom 50 treats as the grader's fault rather than the learner's.
 """
 import os
 import shutil
@@ -10,15 +10,15 @@ import subprocess
 import sys
 import tempfile
 
-# What `npm install` takes: the address of the grader's .tgz or repository.
+# The argument for `npm install`: the URL of the grader's .tgz or repository.
 PACKAGE = os.environ.get("CLUSTERWRIGHT", "")
-# Exercises of this assignment: "first-loop,node-taint". Empty: all that
-# somebody handed in.
+# The assignment's exercises, such as "first-loop,node-taint". If empty, every
+# submitted exercise is graded.
 EXERCISES = ""
 
 
 def runner(folder):
-    """The command, installed where no file of the learner's has a say."""
+    """Installs the grader where the learner's files cannot affect it."""
     found = shutil.which("clusterwright")
     if found is None:
         if not PACKAGE:

@@ -1,18 +1,18 @@
-// Makes autograder.zip for Gradescope:
+// Builds autograder.zip for Gradescope:
 //   node kits/gradescope/build.mjs first-loop --package clusterwright-….tgz
-// More exercises follow with commas. The class's key is taken from the
-// environment, as CLUSTERWRIGHT_KEY, and --reveal is that of `grade`.
+// Separate several exercises with commas. The class key is read from the
+// CLUSTERWRIGHT_KEY environment variable, and --reveal is passed to `grade`.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { zipOf } from './zip.mjs';
 
-/** What `grade --reveal` takes. */
+/** The values that `grade --reveal` accepts. */
 const REVEALS = ['all', 'step', 'name'];
 
-/** What somebody has to type otherwise. A zip with a mistake in it would fail
- *  when the first learner submits. */
+/** A usage error. Arguments are checked now, because a bad zip would otherwise
+ *  fail only when the first learner submits. */
 class Mistake extends Error {}
 
 function pathOf(name) {
@@ -23,12 +23,12 @@ function textOf(name) {
   return readFileSync(pathOf(name), 'utf8');
 }
 
-/** As the shell reads it, whatever is in it. */
+/** Quotes any string for a POSIX shell. */
 function quoted(text) {
   return `'${text.replaceAll("'", "'\\''")}'`;
 }
 
-/** Exercises stand in exercises/NN-part/NAME. */
+/** Lists the names of all exercises, which live in exercises/NN-part/NAME. */
 function exerciseNames() {
   const top = pathOf('../../exercises');
   return readdirSync(top, { recursive: true, withFileTypes: true })
@@ -54,7 +54,7 @@ function packageAt(path) {
   } catch (error) {
     throw new Mistake(`${advice}; ${path} cannot be read: ${error.code}`);
   }
-  // Each .tgz begins so.
+  // Check for the gzip magic number.
   if (bytes[0] === 0x1f && bytes[1] === 0x8b) return bytes;
   throw new Mistake(`${advice}; ${path} is something else`);
 }

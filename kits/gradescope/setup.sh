@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Gradescope runs this once, when it makes the image of an autograder.
+# Gradescope runs this once, when it builds the autograder's image.
 set -euo pipefail
 here=${AUTOGRADER:-/autograder}/source
 . "$here/settings.sh"

@@ -1,17 +1,18 @@
-// Packs files into a zip, with nothing but Node. Equal files give equal bytes.
+// Writes zip archives using only Node's built-in modules. The output is
+// deterministic.
 import { crc32, deflateRawSync } from 'node:zlib';
 
-/** Names are UTF-8. */
+/** The general-purpose flag that marks file names as UTF-8. */
 const FLAGS = 0x800;
 const DEFLATED = 8;
 const VERSION = 20;
-/** Made on Unix, which is who reads the modes. */
+/** Marks the archive as created on Unix, so that unzip honors file modes. */
 const MADE_BY = (3 << 8) | VERSION;
-/** 1 January 1980, the first day that a zip knows. */
+/** January 1, 1980, the earliest date that the zip format can store. */
 const DATE = (1 << 5) | 1;
 const PLAIN_FILE = 0o100000;
 
-/** `files`: { path, data, isProgram }, in the order of the zip. */
+/** Returns a zip of `files`, a list of { path, data, isProgram }, in order. */
 export function zipOf(files) {
   const parts = [];
   const list = [];

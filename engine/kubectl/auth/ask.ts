@@ -1,4 +1,5 @@
-// A question that the server answers by the object itself.
+// Sends review requests, such as SelfSubjectAccessReview. The client creates
+// the object, and the server returns it with the answer in `status`.
 // Upstream: the Create of client-go's authorizationv1 and authenticationv1.
 
 import type { Call } from '../../kernel/call.ts';

@@ -1,4 +1,4 @@
-// kubectl auth can-i. Upstream: kubectl/pkg/cmd/auth/cani.go. Same.
+// kubectl auth can-i. Upstream: kubectl/pkg/cmd/auth/cani.go. Same behavior.
 
 import type { Process } from '../../kernel/process.ts';
 import type { SelfSubjectAccessReview }

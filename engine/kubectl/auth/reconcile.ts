@@ -1,8 +1,8 @@
-// kubectl auth reconcile: roles and bindings get what a manifest has more, and
-// lose nothing unless one says so.
+// kubectl auth reconcile: adds a manifest's missing rules and subjects to roles
+// and bindings. Nothing is removed unless a --remove-extra-* flag is set.
 // Upstream: kubectl/pkg/cmd/auth/reconcile.go and
-// component-helpers/auth/rbac/reconciliation. Same words and writes;
-// different: what a ClusterRole aggregates stays as it is.
+// component-helpers/auth/rbac/reconciliation. Same messages and writes, except
+// that a ClusterRole's aggregation rule is left unchanged.
 
 import type { Process } from '../../kernel/process.ts';
 import { isEqual } from '../../machinery/api/equal.ts';
@@ -74,7 +74,7 @@ interface Owner extends ApiObject {
   readonly roleRef?: RoleRef;
 }
 
-/** What has to be done, and what output tells of it. */
+/** The write that reconciles one object, and the differences to report. */
 interface Step {
   readonly operation: '' | 'create' | 'update' | 'recreate';
   readonly object: Owner;
@@ -143,7 +143,7 @@ function stepFrom(
   };
 }
 
-/** Subjects of `given` that `had` lacks. */
+/** Returns the subjects that are in `given` but not in `had`. */
 function unnamed(
   had: readonly Subject[],
   given: readonly Subject[],
@@ -197,7 +197,7 @@ const FIELDS = {
     ['Namespace', 'namespace']],
 } as const;
 
-/** Lists rules or subjects as Go prints structs. */
+/** Prints rules or subjects under a heading, formatted like Go structs. */
 function tell(
   complain: (line: string) => void,
   what: string,

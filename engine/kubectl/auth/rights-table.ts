@@ -1,5 +1,5 @@
-// The rows of `kubectl auth can-i --list`: one for each resource, and one for
-// each path and verb.
+// Builds the table for `kubectl auth can-i --list`: one row per resource, and
+// one per non-resource URL and verb.
 // Upstream: kubectl/pkg/util/rbac/rbac.go. Same rows in the same order.
 
 import type { SubjectRulesReviewStatus }
@@ -13,7 +13,7 @@ interface Row {
   readonly paths: readonly string[];
 }
 
-/** Rows of the table, its header first. */
+/** Returns the table's rows, starting with the header. */
 export function rightsTable(
   status: SubjectRulesReviewStatus | undefined,
 ): readonly (readonly string[])[] {
@@ -28,7 +28,7 @@ export function rightsTable(
   ];
 }
 
-/** Makes one row of all rules about the same resource and name. */
+/** Merges all rules for the same resource and resource name into one row. */
 function ofResources(status: SubjectRulesReviewStatus | undefined): Row[] {
   const rows = new Map<string, Row & { readonly verbs: string[] }>();
   for (const rule of status?.resourceRules ?? []) {
@@ -60,7 +60,7 @@ function ofPaths(status: SubjectRulesReviewStatus | undefined): Row[] {
   );
 }
 
-/** The rule as Go prints it. Upstream sorts rows by this text. */
+/** Formats the rule as Go prints it. Upstream sorts the rows by this string. */
 function sortKey({ verbs, group, resource, names, paths }: Row): string {
   return `Verbs:${listed(verbs)},APIGroups:${listed([group])},Resources:${
     listed([resource])},ResourceNames:${listed(names)},NonResourceURLs:${
@@ -71,7 +71,7 @@ function listed(words: readonly string[]): string {
   return `[${words.join(' ')}]`;
 }
 
-/** 'pods/log', 'deployments.apps/scale' */
+/** Formats a row's resource, such as 'pods/log' or 'deployments.apps/scale'. */
 function nameOf({ group, resource }: Row): string {
   const [plural = '', ...below] = resource.split('/');
   const whole = group === '' ? plural : `${plural}.${group}`;

@@ -1,10 +1,11 @@
-// Whether some rules allow all that others do.
-// Upstream: component-helpers/auth/rbac/validation/policy_comparator.go. Same.
+// Checks whether one set of RBAC rules covers another.
+// Upstream: component-helpers/auth/rbac/validation/policy_comparator.go. Same
+// behavior.
 
 import type { PolicyRule } from '../../machinery/api/rbacv1.ts';
 
-/** What `servant` allows and `owner` does not, in rules with one verb and one
- *  resource each. */
+/** Returns the permissions that `servant` grants and `owner` does not, split
+ *  into rules with one verb and one resource each. */
 export function uncovered(
   owner: readonly PolicyRule[],
   servant: readonly PolicyRule[],
@@ -30,7 +31,7 @@ function smallest(rule: PolicyRule): readonly PolicyRule[] {
   ];
 }
 
-/** `small` has at most one of each. */
+/** Whether `rule` covers `small`, which has at most one value in each field. */
 function covers(rule: PolicyRule, small: PolicyRule): boolean {
   const has = (
     field: keyof PolicyRule,

@@ -1,4 +1,4 @@
-// kubectl auth whoami. Upstream: kubectl/pkg/cmd/auth/whoami.go. Same.
+// kubectl auth whoami. Upstream: kubectl/pkg/cmd/auth/whoami.go. Same behavior.
 
 import type { Process } from '../../kernel/process.ts';
 import { selfsubjectreviews } from '../../machinery/api/resource.ts';

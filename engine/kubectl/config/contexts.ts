@@ -1,6 +1,6 @@
-// The members of `kubectl config` that are about contexts.
-// Upstream: kubectl/pkg/cmd/config/*context*.go. Same words; 'the settings'
-// stand where a file's name would.
+// The `kubectl config` subcommands that manage contexts.
+// Upstream: kubectl/pkg/cmd/config/*context*.go. Same messages, with 'the
+// settings' in place of the kubeconfig file's name.
 
 import { flagOf, isOn } from '../arguments.ts';
 import { UsageError } from '../errors.ts';

@@ -1,6 +1,6 @@
-// The members of `kubectl config` that are about clusters and about users.
-// Upstream: kubectl/pkg/cmd/config/{get,set,delete}_*.go. Same words; fewer
-// fields, and files that a flag names are not read.
+// The `kubectl config` subcommands that manage clusters and users.
+// Upstream: kubectl/pkg/cmd/config/{get,set,delete}_*.go. Same messages, but
+// fewer fields are supported, and files named by flags are not read.
 
 import { flagOf } from '../arguments.ts';
 import type { Flags, Invocation, Verb, Verbs } from '../invocation.ts';
@@ -12,7 +12,8 @@ function getter(section: 'clusters' | 'users', about: string): Verb {
     ['NAME', ...[...settings[section].keys()].sort()].forEach(say));
 }
 
-/** `word` is what output calls an entry: 'cluster'. */
+/** Builds a delete subcommand. `word` names the entry in messages: 'cluster' or
+ *  'user'. */
 function deleter(section: 'clusters' | 'users', word: string): Verb {
   return member(`Forgets a ${word}.`, 'NAME', ({ args, settings, say }) => {
     const [name = ''] = exactly(1, args.words);
@@ -45,7 +46,7 @@ const USER_FIELDS: Flags = {
   username: { byDefault: '', help: 'The name for this password.' },
 };
 
-/** The entry with the fields that the command line has. */
+/** Returns the entry, updated with the fields given as flags. */
 function changed(old: Entry, { args }: Invocation, fields: Flags): Entry {
   const given = Object.keys(fields).flatMap((field) => {
     const value = flagOf(args, field);
@@ -62,7 +63,8 @@ function setCluster(invocation: Invocation): void {
   say(`Cluster "${name}" set.`);
 }
 
-/** A token takes the place of a password, and a password that of a token. */
+/** Implements set-credentials. Setting a token clears the username and
+ *  password, and setting a username clears the token. */
 function setCredentials(invocation: Invocation): void {
   const { args, settings: { users }, say } = invocation;
   const [name = ''] = exactly(1, args.words);

@@ -1,5 +1,5 @@
-// What the commands below `kubectl config` share. They read and change the
-// settings of this kubectl, and never ask the server.
+// Shared code for the `kubectl config` subcommands. They read and change the
+// in-memory kubeconfig and never call the server.
 // Upstream: kubectl/pkg/cmd/config.
 
 import { atOnce } from '../at-once.ts';
@@ -16,7 +16,7 @@ export function member(
   return { about, usage, flags, run: atOnce(tell) };
 }
 
-/** The arguments of a member that takes exactly `count`. */
+/** Returns the arguments. Throws a UsageError unless there are `count`. */
 export function exactly(
   count: number,
   words: readonly string[],

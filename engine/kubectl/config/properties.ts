@@ -1,6 +1,6 @@
-// kubectl config set and unset: one value, by its path in a kubeconfig.
+// kubectl config set and unset: change one kubeconfig value by its path.
 // Upstream: kubectl/pkg/cmd/config/{set,unset,navigation_step_parser}.go. Same
-// words; a name may have dots.
+// messages. Entry names may contain dots.
 
 import { UsageError } from '../errors.ts';
 import type { Invocation, Verbs } from '../invocation.ts';
@@ -34,7 +34,8 @@ export const PROPERTIES: Verbs = {
     }),
 };
 
-/** 'current-context', 'contexts.dev.namespace'; undefined unsets it. */
+/** Sets the value at a path such as 'current-context' or
+ *  'contexts.dev.namespace'. An undefined value unsets it. */
 function change(
   { settings }: Invocation,
   path: string,

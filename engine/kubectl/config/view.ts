@@ -1,5 +1,5 @@
-// kubectl config view: the settings as a kubeconfig file has them.
-// Upstream: kubectl/pkg/cmd/config/view.go. Same form.
+// kubectl config view: prints the settings in kubeconfig format.
+// Upstream: kubectl/pkg/cmd/config/view.go. Same format.
 
 import { flagOf, isOn } from '../arguments.ts';
 import { UsageError } from '../errors.ts';

@@ -1,7 +1,7 @@
-// What `kubectl debug -i` does once it has made a container.
-// Upstream: kubectl/pkg/cmd/debug handleAttachPod. Different: nobody types. A
-// shell is given what is handed in as its commands, or waits for `exec`; what
-// another command has written is printed once it has ended.
+// The attach step of `kubectl debug -i`, after the container has been created.
+// Upstream: kubectl/pkg/cmd/debug handleAttachPod. Unlike upstream, this is not
+// interactive. A shell runs stdin as its script, or stays running for a later
+// `exec`. Any other command's output is printed after it exits.
 
 import type { Process } from '../../kernel/process.ts';
 import { pods } from '../../machinery/api/resource.ts';
@@ -10,7 +10,7 @@ import type { Invocation } from '../invocation.ts';
 import { target } from '../targets.ts';
 import { until } from '../until.ts';
 
-/** A container has to be there within so long. */
+/** How long to wait for the debug container to start. */
 const WAIT_MS = 60_000;
 
 export function* attachTo(

@@ -1,5 +1,5 @@
-// The flags of `kubectl debug`, and which of them go together.
-// Upstream: kubectl/pkg/cmd/debug DebugOptions. Same words.
+// The flags of `kubectl debug` and the validation of their combinations.
+// Upstream: kubectl/pkg/cmd/debug DebugOptions. Same messages.
 
 import { flagOf, isOn } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';

@@ -1,21 +1,21 @@
-// What a profile of `kubectl debug` lets the new container do, and what it
-// changes in its Pod.
-// Upstream: kubectl/pkg/cmd/debug/profiles.go. Same.
+// The profiles of `kubectl debug`: the privileges that each gives the debug
+// container, and the changes that it makes to the Pod.
+// Upstream: kubectl/pkg/cmd/debug/profiles.go. Same behavior.
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import { isOn } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';
 import { without } from '../patches/json.ts';
 
-/** Where the container runs: in the Pod itself, in its copy, or on a node. */
+/** Where the debug container runs: in the Pod, in a copy, or on a node. */
 export type Place = 'ephemeral' | 'copy' | 'node';
 
 type Security = NonNullable<v1.Container['securityContext']>;
 
 export interface Profile {
   readonly security: (old: Security, place: Place) => Security | undefined;
-  /** On a node: whether the container sees its processes and network, and
-   *  whether it has its files at /host. */
+  /** When debugging a node, `hasHost` shares the node's process, IPC and
+   *  network namespaces, and `hasFiles` mounts its root filesystem at /host. */
   readonly hasHost: boolean;
   readonly hasFiles: boolean;
 }
@@ -63,7 +63,8 @@ export function secured<T extends Pick<v1.Container, 'securityContext'>>(
   return { ...rest, ...(!isPlain && { securityContext: next }) } as T;
 }
 
-/** A node's processes, network and files for a Pod with one container. */
+/** Gives a single-container Pod the host namespaces and the /host mount, if the
+ *  profile allows them. */
 export function onHost(spec: v1.PodSpec, profile: Profile): v1.PodSpec {
   const host = { hostIPC: true, hostNetwork: true, hostPID: true };
   const name = 'host-root';
@@ -79,8 +80,9 @@ export function onHost(spec: v1.PodSpec, profile: Profile): v1.PodSpec {
   };
 }
 
-/** A Pod's copy. It has no labels, so that no Service and no controller takes
- *  it for the original, and no probes; --keep-… says otherwise. */
+/** Builds a Pod's copy for --copy-to. Labels are dropped so that no Service or
+ *  controller mistakes it for the original. Annotations and probes are dropped
+ *  too. The --keep-* flags override this. */
 export function copied(
   { metadata, spec }: v1.Pod,
   args: Arguments,

@@ -1,5 +1,5 @@
-// HorizontalPodAutoscalers.
-// Upstream: pkg/describe describeHorizontalPodAutoscalerV2. Same lines.
+// `kubectl describe` output for HorizontalPodAutoscalers.
+// Upstream: pkg/describe describeHorizontalPodAutoscalerV2. Same output.
 
 import type * as autoscalingv2 from '../../machinery/api/autoscalingv2.ts';
 import type { Describer } from './describer.ts';
@@ -41,8 +41,7 @@ Describer<autoscalingv2.HorizontalPodAutoscaler> = {
   },
 };
 
-/** Gives a metric's name, and what there is of it beside what there should
- *  be. */
+/** Returns a metric's cells: its name, and its 'current / target' values. */
 function metricCells(
   { type, resource, containerResource, pods, object, external }:
   autoscalingv2.MetricSpec,

@@ -1,5 +1,6 @@
-// What a PersistentVolumeClaim asks for, alone and within a Pod.
-// Upstream: pkg/describe printPersistentVolumeClaim. Same lines.
+// `kubectl describe` output for the spec of a PersistentVolumeClaim, whether
+// standalone or a template in a Pod's ephemeral volume.
+// Upstream: pkg/describe printPersistentVolumeClaim. Same output.
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import { annotationLines, bracketed, pairs } from './phrases.ts';
@@ -10,7 +11,7 @@ type Claim = Pick<v1.PersistentVolumeClaim, 'spec'> & {
   readonly status?: v1.PersistentVolumeClaim['status'];
 };
 
-/** `phase` is that of a claim of its own; one within a Pod has none. */
+/** Prints a claim's fields. `phase` is omitted for a claim template. */
 export function writeClaim(
   sheet: Sheet,
   { metadata = {}, spec, status }: Claim,
@@ -42,7 +43,7 @@ const MODES = ['ReadWriteOnce', 'ReadOnlyMany', 'ReadWriteMany',
   'ReadWriteOncePod'];
 const SHORT = ['RWO', 'ROX', 'RWX', 'RWOP'];
 
-/** 'RWO,ROX' */
+/** Abbreviates access modes, such as 'RWO,ROX'. */
 export function modesText(modes: readonly string[] = []): string {
   return SHORT.filter((_, i) => modes.includes(MODES[i]!)).join(',');
 }

@@ -1,4 +1,5 @@
-// Containers: of a Pod with what became of them, of a template without.
+// `kubectl describe` output for containers: with their status in a Pod, and
+// without it in a Pod template.
 // Upstream: pkg/describe describeContainers. Same lines in the same order.
 
 import type * as v1 from '../../machinery/api/v1.ts';
@@ -196,7 +197,8 @@ function sourceCells(
     `Optional: ${key.optional ?? false}`];
 }
 
-/** A field of the metadata; upstream looks nowhere else, nor at one label. */
+/** Resolves a `fieldRef`. Like upstream, this supports only metadata fields,
+ *  and not a single label. */
 function fieldText({ metadata }: v1.Pod, path: string): string {
   switch (path) {
     case 'metadata.labels': return quotedPairs(metadata.labels);
@@ -214,7 +216,8 @@ function quotedPairs(texts: Record<string, string> | undefined): string {
     .join('\n');
 }
 
-/** An amount such as 'limits.cpu', in units of the reference's divisor. */
+/** Resolves a `resourceFieldRef` such as 'limits.cpu', in units of its
+ *  divisor. */
 function amountOf(
   { resource, divisor = '1' }: v1.ResourceFieldSelector,
   { resources }: v1.Container,

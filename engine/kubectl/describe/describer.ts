@@ -1,11 +1,11 @@
-// What a describer is: it writes one object of its kind onto a sheet.
+// The Describer interface: prints `kubectl describe` output for one kind.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
 import type { Client } from '../../machinery/contract/component.ts';
 import type { Sheet } from './sheet.ts';
 
-/** What a describer may read beside the object itself. */
+/** What a describer can use in addition to the object itself. */
 export interface Surroundings {
   readonly client: Client;
   /** The wall clock, in milliseconds since 1970. */
@@ -18,6 +18,6 @@ export interface Describer<T extends ApiObject = ApiObject> {
     object: T,
     surroundings: Surroundings,
   ) => Process | void;
-  /** Upstream tells no Events of this kind. */
+  /** Omits the Events section. Upstream prints none for this kind. */
   readonly hasNoEvents?: true;
 }

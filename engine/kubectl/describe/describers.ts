@@ -1,5 +1,6 @@
-// Which kind is described how.
-// Upstream: pkg/describe describerMap. Same; the rest is told field by field.
+// Maps each resource type to its describer.
+// Upstream: pkg/describe describerMap. Same mapping. Other types use the
+// generic describer, which prints every field.
 
 import * as resources from '../../machinery/api/resource.ts';
 import type { Resource } from '../../machinery/api/resource.ts';

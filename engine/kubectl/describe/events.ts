@@ -1,6 +1,7 @@
-// The Events at the end of a description.
-// Upstream: pkg/describe DescribeEvents and searchEvents. Same words; Events
-// of the same second keep the server's order, where upstream leaves it open.
+// Prints the Events section at the end of `kubectl describe` output.
+// Upstream: pkg/describe DescribeEvents and searchEvents. Same output. Events
+// from the same second keep the server's order, which upstream leaves
+// unspecified.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
@@ -17,7 +18,7 @@ export function* writeEvents(
   { client, now }: Surroundings,
 ): Process {
   const found: v1.Event[] = [];
-  // A kubelet knows its node by name, and writes that for the uid.
+  // The kubelet records Node events with the node's name in place of its UID.
   for (const id of kind === 'Node' ? [uid, name] : [uid]) {
     const fields = [
       `involvedObject.name=${name}`, `involvedObject.namespace=${namespace}`,
@@ -54,7 +55,7 @@ function row(event: v1.Event, now: number): readonly string[] {
   ];
 }
 
-/** '27s', or '15s (x16 over 21s)' of what happened several times. */
+/** Formats an Event's age: '27s', or '15s (x16 over 21s)' if it repeated. */
 export function eventAge(event: v1.Event, now: number): string {
   const first = since(event.eventTime || event.firstTimestamp, now);
   const { series, count = 0 } = event;

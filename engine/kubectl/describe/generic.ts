@@ -1,5 +1,5 @@
-// Any other kind: all its fields, with their names as words.
-// Upstream: pkg/describe genericDescriber and smartLabelFor. Same text.
+// The fallback describer: prints every field, with its name split into words.
+// Upstream: pkg/describe genericDescriber and smartLabelFor. Same output.
 
 import { apiVersionOf } from '../../machinery/api/resource.ts';
 import type { Resource } from '../../machinery/api/resource.ts';
@@ -48,7 +48,8 @@ function writeFields(sheet: Sheet, fields: Fields, level: number): void {
   }
 }
 
-/** 'leaseDurationSeconds' is 'Lease Duration Seconds', 'podIPs' 'Pod IPs'. */
+/** Turns a field name into a label: 'leaseDurationSeconds' becomes 'Lease
+ *  Duration Seconds', and 'podIPs' becomes 'Pod IPs'. */
 function words(name: string): string {
   if (!/^[A-Za-z-]+$/.test(name)) return name;
   const parts = name.match(/[A-Z]+s?(?![a-z])|[A-Z]?[a-z]+|-/g) ?? [name];

@@ -1,4 +1,4 @@
-// What `kubectl describe` says of an object of each kind.
+// The entry point for the per-kind output of `kubectl describe`.
 
 export type { Surroundings } from './describer.ts';
 export { describerFor } from './describers.ts';

@@ -1,4 +1,5 @@
-// Jobs and CronJobs. Upstream: pkg/describe. Same lines in the same order.
+// `kubectl describe` output for Jobs and CronJobs.
+// Upstream: pkg/describe. Same lines in the same order.
 
 import type * as batchv1 from '../../machinery/api/batchv1.ts';
 import { humanDuration } from '../../machinery/api/duration.ts';
@@ -62,7 +63,8 @@ function writeTimes(
   sheet.field('Duration', humanDuration(parseTime(end) - parseTime(start)));
 }
 
-/** Long lists end at the first comma behind so many characters. */
+/** Truncates an index list at the first comma after INDEXES_LENGTH
+ *  characters. */
 function indexesText(indexes = ''): string {
   const comma = indexes.indexOf(',', INDEXES_LENGTH);
   return comma < 0 ? indexes || NONE : `${indexes.slice(0, comma + 1)}...`;

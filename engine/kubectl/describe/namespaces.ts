@@ -1,4 +1,4 @@
-// Namespaces, and what limits those who live there.
+// `kubectl describe` output for Namespaces, ResourceQuotas and LimitRanges.
 // Upstream: pkg/describe. Same lines in the same order.
 
 import { limitranges, resourcequotas } from '../../machinery/api/resource.ts';
@@ -110,7 +110,7 @@ export const limitRange: Describer<v1.LimitRange> = {
   },
 };
 
-/** A row a type and resource; - where nothing is said. */
+/** Returns one row per limit type and resource, with '-' for unset values. */
 function limits({ spec: { limits: items = [] } }: v1.LimitRange): string[][] {
   return items.flatMap((item) => {
     const columns = [item.min, item.max, item.defaultRequest, item.default,

@@ -1,4 +1,5 @@
-// NetworkPolicies. Upstream: pkg/describe describeNetworkPolicy. Same lines.
+// `kubectl describe` output for NetworkPolicies.
+// Upstream: pkg/describe describeNetworkPolicy. Same output.
 
 import type * as networkingv1 from '../../machinery/api/networkingv1.ts';
 import { selectorText } from '../../machinery/api/selectors.ts';

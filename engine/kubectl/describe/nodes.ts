@@ -1,4 +1,4 @@
-// Nodes: what they are, and how much of them is taken.
+// `kubectl describe` output for Nodes, including their allocated resources.
 // Upstream: pkg/describe describeNode. Same lines in the same order.
 
 import type { Process } from '../../kernel/process.ts';
@@ -112,7 +112,7 @@ function writeSystem(sheet: Sheet, { spec, status }: v1.Node): void {
   if (providerID) sheet.field('ProviderID', providerID);
 }
 
-/** '500m (25%)' */
+/** Formats an amount with its percentage of the total, such as '500m (25%)'. */
 function share(name: string, taken: Amounts, of: Amounts): string {
   const amount = taken[name] ?? 0;
   const whole = of[name] ?? 0;

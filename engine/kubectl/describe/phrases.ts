@@ -1,5 +1,5 @@
-// How single values read in a description: labels, times, amounts.
-// Upstream: pkg/describe/describe.go, its print… functions. Same text.
+// Formats values such as labels, times and quantities for `kubectl describe`.
+// Upstream: pkg/describe/describe.go, its print… functions. Same output.
 
 import { humanDuration } from '../../machinery/api/duration.ts';
 import type { ApiObject, Time } from '../../machinery/api/meta.ts';
@@ -13,7 +13,7 @@ type Texts = Readonly<Record<string, string>>;
 export const NONE = '<none>';
 export const UNSET = '<unset>';
 
-/** Longer ones stand on lines of their own. */
+/** The value of a longer annotation moves to its own lines and is truncated. */
 const ANNOTATION_LENGTH_MAX = 140;
 
 const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
@@ -26,7 +26,7 @@ export function pairs(texts: Texts | undefined, between = '='): string[] {
     .map(([key, value]) => `${key}${between}${value}`);
 }
 
-/** On one line: 'a=b,c=d'. */
+/** Formats a map on one line, such as 'a=b,c=d'. */
 export function pairsText(texts: Texts | undefined): string {
   return pairs(texts).join(',') || NONE;
 }
@@ -46,7 +46,7 @@ function cut(line: string): string {
   return line.length > max ? `${line.slice(0, max)}...` : line;
 }
 
-/** The first lines of nearly every description. */
+/** Prints Name and Namespace, the first lines of nearly every description. */
 export function writeName(sheet: Sheet, { metadata }: ApiObject): void {
   sheet.field('Name', metadata.name);
   sheet.field('Namespace', metadata.namespace ?? '');
@@ -63,7 +63,7 @@ export function writeController(sheet: Sheet, object: ApiObject): void {
   sheet.field('Controlled By', `${owner.kind}/${owner.name}`);
 }
 
-/** 'Sat, 21 Nov 2026 09:52:40 +0000' */
+/** Formats a timestamp like 'Sat, 21 Nov 2026 09:52:40 +0000'. */
 export function longTime(time: Time | null | undefined): string {
   if (!time) return 'Mon, 01 Jan 0001 00:00:00 +0000';
   const days = Math.floor(parseTime(time) / MS_PER_DAY);
@@ -72,12 +72,12 @@ export function longTime(time: Time | null | undefined): string {
     + `${year} ${time.slice(11, 19)} +0000`;
 }
 
-/** How long ago a time was, as kubectl shows ages. */
+/** Formats the time elapsed since `time` in kubectl's age format. */
 export function since(time: Time | null | undefined, now: number): string {
   return time ? humanDuration(now - parseTime(time)) : '<unknown>';
 }
 
-/** A list as Go prints it: [a b]. */
+/** Formats a list as Go prints it: [a b]. */
 export function bracketed(values: readonly unknown[] | undefined): string {
   return `[${(values ?? []).join(' ')}]`;
 }
@@ -86,7 +86,7 @@ export function yesNo(value: boolean | undefined): string {
   return value === undefined ? UNSET : value ? 'True' : 'False';
 }
 
-/** Amounts and their names, one a line. */
+/** Prints resource quantities, one per line, sorted by name. */
 export function writeAmounts(
   sheet: Sheet,
   amounts: Texts | undefined,

@@ -1,5 +1,5 @@
-// Pods, and the templates that Pods are made from.
-// Upstream: pkg/describe describePod and DescribePodTemplate. Same lines.
+// `kubectl describe` output for Pods and Pod templates.
+// Upstream: pkg/describe describePod and DescribePodTemplate. Same output.
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import { conditionOf } from '../../machinery/api/conditions.ts';

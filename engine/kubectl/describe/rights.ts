@@ -1,6 +1,6 @@
-// Roles and who has them. Upstream: pkg/describe and pkg/util/rbac. Same
-// lines in the same order: rules are taken apart by resource, and those that
-// differ in nothing but their verbs are one.
+// `kubectl describe` output for roles and role bindings. Rules are split by
+// resource, and rules that differ only in their verbs are merged.
+// Upstream: pkg/describe and pkg/util/rbac. Same lines in the same order.
 
 import type * as rbacv1 from '../../machinery/api/rbacv1.ts';
 import type { Describer } from './describer.ts';
@@ -59,12 +59,13 @@ function resourcesIn(
     each.map((names) => ({ group, resource, names }))));
 }
 
-/** Upstream sorts by the rule as Go prints it, its verbs first. */
+/** Returns the sort key. Upstream sorts rules by their Go string form, which
+ *  starts with the verbs. */
 function order({ verbs, group, resource, names, urls }: Right): string {
   return [verbs, [group], [resource], names, urls].map(bracketed).join();
 }
 
-/** 'deployments.apps/scale' */
+/** Formats a rule's resource, such as 'deployments.apps/scale'. */
 function whatText({ resource, group }: Right): string {
   const [name = '', ...rest] = resource.split('/');
   return [group === '' ? name : `${name}.${group}`, ...rest].join('/');

@@ -1,4 +1,5 @@
-// How Pods are reached: Services, what stands behind them, and Ingresses.
+// `kubectl describe` output for Services, Endpoints, EndpointSlices, Ingresses
+// and IngressClasses.
 // Upstream: pkg/describe. Same lines in the same order.
 
 import { isEndpointReady } from '../../machinery/api/endpoint-slice.ts';
@@ -87,7 +88,7 @@ function* slicesOf(
   return items;
 }
 
-/** Three addresses that are ready, and how many more there are. */
+/** Lists up to three ready endpoints, followed by a count of the rest. */
 function endpointsText(
   slices: readonly discoveryv1.EndpointSlice[],
   portName: string,
@@ -191,7 +192,7 @@ export const ingress: Describer<networkingv1.Ingress> = {
   },
 };
 
-/** 'web:80 (10.244.1.2:8080)' */
+/** Formats an Ingress backend, such as 'web:80 (10.244.1.2:8080)'. */
 function* backendText(
   client: Client,
   namespace: string,

@@ -1,4 +1,5 @@
-// Settings, rights and limits: kinds that are little more than data.
+// `kubectl describe` output for ConfigMaps, Secrets, ServiceAccounts,
+// PriorityClasses and PodDisruptionBudgets.
 // Upstream: pkg/describe. Same lines in the same order.
 
 import { fromBase64 } from '../../machinery/api/base64.ts';
@@ -26,7 +27,7 @@ export const configMap: Describer<v1.ConfigMap> = {
   },
 };
 
-/** Counts the bytes that a Base64 text encodes. */
+/** Returns the decoded size of a Base64 string, in bytes. */
 function bytesIn(text: string): number {
   return Math.floor(text.replace(/=+$/, '').length * 3 / 4);
 }

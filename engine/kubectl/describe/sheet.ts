@@ -1,35 +1,36 @@
-// The lines that `describe` prints: names on the left, values aligned beside
-// them.
+// Aligns `kubectl describe` output in columns: names on the left, values on the
+// right.
 // Upstream: Go's text/tabwriter as pkg/describe sets it up. Same spacing.
 
 const GAP = 2;
 
-/** Lines of cells. Neighbouring lines that have a cell more are aligned. */
+/** Collects rows of cells. A column is aligned across consecutive rows in which
+ *  another cell follows it. */
 export class Sheet {
   readonly #done: string[] = [];
   #rows: (readonly string[])[] = [];
 
-  /** Adds a row, indented by two spaces for each level. As upstream, a line end
-   *  within a text begins a new row, and a tab a new cell. */
+  /** Adds a row, indented by two spaces per level. As upstream, a newline
+   *  inside a cell starts a new row, and a tab starts a new cell. */
   line(level: number, ...cells: readonly unknown[]): void {
     const text = `${'  '.repeat(level)}${cells.join('\t')}`;
     this.#rows.push(...text.split('\n').map((line) => line.split('\t')));
   }
 
-  /** 'Name:  web' */
+  /** Adds a row such as 'Name: web'. */
   field(name: string, value: unknown, level = 0): void {
     this.line(level, `${name}:`, value);
   }
 
-  /** A name with a value on each line, or `<none>`. */
+  /** Adds a field with one value per line, or `<none>` if there are none. */
   list(name: string, values: readonly string[], level = 0): void {
     const [first = '<none>', ...rest] = values;
     this.field(name, first, level);
     for (const value of rest) this.line(0, '', value);
   }
 
-  /** A header, a rule below each of its words, and rows. `rules` is for
-   *  tables whose rules are not as long as their words. */
+  /** Adds a table: the header, a row of dashes, and the rows. Pass `rules` if
+   *  the dashes differ in length from the headings. */
   table(
     level: number,
     head: readonly string[],
@@ -39,14 +40,14 @@ export class Sheet {
     for (const row of [head, rules, ...rows]) this.line(level, ...row);
   }
 
-  /** Ends a block: rows added later are aligned among themselves. */
+  /** Flushes the rows so far. Later rows are aligned independently. */
   cut(): void {
     this.#done.push(...aligned(this.#rows));
     this.#rows = [];
   }
 
-  /** Rows with tabs between their cells, for parts that upstream prints without
-   *  alignment. */
+  /** Returns the rows tab-separated, for output that upstream does not
+   *  align. */
   tabbed(): readonly string[] {
     return this.#rows.map((row) => row.join('\t'));
   }
@@ -57,7 +58,7 @@ export class Sheet {
   }
 }
 
-/** A line's last cell takes no part in its column. */
+/** Pads cells into columns. A row's last cell does not affect column widths. */
 function aligned(rows: readonly (readonly string[])[]): string[] {
   const texts = rows.map(() => '');
   const columns = Math.max(0, ...rows.map(({ length }) => length));

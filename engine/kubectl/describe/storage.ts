@@ -1,4 +1,5 @@
-// PersistentVolumes, their claims and StorageClasses.
+// `kubectl describe` output for PersistentVolumes, PersistentVolumeClaims and
+// StorageClasses.
 // Upstream: pkg/describe. Same lines in the same order.
 
 import type * as storagev1 from '../../machinery/api/storagev1.ts';

@@ -1,6 +1,6 @@
-// Volumes, by where their content comes from.
-// Upstream: pkg/describe describeVolumes. Same words; different: of other
-// vendors' storage, which no Pod here can use, only the name is told.
+// `kubectl describe` output for each type of volume source.
+// Upstream: pkg/describe describeVolumes. Same output, except that
+// vendor-specific volumes, which no Pod can use here, are shown by name only.
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import { milliValue } from '../../machinery/api/quantity.ts';
@@ -8,7 +8,7 @@ import { writeClaim } from './claims.ts';
 import { NONE, pairs, UNSET } from './phrases.ts';
 import type { Sheet } from './sheet.ts';
 
-/** The type of a volume's source, and the fields that are printed of it. */
+/** A volume source's type, followed by the fields to print for it. */
 type Told = readonly [
   type: string, ...fields: (readonly [name: string, value: unknown])[],
 ];

@@ -1,5 +1,5 @@
-// What keeps Pods: Deployments, ReplicaSets, ReplicationControllers, DaemonSets
-// and StatefulSets.
+// `kubectl describe` output for Deployments, ReplicaSets,
+// ReplicationControllers, DaemonSets and StatefulSets.
 // Upstream: pkg/describe. Same lines in the same order.
 
 import type { Process } from '../../kernel/process.ts';
@@ -64,7 +64,7 @@ function templateText({ metadata, spec }: v1.PodTemplateSpec): string {
   return canonicalText([labels, metadata?.annotations ?? {}, spec]);
 }
 
-/** The oldest first. */
+/** Lists the ReplicaSets that a Deployment owns, oldest first. */
 function* replicaSetsOf(
   client: Client,
   { metadata: { namespace, uid }, spec }: appsv1.Deployment,

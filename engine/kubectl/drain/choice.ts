@@ -1,5 +1,5 @@
-// Which Pods a drain sends away, and what stands in the way of that.
-// Upstream: kubectl/pkg/drain/filters.go. Same words.
+// Decides which Pods `kubectl drain` evicts and which ones block the drain.
+// Upstream: kubectl/pkg/drain/filters.go. Same messages.
 
 import { keyOf } from '../../machinery/api/key.ts';
 import { controllerOf } from '../../machinery/api/owners.ts';
@@ -17,7 +17,7 @@ export interface Choice {
 export function choiceAmong(pods: readonly v1.Pod[], args: Arguments): Choice {
   const isDaemon = (pod: v1.Pod): boolean =>
     controllerOf(pod)?.kind === 'DaemonSet' && !isFinished(pod);
-  // A node's own Pods come back whatever is deleted.
+  // Skip DaemonSet Pods and mirror Pods: they would just be recreated.
   const rest = pods.filter((pod) => !isDaemon(pod)
     && pod.metadata.annotations?.['kubernetes.io/config.mirror'] === undefined);
   const live = rest.filter((pod) => !isFinished(pod));

@@ -1,7 +1,7 @@
-// How the Pods of a drained node leave: each is asked until it may go, and
-// waited for.
-// Upstream: kubectl/pkg/drain/drain.go. Same words and retries; different: one
-// clock looks after all Pods.
+// Evicts the Pods of a drained node, retrying refused evictions, and waits
+// until the Pods are gone.
+// Upstream: kubectl/pkg/drain/drain.go. Same messages and retries, but a single
+// polling loop handles all Pods.
 
 import { all } from '../../kernel/call.ts';
 import type { Call } from '../../kernel/call.ts';
@@ -21,14 +21,15 @@ import { refusalIn } from '../objects.ts';
 const LOOK_MS = 1_000;
 const RETRY_MS = 5_000;
 
-/** One Pod on its way out. */
+/** A Pod that is being evicted or deleted. */
 interface Leaving {
   readonly pod: v1.Pod;
-  /** When it is asked to go; undefined once it has agreed. */
+  /** When to send the next request. Undefined once the server accepted one. */
   askAt: number | undefined;
 }
 
-/** Waits until all have left. Throws a UsageError if --timeout ends first. */
+/** Evicts the Pods and waits until all are gone. Throws a UsageError if
+ *  --timeout expires first. */
 export function* sendAway(
   invocation: Invocation,
   pods: readonly v1.Pod[],
@@ -97,7 +98,7 @@ function pathOf({ metadata: { namespace, name } }: v1.Pod): string {
   return `/api/v1/namespaces/${namespace}/pods/${name}`;
 }
 
-/** Sends what the server is to check and not to do. */
+/** Sends a request as a server-side dry run. */
 function rehearse(
   client: Invocation['client'],
   method: 'POST' | 'DELETE',

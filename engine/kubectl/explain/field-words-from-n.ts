@@ -1,5 +1,5 @@
-// What fields are for whose types say nothing of their own about them, in a
-// sentence each: from N.
+// Fallback descriptions for `kubectl explain`, by field name (N to Z). They
+// apply when a field has no description specific to its type.
 
 export const FIELD_WORDS_FROM_N = `
 name: The name of what is meant.

@@ -1,5 +1,5 @@
-// What fields are for whose types say nothing of their own about them, in a
-// sentence each: to M.
+// Fallback descriptions for `kubectl explain`, by field name (A to M). They
+// apply when a field has no description specific to its type.
 
 export const FIELD_WORDS_TO_M = `
 $ref: Not allowed here.

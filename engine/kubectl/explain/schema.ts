@@ -1,4 +1,4 @@
-// The server's types as `kubectl explain` walks through them.
+// Reads the server's OpenAPI schemas for `kubectl explain`.
 // Upstream: kube-openapi and kubectl/pkg/explain/v2.
 
 import { FIELD_WORDS_FROM_N } from './field-words-from-n.ts';
@@ -18,7 +18,7 @@ export interface Schema {
 }
 export type Schemas = Readonly<Record<string, Schema>>;
 
-/** 'PodSpec', of a reference to it. */
+/** Returns the name of the type that a `$ref` points to, such as 'PodSpec'. */
 export function nameOf({ $ref = '' }: Schema): string {
   return $ref.slice($ref.lastIndexOf('/') + 1);
 }
@@ -29,7 +29,8 @@ export function innermost(schema: Schema): Schema {
   return inner === undefined ? schema : innermost(inner);
 }
 
-/** '[]Container', 'map[string]string' */
+/** Formats a type in Go syntax, such as '[]Container' or
+ *  'map[string]string'. */
 export function typeText(schema: Schema): string {
   const { items, additionalProperties: values, type = 'Object' } = schema;
   if (items !== undefined) return `[]${typeText(items)}`;
@@ -37,7 +38,8 @@ export function typeText(schema: Schema): string {
   return nameOf(schema) || (type === 'object' ? 'Object' : type);
 }
 
-/** Sentences by 'PodSpec', 'PodSpec.containers', or a field's name alone. */
+/** Descriptions, keyed by type ('PodSpec'), by type and field
+ *  ('PodSpec.containers'), or by field name alone. */
 const sentences: ReadonlyMap<string, string> = new Map(
   [FIELD_WORDS_TO_M, FIELD_WORDS_FROM_N, WORDS_TO_M, WORDS_FROM_N].join('')
     .replaceAll(/\n {2}/g, ' ').trim().split(/\n+/)

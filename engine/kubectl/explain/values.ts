@@ -1,11 +1,11 @@
-// The values of fields that may have just a few.
+// The allowed values of enum fields, for `kubectl explain`.
 // Upstream: the types that staging/src/k8s.io/api marks with +enum, which the
-// server publishes. Same values; here they are kubectl's own, as the sentences
-// are, so that nobody has to load them before somebody asks.
+// server publishes. Same values. Here they live in kubectl, like the
+// descriptions, so that they are loaded only when needed.
 
 import type { Schema } from './schema.ts';
 
-/** Fields by their name, or by their type's as well, and what they may be. */
+/** Each line lists fields, as `field` or `Type.field`, then their values. */
 const TYPES = `
 AppArmorProfile.type SeccompProfile.type: Localhost RuntimeDefault Unconfined
 DaemonSetUpdateStrategy.type StatefulSetUpdateStrategy.type: OnDelete \
@@ -59,7 +59,7 @@ whenUnsatisfiable: DoNotSchedule ScheduleAnyway`;
 const SIGNALS = 'ABRT ALRM BUS CHLD CLD CONT FPE HUP ILL INT IO IOT KILL PIPE '
   + 'POLL PROF PWR QUIT RTMAX RTMIN SEGV STKFLT STOP SYS TERM TRAP TSTP TTIN '
   + 'TTOU URG USR1 USR2 VTALRM WINCH XCPU XFSZ';
-/** How many there are below SIGRTMAX, and above SIGRTMIN. */
+/** The number of real-time signals named SIGRTMAX-n and SIGRTMIN+n. */
 const REAL_TIME = { 'RTMAX-': 14, 'RTMIN+': 15 };
 
 function signals(): readonly string[] {
@@ -75,8 +75,9 @@ for (const line of TYPES.trim().split('\n')) {
   for (const field of fields.split(' ')) values.set(field, found.split(' '));
 }
 
-/** What a field may be, an empty text as ""; nothing if it may be anything.
- *  `type` is '' where whoever defined the field says it. */
+/** Returns a field's allowed values, or an empty list if it is not an enum. The
+ *  empty string is shown as "". If `type` is '', as for a custom resource, the
+ *  values come from the field's own schema. */
 export function valuesOf(
   type: string,
   name: string,

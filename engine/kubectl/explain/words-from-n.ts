@@ -1,6 +1,7 @@
-// What the types and fields of the API are for, in a sentence each: from N.
-// Upstream: the comments in staging/src/k8s.io/api, which say more. These are
-// our own, and those of engine/machinery/api where it has any.
+// Descriptions of API types and their fields for `kubectl explain` (N to Z).
+// Upstream: the comments in staging/src/k8s.io/api, which are more detailed.
+// These descriptions are our own, and match engine/machinery/api where it has
+// one.
 
 export const WORDS_FROM_N = `
 Namespace: A room for names. Deleting it deletes all objects in it.

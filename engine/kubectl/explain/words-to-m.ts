@@ -1,6 +1,7 @@
-// What the types and fields of the API are for, in a sentence each: to M.
-// Upstream: the comments in staging/src/k8s.io/api, which say more. These are
-// our own, and those of engine/machinery/api where it has any.
+// Descriptions of API types and their fields for `kubectl explain` (A to M).
+// Upstream: the comments in staging/src/k8s.io/api, which are more detailed.
+// These descriptions are our own, and match engine/machinery/api where it has
+// one.
 
 export const WORDS_TO_M = `
 Affinity: What a Pod wants to be near, and what far from.

@@ -1,5 +1,6 @@
 // kubectl create rolebinding and clusterrolebinding.
-// Upstream: kubectl/pkg/cmd/create/create_{role,clusterrole}binding.go. Same.
+// Upstream: kubectl/pkg/cmd/create/create_{role,clusterrole}binding.go. Same
+// behavior.
 
 import type { Subject } from '../../machinery/api/rbacv1.ts';
 import { clusterrolebindings, rolebindings }
@@ -69,7 +70,7 @@ function subjectsIn(args: Arguments): { readonly subjects?: Subject[] } {
   return subjects.length === 0 ? {} : { subjects };
 }
 
-/** Users first, then groups, then accounts. */
+/** Returns the subjects given as flags: users, groups, then ServiceAccounts. */
 export function subjectsNamed(args: Arguments): Subject[] {
   const named = (kind: string, flag: string): Subject[] =>
     repeated(args, flag).map((name) => ({ apiGroup, kind, name }));

@@ -1,5 +1,6 @@
-// kubectl create configmap. Upstream: kubectl/pkg/cmd/create/
-// create_configmap.go. Same; different: what is handed in is text.
+// kubectl create configmap.
+// Upstream: kubectl/pkg/cmd/create/create_configmap.go. Same behavior, except
+// that input files are always text.
 
 import { configMapKey } from '../../machinery/api/names.ts';
 import { configmaps } from '../../machinery/api/resource.ts';

@@ -1,9 +1,9 @@
-// Keys and values of ConfigMaps and Secrets: typed, read from a file, or lines
-// of a file.
+// Reads ConfigMap and Secret data from --from-literal, --from-file and
+// --from-env-file.
 // Upstream: kubectl/pkg/util ParseLiteralSource and ParseFileSource, and
-// pkg/cmd/util/env_file.go. Different: files are what the host hands in with
-// the command; a text that comes alone is the one file that is named. A line of
-// an env file without a value has none.
+// pkg/cmd/util/env_file.go. Unlike upstream, files are passed in with the
+// command, and if there are none, stdin stands in for the named file. A line in
+// an env file that has no value gives an empty one.
 
 import { listOf, repeated } from '../flag-values.ts';
 import { UsageError } from '../errors.ts';
@@ -23,8 +23,7 @@ export const DATA_FLAGS: Flags = {
 
 type Pair = readonly [key: string, value: string];
 
-/** Keys and values from files, then those from --from-literal: upstream's
- *  order. */
+/** Returns the key-value pairs in upstream's order: files, then literals. */
 export function pairsGiven(invocation: Invocation): readonly Pair[] {
   const { args } = invocation;
   const files = listOf(args, 'from-file');
@@ -57,8 +56,8 @@ function pairsAt(invocation: Invocation, source: string): readonly Pair[] {
   return inside.map(([name, text]) => [name.slice(before.length), text]);
 }
 
-/** Reads a file. Throws a UsageError if the host has handed in none;
- *  `failure` are its first words. */
+/** Reads a file that was passed with the command. If it is missing, throws a
+ *  UsageError whose message starts with `failure`. */
 export function contentOf(
   invocation: Invocation,
   path: string,
@@ -75,7 +74,7 @@ function literal(source: string): Pair {
   throw new UsageError(`invalid literal source ${source}, expected key=value`);
 }
 
-/** Key and path of 'conf/app.txt' or 'KEY=conf/app.txt'. */
+/** Splits 'conf/app.txt' or 'KEY=conf/app.txt' into a key and a path. */
 function fileSource(source: string): readonly [string, string] {
   const parts = source.split('=');
   const [key = '', path = source] = parts;

@@ -1,6 +1,6 @@
-// What all generators of `kubectl create` have in common: a name, an object
-// made of flags, and a refusal in the generator's own words.
-// Upstream: kubectl/pkg/cmd/create. Same.
+// The shared implementation of the `kubectl create` subcommands: read the name,
+// build an object from flags, create it, and report errors.
+// Upstream: kubectl/pkg/cmd/create. Same behavior.
 
 import { isProcess } from '../../kernel/process.ts';
 import type { Process } from '../../kernel/process.ts';
@@ -14,7 +14,7 @@ import { DRY_RUN, OUTPUT, SAVE_CONFIG, VALIDATE } from '../flags.ts';
 import type { Flags, Invocation, Verb } from '../invocation.ts';
 import { createMade, writeQuery } from '../writes.ts';
 
-/** An object without its type, its name and its namespace. */
+/** An object's fields, without its apiVersion, kind, name and namespace. */
 export type Fields = Readonly<Record<string, unknown>>;
 
 export interface Generator {
@@ -24,8 +24,8 @@ export interface Generator {
   readonly usage?: string;
   readonly flags?: Flags;
   readonly examples: readonly string[];
-  /** 'failed to create job:', before the server's sentence. Absent: that is
-   *  told as it is. */
+  /** A prefix for server errors, such as 'failed to create job:'. If absent,
+   *  they are printed unchanged. */
   readonly failure?: string;
   readonly make: (
     name: string,
@@ -72,7 +72,8 @@ function* run(
   return 0;
 }
 
-/** The one NAME in a command line. Throws a UsageError for none or several. */
+/** Returns the NAME argument. Throws a UsageError unless there is exactly
+ *  one. */
 export function nameIn({ verb, words }: Arguments): string {
   const [name] = words;
   if (name !== undefined && words.length === 1) return name;

@@ -1,3 +1,3 @@
-// What `kubectl create` makes by name.
+// The entry point for the `kubectl create` subcommands.
 
 export { GENERATORS } from './table.ts';

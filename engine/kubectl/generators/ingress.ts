@@ -1,5 +1,5 @@
-// kubectl create ingress. Upstream: kubectl/pkg/cmd/create/create_ingress.go.
-// Same.
+// kubectl create ingress.
+// Upstream: kubectl/pkg/cmd/create/create_ingress.go. Same behavior.
 
 import type { Mutable } from '../../kernel/copy.ts';
 import { ingresses } from '../../machinery/api/resource.ts';
@@ -12,11 +12,11 @@ const RULE = new RegExp('^([\\w*.-]*)(/.*)=([\\w-]+):([\\w-]+)'
   + '(,tls(?:=([\\w-]+))?)?');
 
 interface Rule {
-  /** '' is any. */
+  /** The hostname. '' matches any host. */
   readonly host: string;
   readonly path: object;
   readonly hasTls: boolean;
-  /** The Secret; '' where none is named. */
+  /** The name of the TLS Secret, or '' if the rule names none. */
   readonly secret: string;
 }
 
@@ -110,8 +110,8 @@ function byHost(rules: readonly Rule[]): readonly object[] {
     ({ ...(host !== '' && { host }), http: { paths: all } }));
 }
 
-/** One entry for each TLS Secret. A host belongs to the Secret of its first
- *  rule. */
+/** Builds `spec.tls`, with one entry per Secret. Each host uses the Secret of
+ *  its first TLS rule. */
 function tlsOf(rules: readonly Rule[]): readonly object[] {
   const entries: Mutable<{ hosts?: string[]; secretName?: string }>[] = [];
   const seen = new Set<string>();

@@ -1,5 +1,6 @@
 // kubectl create quota, poddisruptionbudget and priorityclass.
-// Upstream: kubectl/pkg/cmd/create/create_{quota,pdb,priorityclass}.go. Same.
+// Upstream: kubectl/pkg/cmd/create/create_{quota,pdb,priorityclass}.go. Same
+// behavior.
 
 import { poddisruptionbudgets, priorityclasses, resourcequotas }
   from '../../machinery/api/resource.ts';

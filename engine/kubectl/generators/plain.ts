@@ -1,5 +1,6 @@
-// kubectl create namespace and serviceaccount: objects that are their names.
-// Upstream: kubectl/pkg/cmd/create/create_{namespace,serviceaccount}.go. Same.
+// kubectl create namespace and serviceaccount, which take only a name.
+// Upstream: kubectl/pkg/cmd/create/create_{namespace,serviceaccount}.go. Same
+// behavior.
 
 import { namespaces, serviceaccounts } from '../../machinery/api/resource.ts';
 import { generator } from './generator.ts';

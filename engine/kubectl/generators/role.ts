@@ -1,5 +1,5 @@
 // kubectl create role and clusterrole.
-// Upstream: kubectl/pkg/cmd/create/create_{role,clusterrole}.go. Same.
+// Upstream: kubectl/pkg/cmd/create/create_{role,clusterrole}.go. Same behavior.
 
 import type { PolicyRule } from '../../machinery/api/rbacv1.ts';
 import { clusterroles, resourceOfWord, roles }
@@ -23,7 +23,7 @@ const PATH_VERBS = new Set([
 
 const RBAC = 'rbac.authorization.k8s.io';
 const ROLES = [`${RBAC}/roles`, `${RBAC}/clusterroles`];
-/** Verbs that mean something for these alone: group/resource. */
+/** Verbs that are valid only for certain resources, given as group/resource. */
 const SPECIAL: Readonly<Record<string, readonly string[]>> = {
   use: ['policy/podsecuritypolicies', 'extensions/podsecuritypolicies'],
   bind: ROLES,
@@ -119,7 +119,7 @@ function verbsOf(args: Arguments): readonly string[] {
   return verbs.includes('*') ? ['*'] : verbs;
 }
 
-/** A rule for each group. */
+/** Builds one policy rule per API group from --verb and --resource. */
 function resourceRules({ args, complain }: Invocation): PolicyRule[] {
   const verbs = verbsOf(args);
   for (const verb of verbs) {
@@ -143,11 +143,12 @@ function resourceRules({ args, complain }: Invocation): PolicyRule[] {
 }
 
 interface Named extends Pick<Resource, 'group' | 'resource'> {
-  /** '' for the object itself. */
+  /** The subresource, or '' for the resource itself. */
   readonly subresource: string;
 }
 
-/** 'pods', 'deploy', 'rs.apps', 'pods/log', '*'. */
+/** Parses a --resource value: 'pods', 'deploy', 'rs.apps', 'pods/log' or
+ *  '*'. */
 function resourceIn(word: string, verbs: readonly string[]): Named {
   const [whole = '', ...below] = word.split('/');
   const [name = '', ...groups] = whole.split('.');

@@ -1,7 +1,6 @@
 // kubectl create secret: generic, docker-registry and tls.
 // Upstream: kubectl/pkg/cmd/create/create_secret{,_docker,_tls}.go. Same
-// objects; different: nobody looks whether a certificate and its key belong
-// together.
+// objects, but there is no check that a certificate matches its key.
 
 import { toBase64 } from '../../machinery/api/base64.ts';
 import { configMapKey } from '../../machinery/api/names.ts';
@@ -107,7 +106,7 @@ function pemFile(invocation: Invocation, path: string): string {
   return contentOf(invocation, path, `Cannot read file ${path}, open ${path}:`);
 }
 
-/** The object's `data`; absent if there are no pairs. */
+/** Builds the Secret's Base64 `data` field, which is omitted if empty. */
 function data(pairs: readonly (readonly [string, string])[]): Fields {
   const encoded = new Map<string, string>();
   for (const [key, value] of pairs) {
@@ -125,7 +124,7 @@ function data(pairs: readonly (readonly [string, string])[]): Fields {
   return encoded.size === 0 ? {} : { data: Object.fromEntries(encoded) };
 }
 
-/** The blocks of one type, each with its line's end. */
+/** Extracts the PEM blocks of one type, with their trailing newlines. */
 function pemIn(text: string, type: string, what: string): string {
   const block = new RegExp(
     `-----BEGIN (${type})-----[^-]+-----END \\1-----\n?`, 'g',

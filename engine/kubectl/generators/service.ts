@@ -1,5 +1,5 @@
 // kubectl create service: clusterip, nodeport, loadbalancer and externalname.
-// Upstream: kubectl/pkg/cmd/create/create_service.go. Same.
+// Upstream: kubectl/pkg/cmd/create/create_service.go. Same behavior.
 
 import { dnsSubdomain } from '../../machinery/api/names.ts';
 import { services } from '../../machinery/api/resource.ts';
@@ -94,7 +94,7 @@ export const service = family('create service', 'Makes a Service.', {
   }),
 });
 
-/** '80:8080', '80:http' or '80'. */
+/** Parses a --tcp value: '80:8080', '80:http' or '80'. */
 function portOf(args: Arguments, text: string): v1.ServicePort {
   const [first = '', target = first] = text.split(':');
   const port = /^\d+$/.test(first) ? Number(first) : NaN;

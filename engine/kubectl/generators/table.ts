@@ -1,4 +1,4 @@
-// One row a generator, and one an alias right behind it.
+// The table of `kubectl create` subcommands. Each alias follows its command.
 
 import type { Verbs } from '../invocation.ts';
 import { clusterRoleBinding, roleBinding } from './binding.ts';

@@ -1,4 +1,5 @@
-// kubectl create token. Upstream: kubectl/pkg/cmd/create/create_token.go. Same.
+// kubectl create token.
+// Upstream: kubectl/pkg/cmd/create/create_token.go. Same behavior.
 
 import type { Process } from '../../kernel/process.ts';
 import type { TokenRequest } from '../../machinery/api/authenticationv1.ts';

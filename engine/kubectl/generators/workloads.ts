@@ -1,7 +1,7 @@
 // kubectl create deployment, job and cronjob.
 // Upstream: kubectl/pkg/cmd/create/create_{deployment,job,cronjob}.go. Same
-// objects; different: the ending that keeps two containers' names apart is made
-// of the image instead of drawn.
+// objects, except that the suffix that keeps container names unique is a hash
+// of the image instead of random.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as batchv1 from '../../machinery/api/batchv1.ts';
@@ -130,7 +130,8 @@ function jobSpec(
   return { template: { metadata: {}, spec: { containers, restartPolicy } } };
 }
 
-/** 'registry/my_app:1' is 'my-app-' with an ending, since names have no '_'. */
+/** Derives a container name from an image. Names cannot contain '_' or '.', so
+ *  'registry/my_app:1' becomes 'my-app-' plus a hash suffix. */
 function containerName(image: string): string {
   const [name = ''] = image.split('/').at(-1)!.split(/[:@]/);
   if (!/[_.]/.test(name)) return name;
@@ -138,8 +139,7 @@ function containerName(image: string): string {
   return `${name.replace(/[_.]/g, '-')}-${ending}`;
 }
 
-/** A Job made from a CronJob's template, as the CronJob would make it when it
- *  is due. */
+/** Builds a Job from a CronJob's template, for `create job --from`. */
 function* jobOf(
   { args, client }: Invocation,
   from: string,

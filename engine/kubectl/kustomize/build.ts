@@ -1,6 +1,6 @@
-// What a kustomization comes to: `kubectl apply -k` and `kubectl kustomize`.
+// Builds a kustomization, for `kubectl apply -k` and `kubectl kustomize`.
 // Upstream: kustomize api/internal/target/kusttarget.go. Same steps in the same
-// order; the fields that are known are in kustomization.ts.
+// order. kustomization.ts lists the supported fields.
 
 import { resourceOfKind } from '../../machinery/api/resource.ts';
 import { UsageError } from '../errors.ts';
@@ -22,7 +22,7 @@ import { patchedItems } from './patches.ts';
 import { withReferences } from './references.ts';
 import { replacedItems } from './replacements.ts';
 
-/** The objects in the order in which they are to be made. */
+/** Builds the kustomization in `folder`. Returns its objects in apply order. */
 export function kustomized(
   files: Files,
   folder: string,
@@ -37,7 +37,7 @@ export function kustomized(
 class Build {
   readonly #files: Files;
   readonly #schema: Schema;
-  /** Folders under way, from the outermost in. */
+  /** The folders being built, outermost first. Used to detect cycles. */
   readonly #open: string[] = [];
 
   constructor(files: Files, schema: Schema) {
@@ -45,7 +45,8 @@ class Build {
     this.#schema = schema;
   }
 
-  /** `before`: what a component is put upon. */
+  /** Builds one folder. For a Kustomize component, `before` holds the objects
+   *  that it is applied to. */
   folder(path: string, before: readonly Item[]): readonly Item[] {
     const place = placeAt(this.#files, path);
     if (this.#open.includes(place.folder)) {

@@ -1,4 +1,4 @@
-// ConfigMaps and Secrets that a kustomization makes from texts.
+// Kustomize's configMapGenerator and secretGenerator.
 // Upstream: kustomize ConfigMapGenerator, SecretGenerator and api/hasher. Same
 // objects and hashes.
 
@@ -27,7 +27,8 @@ export function generated(
   return items;
 }
 
-/** `behavior` says what becomes of one that is there already. */
+/** Runs one generator. Its `behavior` (create, merge or replace) decides what
+ *  happens if the object already exists. */
 function withOne(
   place: Place,
   items: readonly Item[],
@@ -121,8 +122,8 @@ const LETTERS: Readonly<Record<string, string>> = {
   0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't',
 };
 
-/** The hash at the end of a generated name. Other content gives another name,
- *  so that Pods that refer to it are replaced. */
+/** Computes the hash suffix of a generated name. New content gives a new name,
+ *  so that the Pods that refer to it are replaced. */
 export function hashOf({ object }: Item): string {
   const { kind, data = '', type } = object;
   const whole = kind === 'Secret' ? { data, kind, name: '', type }

@@ -1,12 +1,13 @@
-// Other images for all containers of an object.
-// Upstream: kustomize api/filters/imagetag. Same names.
+// Kustomize's `images` field: rewrites the images of an object's containers.
+// Upstream: kustomize api/filters/imagetag. Same resulting image names.
 
 import type { Json } from '../patches/json.ts';
 import { changedMaps, textAt } from './item.ts';
 
 const LISTS = ['containers', 'initContainers', 'ephemeralContainers'];
 
-/** `images`: which name gets which `newName`, `newTag` or `digest`. */
+/** Rewrites an object's images. Each entry of `images` matches by `name` and
+ *  sets `newName`, `newTag` or `digest`. */
 export function imagesIn(object: Json, images: readonly Json[]): Json {
   return changedMaps(object, '', (map, at) => {
     if (!LISTS.includes(at) || typeof map['image'] !== 'string') return map;

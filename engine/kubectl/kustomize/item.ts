@@ -1,13 +1,14 @@
-// An object on its way through kustomizations.
-// Upstream: kustomize api/resource. Same idea: it remembers what it was called,
-// so that others can still refer to it.
+// An object being transformed by a kustomize build, and accessors for its
+// fields.
+// Upstream: kustomize api/resource. As there, an object remembers its earlier
+// names, so that references to them still resolve.
 
 import { isMap } from '../patches/json.ts';
 import type { Json } from '../patches/json.ts';
 
 export interface Item {
   readonly object: Json;
-  /** Names that the object has had, the present one last. */
+  /** Every name that the object has had, with the current one last. */
   readonly names: readonly string[];
   /** Whether a hash of its content is added to its name. */
   readonly isHashed: boolean;
@@ -27,15 +28,15 @@ export function renamed(item: Item, name: string): Item {
   return { ...item, object, names: [...item.names, name] };
 }
 
-/** '' where there is none. */
+/** Returns the string at a path, or '' if there is none. */
 export function textAt(value: unknown, ...path: readonly string[]): string {
   let found = value;
   for (const key of path) found = isMap(found) ? found[key] : undefined;
   return typeof found === 'string' ? found : '';
 }
 
-/** Copies an object with another value at a path, and creates missing maps on
- *  the way. */
+/** Returns a copy with the value at `path` changed, creating any missing
+ *  maps. */
 export function changedAt(
   object: Json,
   path: readonly string[],
@@ -49,8 +50,8 @@ export function changedAt(
   return after === before ? object : { ...object, [key]: after };
 }
 
-/** The value with each map inside changed, from the inside out; `at` is the
- *  key that leads to it, through lists too. */
+/** Applies `change` to every nested map, innermost first. `at` is the key of
+ *  the field that holds the map, directly or in a list. */
 export function changedMaps(
   value: unknown,
   at: string,

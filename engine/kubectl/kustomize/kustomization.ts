@@ -1,6 +1,7 @@
-// A kustomization.yaml as it stands in its folder.
-// Upstream: kustomize api/types/kustomization.go. Fewer fields; one that is not
-// known here is refused, because its effect would be missed.
+// Loads and validates a folder's kustomization.yaml.
+// Upstream: kustomize api/types/kustomization.go. Fewer fields are supported.
+// The others are rejected, because ignoring them would silently drop their
+// effect.
 
 import { UsageError } from '../errors.ts';
 import { documentsIn } from '../manifests/documents.ts';
@@ -12,7 +13,7 @@ import type { Json } from '../patches/json.ts';
 export interface Place {
   readonly folder: string;
   readonly kustomization: Json;
-  /** The text at a path, as seen from the folder. */
+  /** Reads a file by its path relative to the kustomization's folder. */
   read(path: string): string;
 }
 
@@ -26,7 +27,7 @@ const FIELDS = [
   'patchesJson6902', 'replacements', 'buildMetadata', 'sortOptions',
 ];
 
-/** Fields that upstream has besides. */
+/** Upstream fields that are not supported here. */
 const FURTHER = [
   'configurations', 'crds', 'generators', 'helmChartInflationGenerator',
   'helmCharts', 'helmGlobals', 'openapi', 'transformers', 'validators', 'vars',

@@ -1,6 +1,6 @@
-// Labels and annotations for all objects of a kustomization.
-// Upstream: kustomize LabelTransformer and AnnotationsTransformer. Same places;
-// different: selectors inside affinities and network policies stay as they are.
+// Applies a kustomization's labels and annotations to an object.
+// Upstream: kustomize LabelTransformer and AnnotationsTransformer. Same fields,
+// except that selectors in affinities and NetworkPolicies are left unchanged.
 
 import { isMap } from '../patches/json.ts';
 import type { Json } from '../patches/json.ts';
@@ -11,8 +11,8 @@ type Place = 'object' | 'template' | 'selector';
 
 const POD = ['spec', 'template'];
 
-/** Paths to templates inside the objects of each kind. This list and the next
- *  are fixed upstream, too: other kinds get labels of their own alone. */
+/** The paths to the templates inside each kind. As upstream, this list and the
+ *  next are hard-coded: other kinds get only top-level labels. */
 const TEMPLATES: Readonly<Record<string, readonly (readonly string[])[]>> = {
   CronJob: [['spec', 'jobTemplate'], ['spec', 'jobTemplate', ...POD]],
   DaemonSet: [POD],

@@ -1,6 +1,6 @@
-// JSON patches of a kustomization: which operation fails, and why.
-// Upstream: kustomize's PatchTransformer over evanphx/json-patch. Same words
-// for what is missing or differs.
+// Applies a kustomization's JSON patches and reports which operation failed.
+// Upstream: kustomize's PatchTransformer over evanphx/json-patch. Same messages
+// for missing paths and failed tests.
 
 import { isApiError } from '../../machinery/api/errors.ts';
 import { UsageError } from '../errors.ts';
@@ -8,8 +8,9 @@ import { isMap, without } from '../patches/json.ts';
 import type { Json } from '../patches/json.ts';
 import type { Schema } from '../schema.ts';
 
-/** Kustomize notes in annotations who an object was before its patches, so an
- *  operation finds `/metadata/annotations` in each. */
+/** Applies the operations in order. Kustomize tracks an object's original
+ *  identity in annotations, so `/metadata/annotations` always exists while a
+ *  patch runs. */
 export function changedByAll(
   object: Json,
   operations: readonly unknown[],

@@ -1,5 +1,6 @@
-// What comes first when objects are made: a Namespace before what is in it.
-// Upstream: kustomize kyaml/resid/gvk.go, the legacy order. Same.
+// Sorts kustomize output into apply order, so that a Namespace, for example,
+// comes before the objects in it.
+// Upstream: kustomize kyaml/resid/gvk.go, the legacy order. Same order.
 
 import type { Json } from '../patches/json.ts';
 import { textAt } from './item.ts';

@@ -1,6 +1,6 @@
-// The patches of a kustomization.
-// Upstream: kustomize PatchTransformer. Same patches; in a target's name `.*`
-// is the only pattern.
+// Applies a kustomization's strategic merge patches and JSON patches.
+// Upstream: kustomize PatchTransformer. Same patches, but a target's name
+// supports only `.*` and `|`, not full regular expressions.
 
 import { resourceOfKind } from '../../machinery/api/resource.ts';
 import { matchesText } from '../../machinery/api/selectors.ts';
@@ -64,14 +64,14 @@ function withPatch(
   });
 }
 
-/** A patch without a target says itself whom it means. */
+/** A patch without a `target` selects an object by its own kind and name. */
 function meantBy(patch: unknown): (item: Item) => boolean {
   const name = textAt(patch, 'metadata', 'name');
   return (item) => kindOf(item) === textAt(patch, 'kind')
     && item.names.includes(name);
 }
 
-/** Whether an object is one that a target means, by its id and labels. */
+/** Whether an object matches a target's type, name, namespace and selectors. */
 export function isSelected(item: Item, target: Json): boolean {
   const { object, names } = item;
   const fits = (wanted: string, ...found: readonly string[]): boolean =>
@@ -92,7 +92,7 @@ export function isSelected(item: Item, target: Json): boolean {
     && matchesText(textAt(target, 'annotationSelector'), annotations);
 }
 
-/** `.*` stands for any letters, `|` between alternatives. */
+/** Matches a pattern in which `.*` is a wildcard and `|` separates choices. */
 function isLike(text: string, wanted: string): boolean {
   return wanted.split('|').some((one) => {
     const parts = one.split('.*');
@@ -110,7 +110,7 @@ function isLike(text: string, wanted: string): boolean {
   });
 }
 
-/** The object's name and kind stay, whatever the patch says. */
+/** Applies a patch. A strategic merge patch cannot change the name or kind. */
 function changed({ object }: Item, patch: unknown, schema: Schema): Json {
   if (Array.isArray(patch)) return changedByAll(object, patch, schema);
   if (!isMap(patch)) throw new UsageError('a patch is a map or a list');

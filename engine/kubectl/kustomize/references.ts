@@ -1,15 +1,14 @@
-// Names by which objects refer to others, kept up when these are renamed.
+// Updates references between objects when kustomize renames an object.
 // Upstream: kustomize api/internal/konfig/builtinpluginconsts/namereference.go.
-// Different: a reference is known by the field that holds it, wherever it is,
-// and not by its whole path in each kind.
+// Unlike upstream, a reference is recognized by its field name wherever it
+// appears, rather than by a full path per kind.
 
 import type { Json } from '../patches/json.ts';
 import { changedMaps, kindOf, textAt } from './item.ts';
 import type { Item } from './item.ts';
 
-/** Fields that hold names of objects, with the kind that they name.
- *  'configMap.name' is the field `name` in a map that stands under
- *  `configMap`. */
+/** Maps each reference field to the kind that it refers to. 'configMap.name'
+ *  means the `name` field of any map under a `configMap` key. */
 const FIELDS: Readonly<Record<string, string>> = {
   'configMap.name': 'ConfigMap',
   'configMapKeyRef.name': 'ConfigMap',
@@ -30,10 +29,10 @@ const FIELDS: Readonly<Record<string, string>> = {
   'spec.volumeName': 'PersistentVolume',
 };
 
-/** References that name a kind themselves. */
+/** References that have their own `kind` field. */
 const WITH_KIND = ['roleRef', 'scaleTargetRef', 'subjects'];
 
-/** Kinds without a namespace, which objects of any namespace may refer to. */
+/** Cluster-scoped kinds, which objects in any namespace can refer to. */
 const CLUSTER_WIDE = [
   'ClusterRole', 'PersistentVolume', 'PriorityClass', 'StorageClass',
 ];
@@ -44,7 +43,7 @@ export function withReferences(items: readonly Item[]): readonly Item[] {
   const known = new Map<string, Item>();
   const keyOf = (item: Item, name: string): string =>
     `${kindOf(item)}/${spaceOf(item)}/${name}`;
-  // A present name counts more than one that another had before.
+  // An object's current name takes precedence over another's former name.
   for (const item of items) {
     for (const name of item.names) {
       const key = keyOf(item, name);

@@ -1,8 +1,8 @@
-// The replacements of a kustomization: a field of one object, or a text, is
-// copied into fields of others.
-// Upstream: kustomize api/filters/replacement and kyaml/yaml/match.go. Same;
-// different: of a list the element with the very value is meant, and a path
-// ends at a text, whatever is written in it.
+// Kustomize's `replacements`: copies a field of one object, or a literal value,
+// into fields of other objects.
+// Upstream: kustomize api/filters/replacement and kyaml/yaml/match.go. Same
+// behavior, except that list elements are matched by exact value, and a path
+// cannot descend into the contents of a string.
 
 import { UsageError } from '../errors.ts';
 import { documentsIn } from '../manifests/documents.ts';
@@ -32,7 +32,7 @@ export function replacedItems(
   return result;
 }
 
-/** Those that stand here, and those in the files that are named here. */
+/** Returns the replacements, whether inline or in files named by `path`. */
 function replacementsOf({ kustomization, read }: Place): readonly Json[] {
   return listAt(kustomization, 'replacements').filter(isMap).flatMap((each) => {
     const { path } = each;
@@ -71,7 +71,7 @@ function valueOf(items: readonly Item[], source: Json): unknown {
     value as string}`);
 }
 
-/** 'ConfigMap.[noVer].[noGrp]/settings.[noNs]' */
+/** Formats a resource ID, like 'ConfigMap.[noVer].[noGrp]/settings.[noNs]'. */
 function idText(id: Json): string {
   const part = (key: string, none: string): string =>
     textAt(id, key) || `[no${none}]`;
@@ -138,7 +138,8 @@ function replacedAt(
     path}" in replacement target`);
 }
 
-/** A text stays one, and a number too. */
+/** Converts the new value to the old one's type, if it was a string or
+ *  number. */
 function likeOld(old: unknown, value: unknown): unknown {
   if (typeof value === 'object') return value;
   if (typeof old === 'string') return String(value);
@@ -146,8 +147,9 @@ function likeOld(old: unknown, value: unknown): unknown {
   return isNumber ? Number(value) : value;
 }
 
-/** 'spec.containers.[name=web].image', 'metadata.annotations.[a.b/c]' and
- *  'metadata.annotations.a\.b/c' */
+/** Splits a field path into steps. Examples:
+ *  'spec.containers.[name=web].image', 'metadata.annotations.[a.b/c]' and
+ *  'metadata.annotations.a\.b/c'. */
 function stepsOf(path: string): readonly string[] {
   const steps = path.match(/\[[^\]]*\]|(?:\\.|[^.\\])+/g) ?? [];
   return steps.map((step) => {
@@ -156,7 +158,7 @@ function stepsOf(path: string): readonly string[] {
   });
 }
 
-/** Changes each value at a path; `create` adds what is missing on the way. */
+/** Changes every value that a path matches. `create` adds missing fields. */
 function changed(
   value: unknown,
   [step, ...rest]: readonly string[],

@@ -1,6 +1,6 @@
-// The documents in a text, YAML or JSON, as JSON values.
-// Upstream: apimachinery/pkg/util/yaml YAMLOrJSONDecoder. Same; different: a
-// line is counted in the whole text and not in its document.
+// Parses a YAML or JSON stream into one JSON value per document.
+// Upstream: apimachinery/pkg/util/yaml YAMLOrJSONDecoder. Same behavior, except
+// that line numbers count from the start of the stream, not of the document.
 
 import { Composer, LineCounter, Parser } from 'yaml';
 import type { CST } from 'yaml';
@@ -13,19 +13,21 @@ import { YamlProblem, YamlReader } from './yaml-reader.ts';
 import { yamlSentence } from './yaml-words.ts';
 
 const LENGTH_MAX = 1_000_000;
-/** The deepest types of the API, those of schemas, need a few dozen. */
+/** The nesting limit. The deepest API types, schemas, need a few dozen
+ *  levels. */
 const DEPTH_MAX = 200;
 
 export interface Documents {
   /** The documents in order, frozen, without empty ones. */
   readonly values: readonly unknown[];
-  /** Keys that stand twice in one map, of which the last counts. */
+  /** Keys that appear twice in the same map. The last value wins. */
   readonly repeated?: readonly string[];
-  /** Why the text could not be read to its end. */
+  /** The parse error, if parsing stopped before the end of the input. */
   readonly problem?: string;
 }
 
-/** A scenario's manifests come again with each of its runs. */
+/** Parses a stream. Results are cached because every run of a scenario applies
+ *  the same manifests. */
 export const documentsIn = remembering(8, (text): Documents => {
   const values: unknown[] = [];
   const repeated: string[] = [];
@@ -55,8 +57,8 @@ function valuesIn(text: string, repeated: string[]): Iterable<unknown> {
 function* yamlValues(text: string, repeated: string[]): Generator<unknown> {
   const lines = new LineCounter();
   const tokens = parsed(text, lines);
-  // Every scalar comes as the text that it is, and keys are not compared with
-  // one another, which would take the square of their number.
+  // Keep every scalar as a string, and skip the library's duplicate-key check,
+  // which takes quadratic time.
   const composer = new Composer({ schema: 'failsafe', uniqueKeys: false });
   for (const document of composer.compose(notTooDeep(tokens, lines))) {
     const [problem, second] = document.errors;
@@ -72,17 +74,17 @@ function* parsed(text: string, lines: LineCounter): Generator<CST.Token> {
   lines.addNewLine(0);
   for (const token of tokensOf(text)) {
     yield* parser.next(token);
-    // The stack has the document and each node that is still open. Stopping
-    // here avoids building a huge tree only to refuse it.
+    // The stack holds the document and every open node. Stopping here avoids
+    // building a huge tree only to reject it.
     const tooDeep = parser.stack[DEPTH_MAX + 1];
     if (tooDeep !== undefined) throw depthProblem(tooDeep, lines);
   }
   yield* parser.end();
 }
 
-/** Passes tokens on, unless one is nested so deeply that whoever walks it
- *  would come to the end of some host's stack. A finished tree can be deeper
- *  than the parser's stack was, because a node may turn out to be a key. */
+/** Passes tokens through, but throws if one is nested deeply enough to overflow
+ *  the call stack of a JavaScript runtime. A finished tree can be deeper than
+ *  the parser's stack was, because a node may turn out to be a key. */
 function* notTooDeep(
   tokens: Iterable<CST.Token>,
   lines: LineCounter,

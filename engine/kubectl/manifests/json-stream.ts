@@ -1,14 +1,14 @@
-// JSON values that stand one after another, as jq prints them.
+// Parses a stream of concatenated JSON values, such as the output of jq.
 // Upstream: encoding/json Decoder. Same values.
 
 import { wellFormed } from '../../machinery/base/well-formed-string.ts';
 import { YamlProblem } from './yaml-reader.ts';
 
-/** Matches an escape for half a surrogate pair, which may lack the other. */
+/** Matches a \u escape for half of a surrogate pair, which may be unpaired. */
 const HALF = /\\u[dD][89a-fA-F]/;
 
-/** Splits JSON values that follow one another. Returns undefined if the text is
- *  no JSON; it may still be YAML. */
+/** Parses concatenated JSON values. Returns undefined if the input is not JSON,
+ *  in which case it may still be YAML. */
 export function splitJson(
   text: string,
   depthMax: number,

@@ -1,7 +1,8 @@
-// What an unquoted word of YAML means: a truth value, a number, or a text.
-// Upstream: go.yaml.in/yaml/v2 resolve.go, which kubectl reads files with. It
-// is a mixture of YAML 1.1 and 1.2: `yes` is true, 0644 is octal, and so is
-// 0o17, but 12:30 and a date are texts. Same; numbers are doubles.
+// Resolves an unquoted YAML scalar to a boolean, null, number or string.
+// Upstream: go.yaml.in/yaml/v2 resolve.go, which kubectl uses to read files. It
+// mixes YAML 1.1 and 1.2: `yes` is true, and 0644 and 0o17 are both octal, but
+// 12:30 and dates are strings. Same behavior, except that all numbers are
+// doubles.
 
 const MEANINGS: readonly (readonly [boolean | null, readonly string[]])[] = [
   [true, ['y', 'yes', 'on', 'true']],
@@ -9,8 +10,7 @@ const MEANINGS: readonly (readonly [boolean | null, readonly string[]])[] = [
   [null, ['null']],
 ];
 
-/** Words with a meaning of their own, in each allowed spelling: yes, Yes,
- *  YES. */
+/** YAML's keywords, in each allowed spelling, such as yes, Yes and YES. */
 const WORDS = new Map<string, boolean | null>([['', null], ['~', null]]);
 for (const [value, words] of MEANINGS) {
   for (const word of words) {
@@ -32,15 +32,15 @@ export function plainValue(text: string): unknown {
   const sign = INFINITY.exec(text)?.[1];
   if (sign !== undefined) return sign === '-' ? -Infinity : Infinity;
   if (NOT_A_NUMBER.test(text)) return NaN;
-  // Underscores may part digits, but not where a point comes first.
+  // Underscores may separate digits, unless the number starts with a dot.
   const digits = text.startsWith('.') ? text : text.replaceAll('_', '');
   const value = wholeIn(digits)
     ?? (FLOAT.test(digits) ? Number(digits) : undefined);
   return value === undefined || !Number.isFinite(value) ? text : value;
 }
 
-/** Reads a whole number with a base: 0x1f, 0b101, 0644. Undefined for other
- *  texts. */
+/** Parses a hexadecimal, binary or octal integer, such as 0x1f, 0b101 or 0644.
+ *  Returns undefined for anything else. */
 function wholeIn(text: string): number | undefined {
   const found = WHOLE.exec(text);
   if (found === null) return undefined;

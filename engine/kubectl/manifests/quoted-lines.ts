@@ -1,14 +1,14 @@
-// Splits YAML into its tokens, with quoted text as kubectl's reader takes it:
-// its further lines may begin in any column.
-// Upstream: yaml_parser_scan_flow_scalar of go.yaml.in/yaml/v2. Different: the
-// package asks such lines to stand deeper than their key, as the language's
-// definition does, so one of its steps is done as if there were no key.
+// Tokenizes YAML. As in kubectl's parser, the continuation lines of a quoted
+// string may start in any column.
+// Upstream: yaml_parser_scan_flow_scalar of go.yaml.in/yaml/v2. The npm `yaml`
+// package follows the spec and requires such lines to be indented past their
+// key, so this file patches its lexer to ignore that indentation.
 
 import { Lexer } from 'yaml';
 
-/** Private members of the package's lexer, whose version is pinned. */
+/** Private members of the `yaml` package's lexer. Its version is pinned. */
 interface Steps {
-  /** Columns that the lines of a text have to leave free. */
+  /** The minimum indentation of a scalar's continuation lines. */
   indentNext: number;
   parseQuotedScalar: () => Generator<string, unknown>;
 }

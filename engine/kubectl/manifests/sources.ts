@@ -1,19 +1,19 @@
-// The texts that `--filename` means: standard input, files, and folders.
-// Upstream: cli-runtime/pkg/resource builder.go. Same order and words.
-// Different: files are what the host hands in with the command, by path, and
-// nobody is asked for a URL.
+// Resolves `--filename` to its contents: standard input, files or folders.
+// Upstream: cli-runtime/pkg/resource builder.go. Same order and messages.
+// Unlike upstream, files are passed in with the command, keyed by path, and
+// URLs are never fetched.
 
 import { flagOf, isOn } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
 import type { Invocation } from '../invocation.ts';
 
 export interface Source {
-  /** What errors call it: 'STDIN', or the file's path. */
+  /** The name used in error messages: 'STDIN' or the file's path. */
   readonly name: string;
   readonly text: string;
 }
 
-/** Paths -> texts; a folder is what several paths begin with. */
+/** File contents by path. A folder exists only as a prefix of paths. */
 export type Files = Readonly<Record<string, string>>;
 
 type Given = Pick<Invocation, 'args' | 'stdin' | 'files'>;
@@ -33,8 +33,8 @@ export function sourcesOf(given: Given): readonly Source[] {
     ? [{ name: 'STDIN', text: stdin }] : atPath(given, name, isDeep)));
 }
 
-/** The text of a file, or of the input where nothing else is handed in;
- *  undefined if there is none. */
+/** Returns a file's contents, or undefined if it is missing. If the command
+ *  came with no files at all, stdin stands in for the file. */
 export function fileNamed(
   { stdin, files }: Pick<Invocation, 'stdin' | 'files'>,
   path: string,
@@ -68,7 +68,7 @@ function atPath(
     .map(([name, text]) => [plainPath(name), text] as const));
   const text = texts.get(wanted);
   if (text !== undefined) return [{ name: path, text }];
-  // A text that comes without files is the one file that is named.
+  // If the command came with no files, stdin stands in for the named file.
   if (texts.size === 0 && stdin !== '') return [{ name: path, text: stdin }];
   const below = wanted === '.' ? '' : `${wanted}/`;
   const inside = [...texts.keys()].filter((name) => name.startsWith(below));

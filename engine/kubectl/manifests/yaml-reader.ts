@@ -1,14 +1,14 @@
-// One YAML document as the JSON that kubectl makes of it.
-// Upstream: go.yaml.in/yaml/v2 decode.go and sigs.k8s.io/yaml. Same values: of
-// a key that stands twice the last one counts, and so it does against a merge
-// key. Different: what aliases add is counted in values, not as a share.
+// Converts one parsed YAML document to JSON, as kubectl does.
+// Upstream: go.yaml.in/yaml/v2 decode.go and sigs.k8s.io/yaml. Same values: if
+// a key is repeated, the last one wins, even against a merge key. Unlike
+// upstream, alias expansion is limited to a number of values, not to a ratio.
 
 import { isAlias, isMap, isScalar, isSeq, Scalar } from 'yaml';
 import type { Alias, YAMLMap, YAMLSeq } from 'yaml';
 import { wellFormed } from '../../machinery/base/well-formed-string.ts';
 import { plainValue } from './plain-scalar.ts';
 
-/** An unreadable document; the message is kubectl's. */
+/** A YAML document is invalid. The message matches kubectl's. */
 export class YamlProblem extends Error {
   override readonly name = 'YamlProblem';
 }
@@ -26,7 +26,7 @@ type Entries = Map<string, unknown>;
 
 export class YamlReader {
   readonly #anchors = new Map<string, Anchored | 'open'>();
-  /** Gets the keys that stand twice in one map. */
+  /** Collects the keys that appear twice in the same map. */
   readonly #repeated: string[];
   #size = 0;
 
@@ -91,8 +91,8 @@ export class YamlReader {
     return entries;
   }
 
-  /** Entries that a merge key `<<` adds. Of several maps the first one that has
-   *  a key counts. */
+  /** Returns the entries that a merge key `<<` adds. If several merged maps
+   *  have the same key, the first one wins. */
   #merged(value: unknown): Entries {
     const read = this.read(value);
     const maps = Array.isArray(read) ? read.slice().reverse() : [read];
@@ -126,8 +126,8 @@ function scalarValue({ value, type, tag }: Scalar): unknown {
   throw new YamlProblem(`json: unsupported value: ${name}`);
 }
 
-/** As Go writes a value in its own language: a template's `{{ .name }}` is a
- *  map whose key is a map. */
+/** Formats a value in Go syntax for the 'invalid map key' error. A template's
+ *  `{{ .name }}` causes it, because that parses as a map whose key is a map. */
 function goSyntax(value: unknown): string {
   if (value === null) return 'interface {}(nil)';
   if (typeof value !== 'object') return JSON.stringify(value);
@@ -139,7 +139,7 @@ function goSyntax(value: unknown): string {
   return `map[interface {}]interface {}{${entries.join(', ')}}`;
 }
 
-/** JSON has texts alone for keys. */
+/** Converts a map key to a string, because JSON allows only string keys. */
 function keyText(key: unknown): string {
   if (key === null) {
     throw new YamlProblem('unsupported map key of type: %!s(<nil>), key: '

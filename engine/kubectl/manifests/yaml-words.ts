@@ -1,19 +1,21 @@
-// What is wrong with a YAML text, in the words of kubectl's own reader.
-// Upstream: go.yaml.in/yaml/v2 scannerc.go and parserc.go. Same words and
-// lines for the usual mistakes; anything else is told in our reader's words.
+// Translates the `yaml` package's syntax errors into kubectl's messages.
+// Upstream: go.yaml.in/yaml/v2 scannerc.go and parserc.go. Same messages and
+// line numbers for common mistakes. Other errors keep the `yaml` package's
+// message.
 
 import type { YAMLError } from 'yaml';
 
 type Found = Pick<YAMLError, 'code' | 'message' | 'pos'>;
 
-/** `second` is the error behind the first one, if there is one. */
+/** Returns kubectl's message for the `first` error. `second` is the next error,
+ *  if any, which helps to identify the mistake. */
 export function yamlSentence(
   text: string,
   first: Found,
   second: Found | undefined,
 ): string {
   const [at] = first.pos;
-  // An error at a line's end is about what follows.
+  // An error at the end of a line refers to the next token.
   const blanks = /^ *\n\s*(?=\S)/.exec(text.slice(at))?.[0].length ?? 0;
   const words = new Words(text, at + blanks);
   switch (first.code) {
@@ -48,7 +50,7 @@ const NO_TOKEN = 'found character that cannot start any token';
 class Words {
   readonly #text: string;
   readonly #at: number;
-  /** The lines above the mistake, and its own up to it. */
+  /** The lines above the error, and the error's own line up to its position. */
   readonly #above: readonly string[];
   readonly #own: string;
 
@@ -61,13 +63,15 @@ class Words {
       .filter((line) => /^[^#]*[^\s#]/.test(line));
   }
 
-  /** Upstream counts from 0 here, and names no line 0. */
+  /** Formats a parser error. Upstream numbers these lines from 0, and omits the
+   *  number on the first line. */
   parsed(what: string, at = this.#at): string {
     const line = this.#lineAt(at);
     return line === 0 ? `yaml: ${what}` : `yaml: line ${line}: ${what}`;
   }
 
-  /** Upstream counts from 1 here, and names no line 1. */
+  /** Formats a scanner error. Upstream numbers these lines from 1, and omits
+   *  the number on the first line. */
   scanned(what: string, at = this.#at): string {
     const line = this.#lineAt(at);
     return line === 0 ? `yaml: ${what}` : `yaml: line ${line + 1}: ${what}`;
@@ -82,7 +86,7 @@ class Words {
     return end < 0 ? this.#text.length : end + 1;
   }
 
-  /** A colon, or a dash, where a value has begun already. */
+  /** The message for a colon or dash that appears inside a value. */
   nested(): string {
     const rest = this.#text.slice(this.#at);
     if (/^\s*-\s/.test(rest)) {
@@ -113,7 +117,7 @@ class Words {
       ? this.parsed('did not find expected node content') : this.misplaced();
   }
 
-  /** A line that begins where no block does, or something behind a value. */
+  /** The message for a misindented line, or for extra text after a value. */
   misplaced(): string {
     const isBehind = this.#own.trim() !== '';
     const lines = isBehind ? [...this.#above, this.#own] : this.#above;
@@ -124,7 +128,7 @@ class Words {
       ? "did not find expected '-' indicator" : 'did not find expected key');
   }
 
-  /** Whether a key stands before this one in the same map. */
+  /** Whether an earlier key in the same map precedes this one. */
   get hasSibling(): boolean {
     return blocksIn(this.#above).some(({ column, isList }) =>
       !isList && column === this.#own.length);
@@ -136,8 +140,7 @@ interface Block {
   readonly isList: boolean;
 }
 
-/** The maps and lists that are open behind these lines, from the outermost
- *  in. */
+/** Returns the maps and lists still open after these lines, outermost first. */
 function blocksIn(lines: readonly string[]): readonly Block[] {
   let open: readonly Block[] = [];
   for (const line of lines) {
@@ -146,7 +149,7 @@ function blocksIn(lines: readonly string[]): readonly Block[] {
     open = open.filter(({ column }) => column <= blanks.length);
     let column = blanks.length;
     for (const dash of dashes.match(/- +/g) ?? []) {
-      // A list may begin in the column of the key that it belongs to.
+      // A list may start in the same column as its parent key.
       if (open.at(-1)?.column !== column) {
         open = [...open, { column, isList: true }];
       }

@@ -1,8 +1,8 @@
-// The patch that leads from one object to another, or a half of it: without
-// deletions, or nothing but them.
+// Computes one half of the strategic merge patch between two objects: either
+// the additions and changes, or the deletions.
 // Upstream: apimachinery/pkg/util/strategicpatch diffMaps and diffLists. Same
-// patches; a field that no type has is replaced instead of refused, because
-// the server says better what is wrong with it.
+// patches, except that an unknown field is replaced instead of rejected,
+// because the server gives a better error message for it.
 
 import { innerOf } from '../schema.ts';
 import type { Field, Schema, Struct } from '../schema.ts';
@@ -12,7 +12,7 @@ import { byKey, keyOf } from './merge-key.ts';
 
 export type Half = 'changes' | 'deletions';
 
-/** A patch under way. */
+/** A patch that is being built. */
 export type Patch = Map<string, unknown>;
 
 export class Difference {
@@ -24,7 +24,7 @@ export class Difference {
     this.#half = half;
   }
 
-  /** `retains`: the patch has to name the keys that stay. */
+  /** Diffs two maps. If `retains` is set, the patch includes `$retainKeys`. */
   ofMaps(
     from: Json,
     to: Json,
@@ -118,8 +118,8 @@ export class Difference {
       to.map((item) => ({ [mergeKey]: keyOf(item, mergeKey) })));
   }
 
-  /** Items of one key belong together; where several have it, in their order,
-   *  as two ports do that differ in their protocol. */
+  /** Pairs list items by merge key and diffs each pair. Items that share a key,
+   *  such as two ports with different protocols, are paired in order. */
   #pairs(
     from: readonly unknown[],
     to: readonly unknown[],

@@ -1,5 +1,5 @@
-// JSON values, as patches compare them.
-// Upstream: reflect.DeepEqual over what encoding/json reads. Same.
+// The JSON value type, and comparisons used to compute patches.
+// Upstream: reflect.DeepEqual over what encoding/json reads. Same behavior.
 
 export type Json = Readonly<Record<string, unknown>>;
 
@@ -14,7 +14,7 @@ export function without<T extends object>(map: T, key: keyof T & string): T {
   ) as T;
 }
 
-/** An empty list differs from none, as it does in a manifest. */
+/** Deep equality. An empty list is not equal to a missing one. */
 export function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (Array.isArray(a) && Array.isArray(b)) {
@@ -27,8 +27,8 @@ export function isSame(a: unknown, b: unknown): boolean {
     Object.hasOwn(b, key) && isSame(a[key], b[key]));
 }
 
-/** 'map', 'list' or the scalar's type. Two values can be merged only if this is
- *  the same. */
+/** Returns 'list', 'null' or the value's `typeof`. Only values of the same kind
+ *  can be merged. */
 export function kindOf(value: unknown): string {
   if (value === null) return 'null';
   return Array.isArray(value) ? 'list' : typeof value;

@@ -1,19 +1,18 @@
-// What tells the items of a merged list apart.
-// Upstream: apimachinery/pkg/util/strategicpatch. Same order and words.
+// Merge keys, which identify list items in a strategic merge patch.
+// Upstream: apimachinery/pkg/util/strategicpatch. Same order and messages.
 
 import { UsageError } from '../errors.ts';
 import { isMap } from './json.ts';
 import type { Json } from './json.ts';
 
-/** The value by which a merged list tells items apart. Throws a UsageError if
- *  the item lacks it. */
+/** Returns an item's merge key value. Throws a UsageError if it is missing. */
 export function keyOf(item: unknown, mergeKey: string): unknown {
   if (isMap(item) && Object.hasOwn(item, mergeKey)) return item[mergeKey];
   throw new UsageError(`map: ${JSON.stringify(item)} does not contain `
     + `declared merge key: ${mergeKey}`);
 }
 
-/** The items by the text of their key, in the order of these texts. */
+/** Groups items by merge key value, sorted by that value as a string. */
 export function byKey(
   items: readonly unknown[],
   mergeKey: string,

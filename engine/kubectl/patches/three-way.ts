@@ -1,8 +1,8 @@
-// The patch of `kubectl apply`: what the manifest says and the object does not,
-// and away with what the last manifest said and this one no longer does. What
-// others have added since stays.
+// Computes the three-way merge patch for `kubectl apply`. It sets the fields
+// that differ from the live object and deletes those removed from the manifest
+// since the last apply. Fields added by other clients are kept.
 // Upstream: apimachinery/pkg/util/strategicpatch CreateThreeWayMergePatch, and
-// util/jsonmergepatch for kinds whose types nobody knows. Same patches.
+// util/jsonmergepatch for kinds without a known schema. Same patches.
 
 import { innerOf } from '../schema.ts';
 import type { Schema, Struct } from '../schema.ts';
@@ -16,12 +16,12 @@ export interface Manifests {
   /** The configuration that was last applied. */
   readonly last: Json;
   readonly wanted: Json;
-  /** The object as it is. */
+  /** The live object on the server. */
   readonly current: Json;
 }
 
-/** An empty object if there is nothing to do. Throws a UsageError if an item
- *  of a merged list lacks its key. */
+/** Returns the patch, which is empty if nothing has changed. Throws a
+ *  UsageError if an item of a merged list lacks its merge key. */
 export function threeWayPatch(
   { last, wanted, current }: Manifests,
   struct: Struct | undefined,
@@ -36,8 +36,8 @@ export function threeWayPatch(
 
 const ORDER = '$setElementOrder/';
 
-/** Both halves come from one manifest, so they never contradict each other:
- *  only lists and maps that both have are to be put together. */
+/** Combines the deletions and the changes. Both derive from the same manifest,
+ *  so they never conflict: only lists and maps present in both need merging. */
 function joined(
   deletions: Patch,
   changes: Patch,
@@ -74,7 +74,7 @@ function joinedMaps(
     new Map(Object.entries(changes)), struct, schema));
 }
 
-/** Changed items in the manifest's order, then those that go. */
+/** Merges two list patches: changed items in manifest order, then deletions. */
 function joinedLists(
   deletions: readonly unknown[],
   changes: readonly unknown[],

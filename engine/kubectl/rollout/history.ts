@@ -1,5 +1,5 @@
-// kubectl rollout history: which revisions there are, and why.
-// Upstream: kubectl/pkg/cmd/rollout/rollout_history.go. Same.
+// kubectl rollout history: lists revisions and their change causes.
+// Upstream: kubectl/pkg/cmd/rollout/rollout_history.go. Same behavior.
 
 import type { Process } from '../../kernel/process.ts';
 import { flagOf } from '../arguments.ts';
@@ -16,7 +16,7 @@ import type { Revision } from './revisions.ts';
 import { COMMON, eachWorkload } from './workloads.ts';
 
 const CHANGE_CAUSE = 'kubernetes.io/change-cause';
-/** 'REVISION' and two spaces. */
+/** The width of the first column: 'REVISION' plus two spaces. */
 const NUMBER_WIDTH = 10;
 
 export const history: Verb = {
@@ -77,7 +77,7 @@ function tableOf(revisions: readonly Revision[]): readonly string[] {
   return ['REVISION  CHANGE-CAUSE', ...rows, ''];
 }
 
-/** The lines of a template, and an empty one. */
+/** Describes a revision's Pod template, followed by a blank line. */
 function templateLines({ annotations, template }: Revision): readonly string[] {
   const cause = annotations[CHANGE_CAUSE];
   const metadata = cause === undefined ? template.metadata : {

@@ -1,6 +1,6 @@
 // kubectl rollout pause, resume and restart: each changes one field.
 // Upstream: kubectl/pkg/polymorphichelpers/object{pauser,resumer,restarter}.go.
-// Same.
+// Same behavior.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
@@ -16,11 +16,11 @@ import type { Workload } from './workloads.ts';
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
 interface Step {
-  /** 'pausing is not supported' */
+  /** The action's name in error messages, as in 'pausing is not supported'. */
   readonly doing: string;
   readonly done: string;
   readonly kinds?: readonly string[];
-  /** A patch with the change, or a text that says why there is none. */
+  /** Returns the patch for `spec`, or an error message if there is none. */
   readonly of: (workload: Workload, now: string) => object | string;
 }
 

@@ -1,5 +1,5 @@
-// How far the rollout of a workload is, in kubectl's words.
-// Upstream: kubectl/pkg/polymorphichelpers/rollout_status.go. Same.
+// Computes the progress messages of `kubectl rollout status`.
+// Upstream: kubectl/pkg/polymorphichelpers/rollout_status.go. Same behavior.
 
 import type * as appsv1 from '../../machinery/api/appsv1.ts';
 import { conditionOf } from '../../machinery/api/conditions.ts';
@@ -11,8 +11,8 @@ export interface Progress {
   readonly isDone: boolean;
 }
 
-/** How far a workload's rollout is. Throws a UsageError if it has failed, or if
- *  its strategy does not let anybody tell. */
+/** Returns a rollout's progress. Throws a UsageError if the rollout has failed
+ *  or if its update strategy does not report progress. */
 export function progressOf(workload: ApiObject): Progress {
   if (workload.kind === 'Deployment') {
     return ofDeployment(workload as appsv1.Deployment);
@@ -64,7 +64,7 @@ function ofStatefulSet(set: appsv1.StatefulSet): Progress {
   if (readyReplicas < replicas) {
     return waiting(`Waiting for ${replicas - readyReplicas} pods to be ready`);
   }
-  // A set always has a partition; 0 renews all.
+  // A StatefulSet always has a partition. 0 updates every Pod.
   const due = replicas - (updateStrategy?.rollingUpdate?.partition ?? 0);
   if (updatedReplicas < due) {
     return waiting('Waiting for partitioned roll out to finish: '

@@ -1,6 +1,6 @@
 // The revisions of a workload: a Deployment's ReplicaSets, and the
 // ControllerRevisions of a DaemonSet or a StatefulSet.
-// Upstream: kubectl/pkg/polymorphichelpers/history.go. Same.
+// Upstream: kubectl/pkg/polymorphichelpers/history.go. Same behavior.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as appsv1 from '../../machinery/api/appsv1.ts';
@@ -17,13 +17,13 @@ import type { Found } from '../objects.ts';
 export interface Revision {
   readonly number: number;
   readonly annotations: Readonly<Record<string, string>>;
-  /** A Deployment's has the label that tells its Pods from others'. */
+  /** The Pod template. For a Deployment, it has the pod-template-hash label. */
   readonly template: v1.PodTemplateSpec;
-  /** The object that keeps it. */
+  /** The ReplicaSet or ControllerRevision that stores this revision. */
   readonly kept: Found;
 }
 
-/** The oldest first. */
+/** Lists a workload's revisions, oldest first. */
 export function* revisionsOf(
   { client }: Invocation,
   owner: ApiObject,
@@ -60,7 +60,7 @@ function ofRecord(
   return { number: revision, annotations, template };
 }
 
-/** The template as its owner had it. */
+/** Returns the template without the pod-template-hash label. */
 export function ownersTemplate({ template }: Revision): v1.PodTemplateSpec {
   const { metadata = {} } = template;
   const labels = without(metadata.labels ?? {}, HASH_LABEL);

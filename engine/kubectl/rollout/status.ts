@@ -1,5 +1,5 @@
-// kubectl rollout status: how far a rollout is, until it has ended.
-// Upstream: kubectl/pkg/cmd/rollout/rollout_status.go. Same.
+// kubectl rollout status: prints a rollout's progress until it finishes.
+// Upstream: kubectl/pkg/cmd/rollout/rollout_status.go. Same behavior.
 
 import type { Process } from '../../kernel/process.ts';
 import { parseDuration } from '../../machinery/api/duration.ts';
@@ -51,8 +51,8 @@ function* follow(
   const limit = parseDuration(flagOf(args, 'timeout') ?? '0s') ?? 0;
   const watches = isOn(args, 'watch', true);
   const wanted = wholeNumber(args, 'revision', 0);
-  /** States of the workload that are still to be looked at; undefined stands
-   *  for its deletion. */
+  /** Workload updates waiting to be processed. Undefined means it was
+   *  deleted. */
   const seen: (ApiObject | undefined)[] = [];
   const news = new Signal();
   let isLate = false;

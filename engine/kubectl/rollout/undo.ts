@@ -1,5 +1,6 @@
-// kubectl rollout undo: an earlier revision's template comes back.
-// Upstream: kubectl/pkg/polymorphichelpers/rollback.go. Same words and patches.
+// kubectl rollout undo: restores the Pod template of an earlier revision.
+// Upstream: kubectl/pkg/polymorphichelpers/rollback.go. Same messages and
+// patches.
 
 import type { Process } from '../../kernel/process.ts';
 import { isEqual } from '../../machinery/api/equal.ts';
@@ -22,7 +23,7 @@ import type { Revision } from './revisions.ts';
 import { COMMON, eachWorkload } from './workloads.ts';
 import type { Workload } from './workloads.ts';
 
-/** Annotations that are the present rollout's, not a revision's. */
+/** Annotations that a rollback keeps instead of copying from the revision. */
 const NOT_A_REVISIONS = new Set([
   LAST_APPLIED, REVISION, REVISION_HISTORY, DESIRED_REPLICAS, MAX_REPLICAS,
 ]);
@@ -72,7 +73,7 @@ function* run(invocation: Invocation): Process<number> {
   });
 }
 
-/** Gives what has been done, in the words of the output. */
+/** Rolls back one workload and returns the message to print. */
 function* undoOne(
   invocation: Invocation,
   target: Target,
@@ -108,7 +109,7 @@ function* undoOne(
   return 'rolled back';
 }
 
-/** The template that would come back. */
+/** Describes the template that a rollback would restore, for a dry run. */
 function shownTemplate({ kind }: Workload, revision: Revision): string {
   const sheet = new Sheet();
   const isDeployment = kind === 'Deployment';

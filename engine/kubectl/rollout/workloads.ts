@@ -1,6 +1,7 @@
-// Which workloads a member of `kubectl rollout` is for.
-// Upstream: kubectl/pkg/cmd/rollout. Same: a type without a name is all of it,
-// and one that cannot be does not keep the others from it.
+// Selects the workloads that a `kubectl rollout` subcommand acts on.
+// Upstream: kubectl/pkg/cmd/rollout. As there, a type without a name selects
+// all objects of that type, and an error on one object does not stop the
+// others.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as appsv1 from '../../machinery/api/appsv1.ts';
@@ -22,15 +23,15 @@ const KINDS = WORKLOADS.filter(({ workload }) => workload.hasRollouts)
   .map(({ kind }) => kind);
 
 interface Steps {
-  /** Why a kind that has no rollouts is refused. */
+  /** Returns the error message for an unsupported kind. */
   readonly refusal: (target: Target) => string;
-  /** By default those that have rollouts. */
+  /** The supported kinds. Defaults to all kinds that have rollouts. */
   readonly kinds?: readonly string[];
   readonly act: (target: Target) => Process;
 }
 
-/** Does something to each workload that a command line or its files name, and
- *  tells the errors in the end. Gives the exit code. */
+/** Runs `act` on each workload named by the arguments or files, prints any
+ *  errors at the end, and returns the exit code. */
 export function* eachWorkload(
   invocation: Invocation,
   { refusal, kinds = KINDS, act }: Steps,

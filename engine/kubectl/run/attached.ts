@@ -1,8 +1,8 @@
-// What `kubectl run -i` does after it has made the Pod: it waits for the
-// container's end, prints what it wrote, and ends as it did.
-// Upstream: kubectl/pkg/cmd/run handleAttachPod and waitForPod. Same words and
-// exit codes; different: nobody types. All that a container wrote is printed
-// once it has ended, and a shell is given what is handed in as its commands.
+// The attach step of `kubectl run -i`: waits for the container to exit, prints
+// its output, and returns its exit code.
+// Upstream: kubectl/pkg/cmd/run handleAttachPod and waitForPod. Same messages
+// and exit codes, but not interactive: output is printed after the container
+// exits, and a shell runs stdin as its script.
 
 import type { Process } from '../../kernel/process.ts';
 import { parseDuration } from '../../machinery/api/duration.ts';
@@ -42,7 +42,7 @@ export function* followToEnd(
   return terminated.exitCode;
 }
 
-/** A shell, or what the image runs by itself. */
+/** Whether the container runs a bare shell or the image's default command. */
 function waitsForCommands({ words, rest }: Arguments): boolean {
   const [program = 'sh', ...more] = [...words.slice(1), ...rest];
   return more.length === 0 && /(^|\/)(a|ba|da|z)?sh$/.test(program);
@@ -66,12 +66,12 @@ function* typeIn(
   return exitCode;
 }
 
-/** The shell has read all of its input, and ends. */
+/** Sends SIGHUP to the shell, so that it exits as it would at end of input. */
 function* hangUp({ pods }: Invocation['client'], key: Key): Process {
   try {
     yield* pods.exec(key, { command: ['kill', '-HUP', '1'] });
   } catch (error) {
-    // What was typed may have ended the container.
+    // The script may already have terminated the container.
     if (!isApiError(error)) throw error;
   }
 }
@@ -82,7 +82,7 @@ function hasStarted({ status }: v1.Pod): boolean {
     || container?.state.terminated !== undefined;
 }
 
-/** Once, whether it starts again or not. */
+/** Whether the container has exited at least once, even if it has restarted. */
 function hasEnded({ status }: v1.Pod): boolean {
   const [container] = status.containerStatuses ?? [];
   return container !== undefined && (container.restartCount > 0

@@ -1,6 +1,6 @@
-// The Service that `kubectl expose` makes for an object.
+// Builds the Service for `kubectl expose`.
 // Upstream: kubectl/pkg/cmd/expose createService and pkg/polymorphichelpers.
-// Same object and refusals.
+// Same object and error messages.
 
 import type { ApiObject, LabelSelector, Protocol }
   from '../../machinery/api/meta.ts';
@@ -89,7 +89,7 @@ function unselectable(why: string): UsageError {
     + `introspection: ${why}`);
 }
 
-/** A port and the protocols that the object has for it. */
+/** Maps each of an object's port numbers to its protocols. */
 type Ports = ReadonlyMap<number, readonly Protocol[]>;
 
 function portsIn({ spec }: Exposable): Ports {

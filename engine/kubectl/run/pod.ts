@@ -1,6 +1,6 @@
-// The Pod that `kubectl run` makes, and its Service.
+// Builds the Pod for `kubectl run`, and the Service for --expose.
 // Upstream: kubectl/pkg/cmd/run createPod and createService. Same objects and
-// refusals.
+// error messages.
 
 import { isOn, flagOf } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';
@@ -10,8 +10,7 @@ import { labelsIn, repeated, required } from '../flag-values.ts';
 const POLICIES = ['Always', 'Never', 'OnFailure'];
 const PULLS = ['Always', 'IfNotPresent', 'Never'];
 
-/** Whether the command stays attached to the container; with --stdin it does by
- *  default. */
+/** Whether the command attaches to the container. --stdin implies --attach. */
 export function isAttached(args: Arguments): boolean {
   return isOn(args, 'attach', isOn(args, 'stdin'));
 }
@@ -75,8 +74,8 @@ export function serviceFor(args: Arguments, name: string): object {
   };
 }
 
-/** Throws a UsageError at flags that exclude each other. Returns the Pod's
- *  name. */
+/** Validates the command line and returns the Pod's name. Throws a UsageError
+ *  for missing or conflicting flags. */
 export function checkRun(args: Arguments): string {
   required(args, 'image');
   const [name] = args.words;
@@ -104,8 +103,8 @@ export function checkRun(args: Arguments): string {
   throw misuse('run', wrong[1]);
 }
 
-/** What may be an image's name. A host may have capitals, a path may not.
- *  Upstream: distribution/reference ReferenceRegexp. */
+/** Matches a valid image reference. Only the registry host and not the path may
+ *  have uppercase letters. Upstream: distribution/reference ReferenceRegexp. */
 const REFERENCE = (() => {
   const host = '[A-Za-z\\d]([A-Za-z\\d-]*[A-Za-z\\d])?';
   const part = '[a-z\\d]+(([._]|__|-+)[a-z\\d]+)*';

@@ -1,13 +1,13 @@
-// What `kubectl set env --list` prints.
-// Upstream: kubectl/pkg/cmd/set/env/env_resolve.go. Same.
+// Prints the output of `kubectl set env --list`.
+// Upstream: kubectl/pkg/cmd/set/env/env_resolve.go. Same behavior.
 
 import type { ApiObject } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { Invocation } from '../invocation.ts';
 import type { Resolve } from './env-values.ts';
 
-/** Lines that a shell can read; references are comments unless `resolve` finds
- *  their values. */
+/** Prints variables as NAME=value lines. A `valueFrom` reference is printed as
+ *  a comment unless `resolve` returns its value. */
 export function listVariables(
   { containers, initContainers = [] }: v1.PodSpec,
   isMeant: (name: string) => boolean,

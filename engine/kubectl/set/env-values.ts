@@ -1,5 +1,5 @@
-// Values that variables refer to, for `kubectl set env --list --resolve`.
-// Upstream: kubectl/pkg/cmd/set/env/env_resolve.go. Same words.
+// Resolves `valueFrom` references for `kubectl set env --list --resolve`.
+// Upstream: kubectl/pkg/cmd/set/env/env_resolve.go. Same messages.
 
 import type { Process } from '../../kernel/process.ts';
 import { fromBase64 } from '../../machinery/api/base64.ts';
@@ -10,14 +10,14 @@ import type { Resource } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { Invocation } from '../invocation.ts';
 
-/** Finds a value; throws an Error that says why there is none. */
+/** Returns a reference's value. Throws an Error if it cannot be resolved. */
 export type Resolve = (
   source: v1.EnvVarSource,
   container: v1.Container,
   owner: ApiObject,
 ) => string;
 
-/** Reads the ConfigMaps and Secrets of the command's namespace. */
+/** Lists the namespace's ConfigMaps and Secrets and returns a resolver. */
 export function* resolver(
   { args: { namespace }, client }: Invocation,
 ): Process<Resolve> {

@@ -1,7 +1,7 @@
-// kubectl set env: changes variables, takes them from a ConfigMap or a Secret,
-// or lists them.
-// Upstream: kubectl/pkg/cmd/set/set_env.go and set/env. Same; different: the
-// keys of a ConfigMap come in order.
+// kubectl set env: sets or lists environment variables, or imports them from a
+// ConfigMap or Secret.
+// Upstream: kubectl/pkg/cmd/set/set_env.go and set/env. Same behavior, except
+// that a ConfigMap's keys are sorted.
 
 import type { Process } from '../../kernel/process.ts';
 import { configmaps, secrets } from '../../machinery/api/resource.ts';
@@ -128,7 +128,7 @@ function linesOf(text: string): readonly string[] {
     .filter((line) => line.includes('='));
 }
 
-/** A variable for each key of what --from names. */
+/** Returns one variable per key of the ConfigMap or Secret named by --from. */
 function* referred(
   { args, client, complain }: Invocation,
 ): Process<readonly v1.EnvVar[]> {
@@ -157,7 +157,8 @@ function* referred(
     });
 }
 
-/** Replaces variables where they stand, and appends new ones. */
+/** Updates existing variables in place, appends new ones, and drops
+ *  removals. */
 function withVariables(
   container: v1.Container,
   { set, removed }: Changes,
@@ -173,7 +174,8 @@ function withVariables(
     : { ...container, env: next };
 }
 
-/** Why --overwrite=false forbids it; undefined if it does not. */
+/** Returns the error for --overwrite=false if an existing value would
+ *  change. */
 function overwritten(
   { containers, initContainers = [] }: v1.PodSpec,
   pattern: string,

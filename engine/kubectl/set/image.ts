@@ -1,4 +1,5 @@
-// kubectl set image. Upstream: kubectl/pkg/cmd/set/set_image.go. Same.
+// kubectl set image.
+// Upstream: kubectl/pkg/cmd/set/set_image.go. Same behavior.
 
 import { UsageError } from '../errors.ts';
 import type { Verb } from '../invocation.ts';

@@ -1,7 +1,8 @@
-// What all members of `kubectl set` do that change how Pods are made: read the
-// objects, change their Pod's spec, send what is new.
+// Shared code for the `kubectl set` subcommands that change a Pod spec: read
+// the objects, update the spec, and send a patch.
 // Upstream: kubectl/pkg/polymorphichelpers/updatepodspec.go and
-// pkg/cmd/set/helper.go. Same; different: a list that changed is sent whole.
+// pkg/cmd/set/helper.go. Same behavior, except that a changed list is sent in
+// full.
 
 import type { Process } from '../../kernel/process.ts';
 import { isEqual } from '../../machinery/api/equal.ts';
@@ -20,22 +21,23 @@ import type { Flags, Invocation } from '../invocation.ts';
 import { RECORD, recorded } from '../record.ts';
 import { changeQuery, patchObject } from '../writes.ts';
 
-/** Flags of all members. `env` and `subject` have no --record. */
+/** Flags of all `set` subcommands. `env` and `subject` have no --record. */
 export const COMMON: Flags = {
   ...FILES, all: ALL, 'dry-run': DRY_RUN, 'field-manager': FIELD_MANAGER,
   local: LOCAL, output: OUTPUT, selector: SELECTOR,
 };
 export const RECORDING: Flags = { ...COMMON, record: RECORD };
 
-/** Tells an error and goes on; the command ends with 1. */
+/** Prints an error and continues. The command then exits with code 1. */
 export type Problem = (text: string) => void;
 
 export interface Change {
-  /** 'image updated' */
+  /** The success message, such as 'image updated'. */
   readonly done: string;
-  /** Words that the error begins with if the server refuses. */
+  /** The prefix of the error message if the server rejects the patch. */
   readonly failure: string;
-  /** The new spec; an equal one where there is nothing to change. */
+  /** Returns the new Pod spec, or an equal one if there is nothing to
+   *  change. */
   readonly of: (
     pod: v1.PodSpec,
     problem: Problem,
@@ -43,8 +45,8 @@ export interface Change {
   ) => v1.PodSpec;
 }
 
-/** Changes all that `words` name, or the files do. What cannot be changed is
- *  told, and the others are. */
+/** Updates every object named by `words` or by the files. An error on one
+ *  object is printed and does not stop the others. */
 export function* changePods(
   invocation: Invocation,
   words: readonly string[],
@@ -65,7 +67,7 @@ export function* changePods(
   return code;
 }
 
-/** What a command line is told that names no object, in upstream's words. */
+/** The error message, as upstream, for a command that names no object. */
 export const NAMES_NOTHING = 'one or more resources must be specified as '
   + '<resource> <name> or <resource>/<name>';
 
@@ -104,7 +106,7 @@ function below(path: readonly string[], value: object): object {
   return path.reduceRight((inner, field) => ({ [field]: inner }), value);
 }
 
-/** Which containers `pattern` means: * is any letters. */
+/** Returns a matcher for container names. `*` in the pattern is a wildcard. */
 export function namedLike(pattern: string): (name: string) => boolean {
   const parts = pattern.split('*').map((part) =>
     part.replace(/[^\w-]/g, '\\$&'));
@@ -112,7 +114,7 @@ export function namedLike(pattern: string): (name: string) => boolean {
   return (name) => meant.test(name);
 }
 
-/** Changes the containers that are meant; undefined if there are none. */
+/** Applies `change` to the matching containers. Undefined if none match. */
 export function withContainers(
   pod: v1.PodSpec,
   isMeant: (name: string) => boolean,
@@ -129,7 +131,8 @@ export function withContainers(
   };
 }
 
-/** Objects first, then what changes. Throws at an object behind a change. */
+/** Splits the arguments into resources and changes. Throws a UsageError if a
+ *  resource comes after a change. */
 export function split(
   words: readonly string[],
   isChange: (word: string) => boolean,

@@ -1,4 +1,5 @@
-// kubectl set resources. Upstream: kubectl/pkg/cmd/set/set_resources.go. Same.
+// kubectl set resources.
+// Upstream: kubectl/pkg/cmd/set/set_resources.go. Same behavior.
 
 import { quantityComplaint } from '../../machinery/api/quantity.ts';
 import { flagOf } from '../arguments.ts';
@@ -55,7 +56,8 @@ export const resources: Verb = {
   },
 };
 
-/** Reads 'cpu=1,memory=1Gi'; undefined if the flag is absent. */
+/** Parses a flag such as 'cpu=1,memory=1Gi'. Undefined if the flag is
+ *  absent. */
 function amounts(
   args: Arguments,
   flag: string,

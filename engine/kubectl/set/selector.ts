@@ -1,5 +1,6 @@
-// kubectl set selector. Upstream: kubectl/pkg/cmd/set/set_selector.go. Same:
-// only Services have one that may change.
+// kubectl set selector.
+// Upstream: kubectl/pkg/cmd/set/set_selector.go. As there, only Services are
+// supported.
 
 import type { Process } from '../../kernel/process.ts';
 import { services } from '../../machinery/api/resource.ts';

@@ -1,5 +1,5 @@
 // kubectl set serviceaccount.
-// Upstream: kubectl/pkg/cmd/set/set_serviceaccount.go. Same.
+// Upstream: kubectl/pkg/cmd/set/set_serviceaccount.go. Same behavior.
 
 import { UsageError } from '../errors.ts';
 import type { Verb } from '../invocation.ts';
@@ -19,7 +19,7 @@ export const serviceAccount: Verb = {
     return changePods(invocation, words.slice(0, -1), {
       done: 'serviceaccount updated',
       failure: 'failed to patch ServiceAccountName',
-      // The older field goes along, since the server keeps both alike.
+      // Also set the deprecated field, which the server keeps in sync.
       of: (pod) => ({
         ...pod, serviceAccount: serviceAccountName, serviceAccountName,
       }),

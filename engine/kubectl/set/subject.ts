@@ -1,4 +1,5 @@
-// kubectl set subject. Upstream: kubectl/pkg/cmd/set/set_subject.go. Same.
+// kubectl set subject.
+// Upstream: kubectl/pkg/cmd/set/set_subject.go. Same behavior.
 
 import type { Process } from '../../kernel/process.ts';
 import { isEqual } from '../../machinery/api/equal.ts';

@@ -1,6 +1,7 @@
-// `-o custom-columns` and `--sort-by`: paths that need no braces.
-// Upstream: kubectl/pkg/cmd/get/{customcolumn,sorter}.go. Same text; different:
-// what is equal stays in the server's order.
+// Implements `-o custom-columns` and `--sort-by`, whose JSONPath expressions
+// may omit the braces.
+// Upstream: kubectl/pkg/cmd/get/{customcolumn,sorter}.go. Same output, except
+// that ties keep the server's order.
 
 import { isQuantity, milliValue } from '../../machinery/api/quantity.ts';
 import { findAll } from '../../machinery/formats/json-path-values.ts';
@@ -14,7 +15,7 @@ interface Column {
   readonly path: readonly Part[];
 }
 
-/** 'metadata.name', '.metadata.name' and '{.metadata.name}' are the same. */
+/** Normalizes 'metadata.name' and '.metadata.name' to '{.metadata.name}'. */
 function relaxed(text: string): string {
   const [, inBraces, plain]
     = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/.exec(text) ?? [];
@@ -29,7 +30,7 @@ export function relaxedPath(text: string): readonly Part[] {
   return parseTemplate(relaxed(text));
 }
 
-/** 'NAME:.metadata.name,NODE:.spec.nodeName' */
+/** Parses a column spec such as 'NAME:.metadata.name,NODE:.spec.nodeName'. */
 export function columnsOf(text: string): readonly Column[] {
   if (text === '') {
     throw new UsageError('custom-columns format specified but no custom '

@@ -1,5 +1,5 @@
-// Fills a Go template with an object.
-// Upstream: text/template/exec.go. Same text.
+// Executes a parsed Go template on an object.
+// Upstream: text/template/exec.go. Same output.
 
 import { goText } from '../go-text.ts';
 import { FUNCTIONS, isTrue, problem } from './functions.ts';
@@ -10,7 +10,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const NO_VALUE = '<no value>';
 
-/** `dot` is what `.` stands for. */
+/** Renders template nodes. `dot` is the current value of `.`. */
 export function fill(
   nodes: readonly Node[],
   dot: unknown,
@@ -39,8 +39,8 @@ export function fill(
   return text;
 }
 
-/** Lists go by index, maps by the names of their fields, and a number has those
- *  below it. */
+/** Renders a `range`. It iterates over a list by index, over a map in key
+ *  order, and over a number n from 0 to n - 1. */
 function repeat(
   { body, otherwise, variables: names }: Exclude<Node, { kind: 'text' }>,
   over: unknown,

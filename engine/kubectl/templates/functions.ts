@@ -1,6 +1,7 @@
-// The functions of Go templates. Upstream: text/template/funcs.go, and
-// cli-runtime/pkg/printers/template.go for `exists` and `base64decode`. Fewer;
-// base64encode is our own.
+// The functions available in Go templates.
+// Upstream: text/template/funcs.go, and cli-runtime/pkg/printers/template.go
+// for `exists` and `base64decode`. Only a subset is supported, and
+// `base64encode` is our own addition.
 
 import { fromBase64, toBase64 } from '../../machinery/api/base64.ts';
 import { UsageError } from '../errors.ts';
@@ -8,7 +9,7 @@ import { goText } from '../go-text.ts';
 
 type Fields = Readonly<Record<string | number, unknown>>;
 
-/** Go's rule: nothing that is empty or zero. */
+/** Truthiness in Go templates: empty and zero values are false. */
 export function isTrue(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return Boolean(value);
   return Object.keys(value).length > 0;
@@ -68,7 +69,7 @@ function itemOf(value: unknown, key: string | number): unknown {
   throw problem(`error calling index: index out of range: ${key}`);
 }
 
-/** Texts stand side by side; there is a blank between two other values. */
+/** Like Go's fmt.Sprint: adds a space only between two non-string values. */
 function printed(all: readonly unknown[]): string {
   return all.map((value, i) => {
     const isParted = i > 0 && typeof value !== 'string'
@@ -77,8 +78,8 @@ function printed(all: readonly unknown[]): string {
   }).join('');
 }
 
-/** %s, %v, %d, %q, %t, %x and %f, with flags, width and precision: %-20s,
- *  %03d, %.2f. */
+/** Implements `printf` for %s, %v, %d, %q, %t, %x and %f, with flags, width and
+ *  precision, as in %-20s, %03d and %.2f. */
 function formatted(form: string, values: readonly unknown[]): string {
   const left = [...values];
   return form.replace(/%([-0]?)(\d*)(?:\.(\d+))?([svdqtxf%])/g,

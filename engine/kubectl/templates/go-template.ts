@@ -1,19 +1,20 @@
-// Go templates, as far as people type them: paths, range, if, with, variables
-// and a few functions. Upstream: text/template and cli-runtime's functions.
-// Fewer functions; complaints name what is not there.
+// Parses the commonly used subset of Go templates: paths, range, if, with,
+// variables and a few functions.
+// Upstream: text/template and cli-runtime's functions. Fewer functions are
+// supported, and the error names any that is missing.
 
 import { unquoted } from '../../machinery/formats/json-path.ts';
 import { FUNCTIONS, problem } from './functions.ts';
 
 export type Operand =
   | { readonly value: unknown }
-  /** `.a.b`, or `$v.a.b` with a variable's name. */
+  /** A field path: `.a.b`, or `$v.a.b`, where `of` is the variable. */
   | { readonly of: string; readonly names: readonly string[] }
-  /** `(index .items 0).metadata.name` */
+  /** Fields of a pipeline's result: `(index .items 0).metadata.name`. */
   | { readonly pipeline: Pipeline; readonly names: readonly string[] };
 
 export interface Command {
-  /** The function's name; absent if the command is a value alone. */
+  /** The function's name. Absent if the command is just a value. */
   readonly name?: string;
   readonly operands: readonly Operand[];
 }
@@ -35,11 +36,11 @@ const TOKEN = new RegExp([
   /\)[\w.]*/, /[|(,=]/, /-?\d[\w.]*/, /(?:\$\w*|\.)[\w.]*/, /\w+/, /[^]/,
 ].map(({ source }) => source).join('|'), 'g');
 
-/** Braces within quotes end nothing. */
+/** Matches one `{{ ... }}` action. Braces inside quotes do not close it. */
 const ACTION
   = /(\{\{(?:"(?:\\.|[^"\\])*"|`[^`]*`|(?!\}\})[^"`])*\}\})/;
 
-/** Parses a template. Throws a UsageError with Go's words where these help. */
+/** Parses a template. Throws a UsageError, with Go's message where useful. */
 export function parseGoTemplate(template: string): readonly Node[] {
   const pieces = template.split(ACTION);
   const actions: (string | readonly string[])[] = [];
@@ -64,7 +65,7 @@ export function parseGoTemplate(template: string): readonly Node[] {
   return nodes;
 }
 
-/** Up to an `end` or `else`, which is left for the caller. */
+/** Parses nodes up to an `end` or `else`, which is left for the caller. */
 function nodesIn(
   actions: (string | readonly string[])[],
   isInner: boolean,
@@ -110,12 +111,12 @@ function nodeOf(
   return { kind, pipeline, variables, body, otherwise };
 }
 
-/** Takes its tokens away. */
+/** Parses a pipeline and removes its tokens from the front of `tokens`. */
 function pipelineIn(tokens: string[]): Pipeline {
   const commands: Command[] = [];
   do {
     const operands: Operand[] = [];
-    // A function's name, unless the value stands alone.
+    // A command starts with a function name, unless it is just a value.
     const name = /^[a-z]\w*$/i.test(tokens[0] ?? '')
       && !/^(true|false|nil)$/.test(tokens[0]!) ? tokens.shift() : undefined;
     while (tokens.length > 0 && !/^[|)]/.test(tokens[0]!)) {

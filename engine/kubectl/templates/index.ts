@@ -1,4 +1,4 @@
-// What `-o` can be told to print of objects: paths and templates.
+// The entry point for `-o` output formats, JSONPath and templates.
 
 export { relaxedPath, sortedBy } from './columns.ts';
 export { findAll } from '../../machinery/formats/json-path-values.ts';

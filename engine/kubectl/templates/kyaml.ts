@@ -1,9 +1,11 @@
-// KYAML: YAML that every reader takes for the same, with braces and quotes.
-// Upstream: sigs.k8s.io/yaml/kyaml. Same text.
+// Prints KYAML, a subset of YAML that always uses braces and quotes, so that
+// every parser reads it the same way.
+// Upstream: sigs.k8s.io/yaml/kyaml. Same output.
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Names that no reader of YAML takes for a number, a date or a truth. */
+/** A key may be unquoted if it matches PLAIN and not MISREAD. No YAML parser
+ *  then mistakes it for a number, date or boolean. */
 const PLAIN = /^[\p{L}_](?:[\p{L}\p{N}_./-]*[\p{L}\p{N}_])?$/u;
 const MISREAD = /^(y|n|t|f|yes|no|on|off|true|false|null|nan|inf|infinity)$/i;
 
@@ -25,7 +27,7 @@ function write(value: unknown, indent: string): string {
   return lines.length === 0 ? '{}' : `{\n${lines.join('')}${indent}}`;
 }
 
-/** Maps and lists share the line of their list's bracket. */
+/** Formats a list. Nested maps and lists open on the line of its bracket. */
 function list(items: readonly unknown[], indent: string): string {
   if (items.every((item) => typeof item === 'object' && item !== null)) {
     return `[${items.map((item) => write(item, indent)).join(', ')}]`;
@@ -35,8 +37,8 @@ function list(items: readonly unknown[], indent: string): string {
   return `[\n${lines.join('')}${indent}]`;
 }
 
-/** A text of several lines is written line by line, with a backslash at each
- *  line's end. */
+/** Quotes a string. A multiline string is written line by line, with a
+ *  backslash ending each line. */
 function quoted(text: string, indent: string): string {
   const escaped = (line: string): string =>
     JSON.stringify(line).slice(1, -1).replaceAll('\\t', '\t');

@@ -1,8 +1,7 @@
-// What `-o` names: a way to print an object or a list of them.
+// The printers for the output formats of `-o`.
 // Upstream: cli-runtime/pkg/genericclioptions/print_flags.go and
-// cli-runtime/pkg/printers. Same text; different: a template stands in the
-// command line, because there are no files, and what went wrong with one is
-// told without the whole object.
+// cli-runtime/pkg/printers. Same output, except that templates cannot be read
+// from files, and template errors do not dump the whole object.
 
 import { findAll } from '../../machinery/formats/json-path-values.ts';
 import { parseTemplate } from '../../machinery/formats/json-path.ts';
@@ -19,7 +18,7 @@ import { kyaml } from './kyaml.ts';
 
 type Items = { readonly items?: readonly object[] };
 
-/** Gives the text, its last line end included if it has one. */
+/** Formats a value as the exact output, including any trailing newline. */
 export type Print = (value: object) => string;
 
 type MakePrint = (template: string, args: Arguments) => Print;
@@ -43,17 +42,17 @@ const FORMATS: Readonly<Record<string, MakePrint>> = {
     `${goJson(values, 4)}\n`),
   'jsonpath-file': noFile,
   kyaml: (_, args) => (value) => kyaml(bare(value, args)),
-  // Names are those of resources, and get knows them.
+  // `get` prints names itself, because it knows the resource type.
   name: () => () => '',
   template: goTemplate,
   templatefile: noFile,
-  // A table, which the server makes.
+  // `get` prints this as a table, which the server builds.
   wide: () => () => '',
   yaml: (_, args) => (value) => `${yamlText(bare(value, args))}\n`,
 };
 
 export interface Output {
-  /** '' for a table. */
+  /** The format's name, such as 'json', or '' for the default table. */
   readonly format: string;
   readonly print: Print;
 }
@@ -125,7 +124,7 @@ function textOf(value: unknown): string {
   return typeof value === 'object' ? goJson(value) : goText(value);
 }
 
-/** Says what was being done when something went wrong. */
+/** Calls `run` and prefixes the message of any UsageError with `doing`. */
 function within<T>(doing: string, run: () => T): T {
   try {
     return run();

@@ -1,5 +1,5 @@
-// Requests for metrics, and how `kubectl top` prints amounts.
-// Upstream: kubectl/pkg/cmd/top and pkg/metricsutil. Same words and columns.
+// Fetches and formats resource metrics for `kubectl top`.
+// Upstream: kubectl/pkg/cmd/top and pkg/metricsutil. Same messages and columns.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject, ResourceList } from '../../machinery/api/meta.ts';
@@ -24,14 +24,15 @@ export interface Container {
 const MEBI = 1_024 * 1_024;
 const SORTS = ['cpu', 'memory'];
 
-/** Flags that both members have. */
+/** Flags shared by `top node` and `top pod`. */
 export const COMMON: Flags = {
   'no-headers': { isSwitch: true, help: 'Leaves out the first line.' },
   selector: SELECTOR,
   'sort-by': { byDefault: '', help: 'The order: cpu or memory, most first.' },
 };
 
-/** Reads metrics of the one that the line names, or of all. */
+/** Fetches metrics for the named node or Pod, or lists them if none is
+ *  named. */
 export function* readMetrics(
   invocation: Invocation,
   resource: 'nodes' | 'pods',
@@ -72,7 +73,7 @@ function metricsOf(resource: 'nodes' | 'pods'): Resource {
   };
 }
 
-/** Adds up what containers use, in thousandths. */
+/** Sums the containers' usage of a resource, in milli-units. */
 export function sumOf(
   containers: readonly Container[],
   resource: string,
@@ -81,7 +82,7 @@ export function sumOf(
     sum + milliValue(usage[resource] ?? '0'), 0);
 }
 
-/** Sorts by a resource, most first, or by name. */
+/** Sorts by usage, highest first, or by name if `by` is ''. */
 export function inOrder<T>(
   items: readonly T[],
   by: string,
@@ -92,12 +93,12 @@ export function inOrder<T>(
     || (name(a) < name(b) ? -1 : 1));
 }
 
-/** '12m' */
+/** Formats millicores, such as '12m'. */
 export function cpuText(milli: number): string {
   return `${Math.ceil(milli)}m`;
 }
 
-/** '34Mi' */
+/** Formats a memory amount given in milli-bytes, such as '34Mi'. */
 export function memoryText(milli: number): string {
   return `${Math.floor(wholeValue(`${Math.ceil(milli)}m`) / MEBI)}Mi`;
 }

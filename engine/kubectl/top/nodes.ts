@@ -1,5 +1,5 @@
-// kubectl top node: what nodes use, and what share of what they have.
-// Upstream: kubectl/pkg/cmd/top/top_node.go. Same.
+// kubectl top node: each node's CPU and memory usage, absolute and in percent.
+// Upstream: kubectl/pkg/cmd/top/top_node.go. Same behavior.
 
 import type { Process } from '../../kernel/process.ts';
 import { milliValue } from '../../machinery/api/quantity.ts';
@@ -55,7 +55,7 @@ function* run(invocation: Invocation): Process<number> {
   return 0;
 }
 
-/** Finds what the node has for its Pods, or in all. */
+/** Returns the node's allocatable resources, or its capacity if `isAll`. */
 function hasOf(
   nodes: readonly v1.Node[],
   { metadata }: Metrics,

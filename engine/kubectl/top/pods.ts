@@ -1,5 +1,5 @@
-// kubectl top pod: what Pods use.
-// Upstream: kubectl/pkg/cmd/top/top_pod.go. Same.
+// kubectl top pod: the CPU and memory usage of Pods.
+// Upstream: kubectl/pkg/cmd/top/top_pod.go. Same behavior.
 
 import type { Process } from '../../kernel/process.ts';
 import { parseTime } from '../../machinery/api/time.ts';
@@ -13,7 +13,7 @@ import { COMMON, cpuText, inOrder, memoryText, readMetrics, sumOf }
   from './metrics.ts';
 import type { Container, Metrics } from './metrics.ts';
 
-/** Age from which a Pod should have metrics. */
+/** The age after which a Pod is expected to have metrics. */
 const DELAY_MS = 120_000;
 
 export const topPods: Verb = {
@@ -62,7 +62,8 @@ function keyOf({ metadata }: PodLike): string {
   return `${metadata.namespace}/${metadata.name}`;
 }
 
-/** Asks for the Pods themselves where metrics alone do not say enough. */
+/** Returns the selected Pods. Lists them from the server only if there is a
+ *  field selector or there are no metrics. */
 function* chosen(
   { client, args }: Invocation,
   found: readonly Metrics[],
@@ -79,7 +80,7 @@ function* chosen(
   return items;
 }
 
-/** Says why Pods have no metrics. */
+/** Throws the error that explains why these Pods have no metrics. */
 function explain({ clock }: Invocation, pods: readonly PodLike[]): never {
   const now = parseTime(clock.date());
   for (const pod of pods) {
@@ -117,7 +118,8 @@ function rowsOf({ args }: Invocation, pods: readonly Metrics[]): string[][] {
   return isOn(args, 'no-headers') ? rows : [head, ...rows];
 }
 
-/** Ends with an empty cell, as upstream ends each line with a tab. */
+/** Returns the CPU and memory cells, plus an empty one, because upstream ends
+ *  each line with a tab. */
 function amounts(containers: readonly Container[]): readonly string[] {
   return [
     cpuText(sumOf(containers, 'cpu')), memoryText(sumOf(containers, 'memory')),

@@ -1,4 +1,4 @@
-// kubectl api-resources and api-versions: what the server knows.
+// kubectl api-resources and api-versions: list what the API server serves.
 // Upstream: kubectl/pkg/cmd/apiresources. Same columns and order.
 
 import type { Process } from '../../kernel/process.ts';
@@ -90,7 +90,7 @@ function* listResources(invocation: Invocation): Process<number> {
   }
   const order = (each: Served): string =>
     `${each[sortBy as 'group' | 'kind' | 'name']} ${each.name}`;
-  // Versions come in the order of preference, and the first counts.
+  // Versions are listed in order of preference, so keep the first.
   const preferred = new Map(all.toReversed().map((each) =>
     [`${each.name}.${each.group}`, each]));
   const shown = [...preferred.values()].filter(filterOf(args))

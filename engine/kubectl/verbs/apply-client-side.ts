@@ -1,7 +1,8 @@
-// kubectl apply without --server-side: create what is not there, patch what
-// differs from the manifest.
-// Upstream: kubectl/pkg/cmd/apply/{apply,patcher}.go. Same patches and words;
-// different: a dry run of the client shows the object as it would be.
+// Client-side `kubectl apply`: creates missing objects and patches those that
+// differ from their manifests.
+// Upstream: kubectl/pkg/cmd/apply/{apply,patcher}.go. Same patches and
+// messages, except that a client dry run prints the object as it would be after
+// the patch.
 
 import type { Process } from '../../kernel/process.ts';
 import { isConflict, isInvalid } from '../../machinery/api/errors.ts';
@@ -24,7 +25,7 @@ import { replaceByForce } from './replace-by-force.ts';
 
 export interface Applied {
   readonly object: ApiObject;
-  /** 'created', 'configured' */
+  /** The result to print, such as 'created' or 'configured'. */
   readonly done: string;
 }
 
@@ -95,8 +96,9 @@ function* created(
 
 export const MANAGER = 'kubectl-client-side-apply';
 
-/** Throws a UsageError that shows all three if one of them is not fit for it.
- *  The warnings tell of the ways that upstream tries first. */
+/** Computes the three-way patch. On failure, prints a warning for each method
+ *  that upstream tries first, then throws a UsageError that shows the last
+ *  applied, desired and live objects. */
 export function patchFor(
   { schema, complain }: Pick<Invocation, 'schema' | 'complain'>,
   { resource, object, source }: Manifest,
@@ -122,7 +124,7 @@ export function patchFor(
   }
 }
 
-/** After a conflict the patch is computed again, at most so often. */
+/** How many times a patch is recomputed and retried after a conflict. */
 const TRIES = 5;
 const PAUSE_MS = 1000;
 
@@ -166,7 +168,8 @@ export function* sendPatch(
   return yield* patchObject(invocation, target, { type, patch }, query);
 }
 
-/** A new object has no fields to take away. */
+/** Strips null fields. They mean "delete", and a new object has no fields
+ *  yet. */
 function withoutNulls(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutNulls);
   if (typeof value !== 'object' || value === null) return value;
@@ -193,7 +196,7 @@ export function warnIfDeleting(
   } which is currently being deleted.`);
 }
 
-/** An object in the words of errors. */
+/** Identifies an object in the format of upstream's error messages. */
 function described({ resource, object }: Manifest): string {
   const { group, version, kind, resource: plural } = resource;
   const { name = '', namespace = '' } = object.metadata;

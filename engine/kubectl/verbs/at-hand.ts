@@ -1,5 +1,5 @@
-// The verbs that a page has from the start: those with which exercises and
-// lessons change a cluster.
+// The kubectl commands that a page loads up front: those that exercises and
+// lessons use to change a cluster.
 
 import { GENERATORS } from '../generators/index.ts';
 import type { Verbs } from '../invocation.ts';

@@ -1,4 +1,4 @@
-// kubectl auth, by its members in auth/. Upstream: kubectl/pkg/cmd/auth.
+// kubectl auth. Its subcommands are in auth/. Upstream: kubectl/pkg/cmd/auth.
 
 import { canI } from '../auth/can-i.ts';
 import { reconcile } from '../auth/reconcile.ts';

@@ -1,5 +1,5 @@
-// kubectl autoscale: a HorizontalPodAutoscaler for what has Pods.
-// Upstream: kubectl/pkg/cmd/autoscale. Same objects and words.
+// kubectl autoscale: creates a HorizontalPodAutoscaler for a workload.
+// Upstream: kubectl/pkg/cmd/autoscale. Same objects and messages.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as autoscalingv2 from '../../machinery/api/autoscalingv2.ts';
@@ -53,7 +53,7 @@ export const autoscale: Verb = {
   run,
 };
 
-/** Spec of every autoscaler that the flags ask for. */
+/** The part of the HorizontalPodAutoscaler's spec that comes from flags. */
 interface Wanted {
   readonly minReplicas?: number;
   readonly maxReplicas: number;
@@ -92,7 +92,8 @@ function* run(invocation: Invocation): Process<number> {
   return problems.length > 0 ? 1 : 0;
 }
 
-/** Custom kinds may have a scale; the controller says if one has none. */
+/** Throws if a built-in kind has no scale subresource. Custom kinds pass,
+ *  because the controller reports it if they lack one. */
 function checkScaled({ isCustom, kind, workload, ...named }: Resource): void {
   if (isCustom || workload?.isScaled) return;
   throw new UsageError(`cannot autoscale a ${kind}: could not find scale `
@@ -128,7 +129,8 @@ function wantedIn(args: Arguments): Wanted {
   };
 }
 
-/** Reads '70%', '500m', or a number in the resource's usual unit. */
+/** Parses a target: '70%', '500m', or a bare number, which means millicores for
+ *  CPU and Mi for memory. */
 function metricOf(
   name: 'cpu' | 'memory',
   text: string,

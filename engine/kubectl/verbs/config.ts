@@ -1,7 +1,7 @@
-// kubectl config, by its members in config/: which cluster and namespace
-// commands mean, and who asks.
-// Upstream: kubectl/pkg/cmd/config. Same words; different: the settings live as
-// long as the cluster does, and not in a file.
+// kubectl config: selects the cluster, namespace and user for later commands.
+// Its subcommands are in config/.
+// Upstream: kubectl/pkg/cmd/config. Same messages, but the settings are kept in
+// memory for the cluster's lifetime instead of in a file.
 
 import { CONTEXTS } from '../config/contexts.ts';
 import { ENTRIES } from '../config/entries.ts';

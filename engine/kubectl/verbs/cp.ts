@@ -1,6 +1,6 @@
-// kubectl cp. Upstream: kubectl/pkg/cmd/cp. Different: one file of text at a
-// time, and there are no local files: what is copied to a Pod is handed in, and
-// what is copied from one is printed.
+// kubectl cp. Upstream: kubectl/pkg/cmd/cp. Unlike upstream, it copies a single
+// text file, and there is no local filesystem: an upload is passed in with the
+// command, and a download is printed.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
@@ -30,7 +30,7 @@ export const cp: Verb = {
 };
 
 interface Place {
-  /** 'web' or 'shop/web'; absent for a local file. */
+  /** The Pod, as 'web' or 'shop/web'. Absent for a local file. */
   readonly pod?: string;
   readonly path: string;
 }
@@ -114,7 +114,7 @@ type Inside = (
   stdin?: string,
 ) => Process<ExecOutcome>;
 
-/** A function that runs commands in the container that `word` names. */
+/** Returns a function that runs commands in the Pod that `word` names. */
 function* containerOf(
   invocation: Invocation,
   word: string,

@@ -1,7 +1,7 @@
-// kubectl debug: a container for debugging, beside those of a running Pod, in a
-// copy of it, or on a node.
-// Upstream: kubectl/pkg/cmd/debug. Same Pods and words; there is no terminal to
-// attach, and no --custom.
+// kubectl debug: starts a debug container in a running Pod, in a copy of the
+// Pod, or on a node.
+// Upstream: kubectl/pkg/cmd/debug. Same Pods and messages, but there is no
+// terminal to attach and no --custom flag.
 
 import type { Process } from '../../kernel/process.ts';
 import type { New } from '../../machinery/api/meta.ts';
@@ -30,10 +30,10 @@ export const debug: Verb = {
   run,
 };
 
-/** What a debugging session consists of. */
+/** The Pod and container of a debugging session. */
 interface Session {
   readonly pod: string;
-  /** Absent if only other images were asked for. */
+  /** The debug container. Absent if the command only changed images. */
   readonly container?: string;
 }
 
@@ -56,7 +56,7 @@ function* run(invocation: Invocation): Process<number> {
   return yield* attachTo(invocation, session.pod, session.container);
 }
 
-/** The container with what the flags give it; it may be a new one. */
+/** Applies the flags and the profile to a new or existing container. */
 function containerFrom(
   args: Arguments,
   old: Pick<v1.Container, 'name'> & Partial<v1.Container>,
@@ -84,7 +84,7 @@ function profileIn(args: Arguments): Profile {
   return PROFILES[flagOf(args, 'profile') ?? 'general']!;
 }
 
-/** An ephemeral container. */
+/** Adds an ephemeral debug container to a running Pod. */
 function* beside(
   invocation: Invocation,
   podName: string,
@@ -149,7 +149,8 @@ function* inCopy(
   return { pod: copyName, ...(name !== undefined && { container: name }) };
 }
 
-/** A Pod that tolerates everything and sees what the node has. */
+/** Creates a debug Pod on the node. It tolerates all taints and gets the host
+ *  access that its profile allows. */
 function* onNode(invocation: Invocation, node: string): Process<Session> {
   const { args, client, clock, say } = invocation;
   yield* client.nodes.get(node);
@@ -176,7 +177,7 @@ function* onNode(invocation: Invocation, node: string): Process<Session> {
 
 const LETTERS = 'bcdfghjklmnpqrstvwxz2456789';
 
-/** Five letters; upstream draws them. */
+/** Derives a five-character name suffix from a seed. It is random upstream. */
 function letters(seed: number): string {
   let rest = (Math.floor(seed) + 1) * 7_919;
   let text = '';

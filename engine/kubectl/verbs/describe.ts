@@ -1,5 +1,5 @@
-// kubectl describe: all about objects, in words, with what happened to them.
-// Upstream: kubectl/pkg/cmd/describe. Same choice of objects, same output.
+// kubectl describe: prints the details of objects, with their Events.
+// Upstream: kubectl/pkg/cmd/describe. Same object selection and output.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError, isNotFound } from '../../machinery/api/errors.ts';
@@ -72,7 +72,7 @@ function* run(invocation: Invocation): Process<number> {
   return problems.length === 0 ? 0 : 1;
 }
 
-/** Objects whose names begin so: 'web' finds the Pods of a Deployment. */
+/** Finds objects by name prefix, so that 'web' finds a Deployment's Pods. */
 function* beginningWith(
   invocation: Invocation,
   type: string,

@@ -1,5 +1,5 @@
-// Two states of a Secret, with nothing of what it keeps.
-// Upstream: kubectl/pkg/cmd/diff Masker. Same marks.
+// Masks the values of Secrets in `kubectl diff` output.
+// Upstream: kubectl/pkg/cmd/diff Masker. Same placeholders.
 
 import type { ApiObject } from '../../machinery/api/meta.ts';
 
@@ -7,7 +7,8 @@ type Data = Readonly<Record<string, unknown>>;
 
 type State = ApiObject & { readonly data?: Data };
 
-/** A value that differs is marked, so that the difference is seen. */
+/** Replaces each value with '***'. Changed values also get '(before)' or
+ *  '(after)', so that they still show up in the diff. */
 export function maskSecrets(
   before: State | undefined,
   after: State,

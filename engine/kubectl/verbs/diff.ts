@@ -1,7 +1,7 @@
-// kubectl diff: what apply would change.
-// Upstream: kubectl/pkg/cmd/diff. Same text and exit codes: 0 without a
-// difference, 1 with one, 2 for an error. Different: the names and dates of
-// the files that are compared are made up.
+// kubectl diff: shows what `kubectl apply` would change.
+// Upstream: kubectl/pkg/cmd/diff. Same output and exit codes: 0 for no
+// differences, 1 for differences, and 2 for an error. The file names and dates
+// in the diff headers are synthetic.
 
 import { formatPatch, structuredPatch } from 'diff';
 import type { Process } from '../../kernel/process.ts';
@@ -81,7 +81,7 @@ function* run(invocation: Invocation): Process<number> {
 }
 
 interface Compared {
-  /** The file's: 'apps.v1.Deployment.default.web' */
+  /** The file name in the diff, such as 'apps.v1.Deployment.default.web'. */
   readonly name: string;
   readonly live: string;
   readonly merged: string;
@@ -109,7 +109,7 @@ function* compared(
 }
 
 
-/** The object as the server would have it. */
+/** Returns the object as it would be after apply, using a server dry run. */
 function* mergedOf(
   invocation: Invocation,
   manifest: Manifest,

@@ -1,6 +1,6 @@
-// kubectl edit: patches objects by what an editor leaves of them.
-// Upstream: kubectl/pkg/cmd/edit and util/editor. Same patch and words.
-// Different: there is no editor; its text is handed in as standard input.
+// kubectl edit: patches objects to match their edited manifests.
+// Upstream: kubectl/pkg/cmd/edit and util/editor. Same patch and messages, but
+// there is no editor: the edited manifest is read from standard input.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
@@ -59,7 +59,8 @@ function* run(invocation: Invocation): Process<number> {
   return errors.length > 0 ? 1 : 0;
 }
 
-/** The object as the edited text says it; undefined if nothing has changed. */
+/** Sends the patch and returns the updated object, or undefined if
+ *  unchanged. */
 function* edited(
   invocation: Invocation,
   manifest: Manifest,

@@ -1,5 +1,5 @@
-// Verbs that a real kubectl has and that mean nothing in a simulated cluster.
-// Each says why, and what shows the same here.
+// Stubs for real kubectl commands that make no sense in a simulated cluster.
+// Each prints why, and an alternative if there is one.
 
 import { atOnce } from '../at-once.ts';
 import { UsageError } from '../errors.ts';

@@ -1,4 +1,4 @@
-// kubectl events: what happened, the latest last.
+// kubectl events: lists Events, oldest first.
 // Upstream: kubectl/pkg/cmd/events. Same columns and order.
 
 import type { Process } from '../../kernel/process.ts';
@@ -102,7 +102,7 @@ function timeOf({ series, lastTimestamp, eventTime }: v1.Event): number {
     || '1970-01-01T00:00:00Z');
 }
 
-/** Prints rows, below a header that comes once. */
+/** Returns a function that prints Events as rows, with the header only once. */
 function tableOf(
   { args, clock, say }: Invocation,
 ): (events: readonly v1.Event[]) => void {

@@ -1,7 +1,7 @@
-// kubectl explain: what fields an object has, and what they are for.
-// Upstream: kubectl/pkg/cmd/explain and pkg/explain/v2. Same form, and types
-// from the server; the sentences are kubectl's own, where upstream's come from
-// the server.
+// kubectl explain: describes the fields of a resource type.
+// Upstream: kubectl/pkg/cmd/explain and pkg/explain/v2. Same format, and the
+// types come from the server. Unlike upstream, the descriptions are built into
+// kubectl.
 
 import type { Process } from '../../kernel/process.ts';
 import { apiVersionOf } from '../../machinery/api/resource.ts';
@@ -50,7 +50,7 @@ function* run(invocation: Invocation): Process<number> {
     if (!(error instanceof UsageError) || error instanceof UnknownType) {
       throw error;
     }
-    // Upstream's own sentence, which is printed as it is.
+    // Upstream prints this message without the 'error:' prefix.
     complain(error.message);
     return 1;
   }
@@ -75,7 +75,7 @@ function* schemasOf(
     .components.schemas;
 }
 
-/** A type on the way: its name, '' if it has none, and its fields. */
+/** A type along the field path: its name ('' if anonymous) and its schema. */
 interface Place {
   readonly type: string;
   readonly schema: Schema | undefined;
@@ -87,10 +87,11 @@ function placeOf(schemas: Schemas, field: Schema): Place {
   return { type, schema: type === '' ? inner : schemas[type] };
 }
 
-/** What every object has, custom ones too. */
+/** Fields that every object has, including custom resources. */
 const META = ['apiVersion', 'kind', 'metadata'];
 
-/** A field of a type without a name is described by whoever defined it. */
+/** Returns a field's description. Fields of anonymous types, as in custom
+ *  resources, have only the description in their schema. */
 function sentenceAt(
   { type }: Place,
   name: string,
@@ -135,7 +136,7 @@ function explained(
     ...isRecursive ? tree(schemas, at, 1, []) : fields(at), ''];
 }
 
-/** Breaks at spaces and begins each line with so many. */
+/** Word-wraps text and indents each line by `indent` spaces. */
 function wrapped(text: string, indent: number): string[] {
   const lines: string[] = [];
   let line = '';
@@ -148,10 +149,10 @@ function wrapped(text: string, indent: number): string[] {
   return [...lines, line].map((each) => `${' '.repeat(indent)}${each}`);
 }
 
-/** Lists show so many values of a field. */
+/** The most enum values shown for a field in a list of fields. */
 const VALUES_MAX = 4;
 
-/** A field's line and, if it has just a few values, another one with these. */
+/** Returns a field's line, and for an enum a second line with its values. */
 function title(
   { type, schema }: Place,
   name: string,
@@ -178,7 +179,7 @@ function fields(at: Place): string[] {
   });
 }
 
-/** Types that are within themselves are told once. */
+/** Lists fields for --recursive. A recursive type is expanded only once. */
 function tree(
   schemas: Schemas,
   at: Place,

@@ -1,6 +1,6 @@
-// kubectl get --watch: what there is, then each change as it comes.
-// Upstream: kubectl/pkg/cmd/get (watch). Same lines; a time-out or Ctrl-C ends
-// it, or the server, which may restart.
+// kubectl get --watch: prints the current objects, then each change.
+// Upstream: kubectl/pkg/cmd/get (watch). Same output. The watch ends on a
+// timeout, on Ctrl-C, or when the server closes it, for example by restarting.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
@@ -59,7 +59,7 @@ export function* watchObjects(
   return 0;
 }
 
-/** Width of the longest type, MODIFIED, so that columns keep their place. */
+/** The width of the longest event type, MODIFIED, to keep columns aligned. */
 const TYPE_WIDTH = 8;
 
 type Listed = ApiObject & { readonly items?: readonly ApiObject[] };

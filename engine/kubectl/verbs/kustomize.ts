@@ -1,5 +1,5 @@
-// kubectl kustomize: what a kustomization comes to.
-// Upstream: kustomize/v5/commands/build. Same text.
+// kubectl kustomize: builds a kustomization and prints its objects.
+// Upstream: kustomize/v5/commands/build. Same output.
 
 import type { Process } from '../../kernel/process.ts';
 import { UsageError } from '../errors.ts';
@@ -15,7 +15,7 @@ export const kustomize: Verb = {
   run,
 };
 
-// eslint-disable-next-line require-yield -- it asks nobody.
+// eslint-disable-next-line require-yield -- this command sends no requests.
 function* run({ args, files, schema, say }: Invocation): Process<number> {
   const [folder = '.', ...others] = args.words;
   if (others.length > 0) {

@@ -1,7 +1,6 @@
 // kubectl logs. Upstream: kubectl/pkg/cmd/logs and
-// pkg/polymorphichelpers/logsforobject.go. Same words; different: where
-// several logs are followed, each second brings what is new, one after the
-// other.
+// pkg/polymorphichelpers/logsforobject.go. Same messages, but when following
+// several logs, it polls them every second and prints them one after another.
 
 import { all } from '../../kernel/call.ts';
 import type { Call } from '../../kernel/call.ts';
@@ -94,9 +93,10 @@ function print({ say }: Invocation, { prefix }: Source, text: string): void {
   say(prefix === '' ? lines : lines.replace(/^/gm, prefix));
 }
 
-/** A single log is asked for again after so long without a new line. */
+/** The long-poll timeout when following a single log. */
 const WAIT_MS = 30_000;
-/** Several are asked together, and so wait for the slowest. */
+/** The timeout for several logs. It is short because each round of polling
+ *  waits for the slowest log. */
 const WAIT_FOR_ALL_MS = 1_000;
 
 function* follow(
@@ -137,7 +137,7 @@ function part(
     ({ text: `error: ${message}\n`, next: 0, isOver: true }));
 }
 
-// ---- whose logs ----
+// ---- selecting containers ----
 
 function* sourcesOf(invocation: Invocation): Process<Source[]> {
   const { args, client, complain } = invocation;
@@ -221,7 +221,7 @@ function sourcesIn(
     + `out of: ${containerNames(pod)}`);
 }
 
-// ---- how much of them ----
+// ---- log options ----
 
 function optionsOf(args: Arguments): LogOptions {
   const since = flagOf(args, 'since');

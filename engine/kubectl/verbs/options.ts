@@ -1,5 +1,5 @@
-// kubectl options: the flags that all verbs have.
-// Upstream: kubectl/pkg/cmd/options. Same form, fewer flags.
+// kubectl options: lists the global flags.
+// Upstream: kubectl/pkg/cmd/options. Same format, with fewer flags.
 
 import { atOnce } from '../at-once.ts';
 import { GLOBAL } from '../flags.ts';

@@ -1,8 +1,8 @@
-// kubectl port-forward: ports of the terminal's machine lead into one Pod, by
-// way of the API server and the Pod's kubelet. A Service only helps to choose
-// that Pod. Upstream: kubectl/pkg/cmd/portforward and
-// client-go/tools/portforward. Same words, and the same end: at the first
-// connection that fails. Different: all addresses of the machine are one.
+// kubectl port-forward: forwards local ports to one Pod through the API server
+// and the kubelet. A Service is used only to pick that Pod.
+// Upstream: kubectl/pkg/cmd/portforward and client-go/tools/portforward. Same
+// messages, and it likewise exits at the first failed connection. Unlike
+// upstream, all local addresses share one set of ports.
 
 import type { Call } from '../../kernel/call.ts';
 import type { Process } from '../../kernel/process.ts';
@@ -150,7 +150,7 @@ class Tunnel {
   }
 }
 
-/** Gives the addresses as they stand before a port: '[::1]'. */
+/** Parses --address into hosts ready for a ':port' suffix, such as '[::1]'. */
 function addressesIn(list: string): string[] {
   return [...new Set(list.split(',').flatMap((address) => {
     if (address === 'localhost') return ['127.0.0.1', '[::1]'];

@@ -1,6 +1,7 @@
-// kubectl apply --prune: what was applied once and is in no file any more.
-// Upstream: kubectl/pkg/cmd/apply/prune.go. Same kinds, order and words;
-// different: `--applyset` is not there.
+// kubectl apply --prune: deletes objects that were applied earlier but are no
+// longer in any manifest.
+// Upstream: kubectl/pkg/cmd/apply/prune.go. Same kinds, order and messages, but
+// `--applyset` is not supported.
 
 import type { Process } from '../../kernel/process.ts';
 import { keyOf } from '../../machinery/api/key.ts';
@@ -17,7 +18,7 @@ import { UsageError } from '../errors.ts';
 import { repeated } from '../flag-values.ts';
 import type { Invocation } from '../invocation.ts';
 
-/** Kinds that are pruned unless others are named, as in upstream's list. */
+/** The kinds that are pruned by default, the same list as upstream's. */
 const KINDS: readonly (readonly [string, string])[] = [
   ['v1', 'ConfigMap'], ['v1', 'Endpoints'], ['v1', 'PersistentVolumeClaim'],
   ['v1', 'Pod'], ['v1', 'ReplicationController'], ['v1', 'Secret'],
@@ -44,7 +45,7 @@ export function refuseWrongPrune(args: Arguments): void {
   }
 }
 
-/** `applied`: what is in the files. */
+/** Deletes previously applied objects that are not among the `applied` ones. */
 export function* prune(
   invocation: Invocation,
   applied: readonly ApiObject[],
@@ -74,8 +75,8 @@ export function* prune(
   }
 }
 
-/** Kinds that --prune-allowlist names, or those that are pruned by default.
- *  Throws a UsageError for one that there is not. */
+/** Returns the kinds in --prune-allowlist, or the default kinds. Throws a
+ *  UsageError for an unknown kind. */
 function kindsIn(args: Arguments): readonly Resource[] {
   const named = repeated(args, 'prune-allowlist').map((text) => {
     const [group = '', version = '', kind, ...more] = text.split('/');

@@ -1,7 +1,6 @@
-// An object that is deleted and made anew, because it cannot be changed into
-// what is wanted.
+// Deletes and recreates an object, for `apply --force` and `replace --force`.
 // Upstream: kubectl/pkg/cmd/apply/patcher.go and kubectl/pkg/cmd/replace. Same
-// steps; different: deletion is waited for as `kubectl delete` waits.
+// steps, except that it waits for the deletion as `kubectl delete` does.
 
 import type { Process } from '../../kernel/process.ts';
 import { isNotFound } from '../../machinery/api/errors.ts';
@@ -26,8 +25,8 @@ export function* replaceByForce(
   return yield* createObject(invocation, manifest, query);
 }
 
-/** Whether there was something to delete. Throws a UsageError if it is still
- *  there after --timeout; by default that has no end. */
+/** Deletes an object, waits until it is gone, and returns whether it existed.
+ *  Throws a UsageError after --timeout, which is unlimited by default. */
 export function* deleteWhole(
   invocation: Invocation,
   manifest: Manifest,

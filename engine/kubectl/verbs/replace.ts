@@ -1,5 +1,5 @@
-// kubectl replace: puts objects where others of the same name stand.
-// Upstream: kubectl/pkg/cmd/replace. Same words and steps.
+// kubectl replace: overwrites existing objects with their manifests.
+// Upstream: kubectl/pkg/cmd/replace. Same messages and steps.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
@@ -50,7 +50,7 @@ function* run(invocation: Invocation): Process<number> {
   const { manifests, problems } = readManifests(invocation);
   const errors = [...problems];
   const isForced = isOn(args, 'force');
-  // If one cannot be deleted, none is made anew.
+  // If any deletion fails, no object is recreated.
   const isReady = !isForced
     || (yield* deleteAll(invocation, manifests, deletion, errors));
   for (const manifest of isReady ? manifests : []) {
@@ -69,8 +69,8 @@ function* run(invocation: Invocation): Process<number> {
   return errors.length > 0 ? 1 : 0;
 }
 
-/** Throws a UsageError at flags that only --force gives a meaning, or that
- *  contradict it. */
+/** Parses the deletion flags. Throws a UsageError for flags that require
+ *  --force or conflict with it. */
 function deletionFor(args: Arguments): Deletion {
   const deletion = deletionIn(args);
   const isForced = isOn(args, 'force');
@@ -83,13 +83,14 @@ function deletionFor(args: Arguments): Deletion {
   if (isForced && dryRunIn(args) !== 'none') {
     throw new UsageError('--dry-run can not be used when --force is set');
   }
-  // Nothing is replaced before its node says that it has gone.
+  // Turn a grace period of 0 into 1, so that a Pod is replaced only after its
+  // kubelet confirms that it is gone.
   return deletion.gracePeriodSeconds === 0
     ? { ...deletion, gracePeriodSeconds: 1 } : deletion;
 }
 
-/** Deletes all objects before the first is created again. Returns whether all
- *  have gone. */
+/** Deletes all objects before any is recreated. Returns whether all are
+ *  gone. */
 function* deleteAll(
   invocation: Invocation,
   manifests: readonly Manifest[],
@@ -128,7 +129,8 @@ function* replaced(
   });
 }
 
-/** A manifest without a version takes the place of whatever is there. */
+/** Fills in the live `resourceVersion` if the manifest has none, so that the
+ *  update overwrites the current object. */
 function* withVersion(
   invocation: Invocation,
   manifest: Manifest,

@@ -1,4 +1,4 @@
-// kubectl top, by its members in top/.
+// kubectl top. Its subcommands are in top/.
 // Upstream: kubectl/pkg/cmd/top.
 
 import { family } from '../family.ts';

@@ -1,6 +1,6 @@
-// kubectl version and cluster-info: with whom one speaks.
-// Upstream: kubectl/pkg/cmd/{version,clusterinfo}. Same lines; this kubectl is
-// of its server's version.
+// kubectl version and kubectl cluster-info.
+// Upstream: kubectl/pkg/cmd/{version,clusterinfo}. Same output. The client
+// always reports the server's version as its own.
 
 import type { Process } from '../../kernel/process.ts';
 import { flagOf, isOn } from '../arguments.ts';
@@ -12,7 +12,7 @@ import { printed } from '../printing.ts';
 import { SERVER } from '../settings.ts';
 
 const KUSTOMIZE = 'v5.8.1';
-/** Fields of a version that only a server has. */
+/** Version fields that only the server reports. */
 const SERVER_ONLY = /^(emulation|minCompatibility)/;
 
 type Version = Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
-// What `kubectl wait --for` may say.
-// Upstream: kubectl/pkg/cmd/wait/{condition,json}.go. Same.
+// Parses the conditions of `kubectl wait --for`.
+// Upstream: kubectl/pkg/cmd/wait/{condition,json}.go. Same behavior.
 
 import type { ApiObject } from '../../machinery/api/meta.ts';
 import { UsageError } from '../errors.ts';
@@ -39,7 +39,8 @@ interface Conditioned {
   };
 }
 
-/** 'Ready', or 'Ready=False'. What was said of an older spec does not count. */
+/** Builds the test for 'Ready' or 'Ready=False'. A condition observed for an
+ *  older generation does not count. */
 function hasCondition(text: string): Condition['isMet'] {
   const [name = '', ...values] = text.toLowerCase().split('=');
   const value = values.length === 0 ? 'true' : values.join('=');
@@ -53,9 +54,10 @@ function hasCondition(text: string): Condition['isMet'] {
   };
 }
 
-/** '{.status.phase}=Running', or a path alone for any value. */
+/** Builds the test for '{.status.phase}=Running'. A bare path matches any
+ *  value. */
 function hasValue(text: string): Condition['isMet'] {
-  // The == of a filter is no end of the path.
+  // Split at a single '=', not at the '==' of a JSONPath filter.
   const [path = '', value, ...more] = text.split(/(?<!=)=(?!=)/);
   if (more.length > 0) {
     const example = "--for=jsonpath='{.status.readyReplicas}'";

@@ -1,6 +1,6 @@
-// kubectl wait: until objects are as somebody wants them.
-// Upstream: kubectl/pkg/cmd/wait. Same words and order; different: what is to
-// be created is waited for by a watch, where upstream asks twice a second.
+// kubectl wait: blocks until objects meet a condition.
+// Upstream: kubectl/pkg/cmd/wait. Same messages and order, but `--for=create`
+// uses a watch, whereas upstream polls twice a second.
 
 import type { Process } from '../../kernel/process.ts';
 import { parseDuration } from '../../machinery/api/duration.ts';
@@ -75,7 +75,7 @@ function* run(invocation: Invocation): Process<number> {
     }
   }
   for (const each of found) {
-    // Once the time is up nobody looks at the others any more.
+    // After the timeout, the remaining objects fail without being checked.
     const isLate = !looksOnce && clock.now() >= end;
     const isMet = !isLate && (yield* areMet(invocation, each, conditions, end));
     const { resource: { resource }, object: { metadata: { name } } } = each;
@@ -115,7 +115,7 @@ function wantedIn(invocation: Invocation): readonly Wanted[] {
   throw new UsageError('resource(s) were provided, but no name was specified');
 }
 
-/** Looks at what there is, then at each change. */
+/** Watches until `isEnough` is true (returns true) or the deadline passes. */
 function* watchOne(
   invocation: Invocation,
   { resource, namespace, name }: Wanted,
@@ -149,8 +149,8 @@ function* isCreated(
   return yield* watchOne(invocation, wanted, end, (type) => type === 'ADDED');
 }
 
-/** Waits until nothing has the name, or another object has it. The list tells
- *  what went before this began, and the watch goes on from there. */
+/** Waits until the name is unused or belongs to an object with another UID.
+ *  Lists first to catch an earlier deletion, then watches from that point. */
 function* isGone(
   invocation: Invocation,
   { resource, namespace, name }: Wanted,
@@ -179,7 +179,8 @@ function* isGone(
   }
 }
 
-/** Says each that is met; gives whether all were in time. */
+/** Waits for each condition in turn, printing a line as it is met. Returns
+ *  whether all were met before the deadline. */
 function* areMet(
   invocation: Invocation,
   { resource, object }: Found,
