@@ -15,22 +15,22 @@ import { placeOf } from './requests.ts';
 import { BY_FILE, chosenTargets } from './targets.ts';
 import type { Target } from './targets.ts';
 
-export interface Chosen extends Target {
+export interface ChosenTarget extends Target {
   /** The file that the object came from, if any. */
   readonly source?: string;
   /** The object as written in that file. */
   readonly manifest?: ApiObject;
 }
 
-export interface Choice {
-  readonly chosen: readonly Chosen[];
+export interface ChosenTargets {
+  readonly chosen: readonly ChosenTarget[];
   /** Errors from unreadable files. The remaining files are still processed. */
   readonly problems: readonly Error[];
 }
 
 /** A command's own error messages: `none` for when no object is specified, and
  *  `local` for when --local is used with objects that are not in a file. */
-export interface Refusals {
+export interface UsageMessages {
   readonly none?: string;
   readonly local?: string;
 }
@@ -43,8 +43,8 @@ const LOCAL = 'you must specify resources by --filename when --local is set.\n'
 export function* choose(
   invocation: Invocation,
   words: readonly string[] = invocation.args.words,
-  { none, local = LOCAL }: Refusals = {},
-): Process<Choice> {
+  { none, local = LOCAL }: UsageMessages = {},
+): Process<ChosenTargets> {
   const { args } = invocation;
   refuseContradictions(args);
   const hasFiles = args.flags.has('filename') || args.flags.has('kustomize');
@@ -89,7 +89,7 @@ function refuseWords([first]: readonly string[]): void {
 /** Fetches the object from the server. With --local, returns its manifest. */
 export function* objectOf(
   { args, client }: Invocation,
-  { resource, key, manifest }: Chosen,
+  { resource, key, manifest }: ChosenTarget,
 ): Process<ApiObject> {
   if (isOn(args, 'local') && manifest !== undefined) return manifest;
   return yield* client.resource<ApiObject>(resource).get(key);

@@ -58,7 +58,7 @@ export function deletionIn(args: Arguments): Deletion {
   };
 }
 
-export interface Asked extends Target {
+export interface DeletedTarget extends Target {
   /** The deleted object's UID, to tell it from a new one with the same name. */
   readonly uid: string | undefined;
 }
@@ -68,7 +68,7 @@ export function* deleteTarget(
   invocation: Invocation,
   target: Target,
   deletion: Deletion,
-): Process<Asked> {
+): Process<DeletedTarget> {
   const { resource, name, key } = target;
   const isDry = dryRunIn(invocation.args) === 'server';
   const answer: unknown = yield* send(invocation, {
@@ -94,7 +94,7 @@ function uidOf(answer: unknown): string | undefined {
  *  0 means no deadline. */
 export function* untilGone(
   { client, clock }: Pick<Invocation, 'client' | 'clock'>,
-  { resource, name, key, uid }: Asked,
+  { resource, name, key, uid }: DeletedTarget,
   end: Millis,
 ): Process {
   const kind = client.resource<ApiObject>(resource);

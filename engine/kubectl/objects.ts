@@ -17,7 +17,7 @@ import { readManifests } from './manifests.ts';
 import { warningsIn } from './requests.ts';
 import { typeAndName, typesNamed } from './targets.ts';
 
-export interface Wanted {
+export interface ObjectQuery {
   readonly resource: Resource;
   /** The object's name. If absent, the objects are listed, subject to
    *  selectors. */
@@ -26,13 +26,13 @@ export interface Wanted {
   readonly namespace: string;
 }
 
-export interface Found {
+export interface FoundObject {
   readonly resource: Resource;
   readonly object: ApiObject;
 }
 
 /** Returns the objects requested by the command's arguments or files. */
-export function wantedObjects(invocation: Invocation): readonly Wanted[] {
+export function wantedObjects(invocation: Invocation): readonly ObjectQuery[] {
   const { args } = invocation;
   if (args.flags.has('filename') || args.flags.has('kustomize')) {
     return inManifests(invocation);
@@ -66,7 +66,7 @@ function refuseNames(args: Arguments, isNamespaced: boolean): void {
     + 'namespaces');
 }
 
-function inManifests(invocation: Invocation): readonly Wanted[] {
+function inManifests(invocation: Invocation): readonly ObjectQuery[] {
   const { manifests, problems: [problem] } = readManifests(invocation);
   if (problem !== undefined) throw problem;
   return manifests.map(({ resource, object: { metadata } }) =>
@@ -75,7 +75,7 @@ function inManifests(invocation: Invocation): readonly Wanted[] {
 
 export function nothingFound(
   args: Arguments,
-  wanted: readonly Wanted[],
+  wanted: readonly ObjectQuery[],
 ): string {
   const isNamespaced = wanted.every(({ resource }) => resource.namespaced);
   if (!isNamespaced || args.allNamespaces) return 'No resources found';
@@ -85,14 +85,16 @@ export function nothingFound(
 /** Reads one object by name, or all items of a list. */
 export function* findObjects(
   invocation: Invocation,
-  wanted: Wanted,
-): Process<readonly Found[]> {
+  wanted: ObjectQuery,
+): Process<readonly FoundObject[]> {
   return foundIn(wanted.resource, yield* read(invocation, wanted));
 }
 
 /** Extracts a response's objects and adds `apiVersion` and `kind`, which list
  *  items lack. */
-export function foundIn(resource: Resource, body: unknown): readonly Found[] {
+export function foundIn(
+  resource: Resource, body: unknown,
+): readonly FoundObject[] {
   const type = { apiVersion: apiVersionOf(resource), kind: resource.kind };
   const { items = [body] } = body as { readonly items?: readonly unknown[] };
   return items.map((object) =>
@@ -111,7 +113,7 @@ export interface ReadOptions {
  *  server refuses. */
 export function* read(
   { client, args, warn }: Invocation,
-  wanted: Wanted,
+  wanted: ObjectQuery,
   { accept = 'application/json', query = {} }: ReadOptions = {},
 ): Process<unknown> {
   const timeoutMs = requestTimeout(args);
@@ -151,7 +153,7 @@ export function requestTimeout(args: Arguments): Millis | undefined {
 /** Adds the resource and the selectors to a failed list request's message. */
 function whileListing(
   error: ApiError,
-  { resource: { group, version, resource } }: Wanted,
+  { resource: { group, version, resource } }: ObjectQuery,
   args: Arguments,
 ): ApiError {
   const { reason, code, message } = error;
@@ -168,7 +170,7 @@ function whileListing(
 /** Builds the URL path of a collection or object, with selectors from flags. */
 export function pathOf(
   args: Arguments,
-  { resource, name, namespace }: Wanted,
+  { resource, name, namespace }: ObjectQuery,
   more: Query,
 ): string {
   const version = apiVersionOf(resource);

@@ -14,14 +14,14 @@ import type { Invocation } from './invocation.ts';
 import { sorted } from './sorted.ts';
 
 /** The target of a request. Without a name, it is the whole collection. */
-export interface Place {
+export interface RequestTarget {
   readonly resource: Resource;
   readonly namespace?: string | undefined;
   readonly name?: string | undefined;
   readonly subresource?: string | undefined;
 }
 
-export interface Sent extends Place {
+export interface RawRequest extends RequestTarget {
   readonly method: HttpRequest['method'];
   /** Query parameters. Undefined values are omitted. */
   readonly query?: Readonly<Record<string, string | undefined>>;
@@ -31,7 +31,9 @@ export interface Sent extends Place {
 
 /** Returns an object's request target. Throws a UsageError if it has no
  *  name. */
-export function placeOf(resource: Resource, { metadata }: ApiObject): Place {
+export function placeOf(
+  resource: Resource, { metadata }: ApiObject,
+): RequestTarget {
   const { namespace, name } = metadata;
   // Manifests are not validated yet, so the name could be a number or null.
   if (typeof name === 'string' && name !== '') {
@@ -44,7 +46,7 @@ export function placeOf(resource: Resource, { metadata }: ApiObject): Place {
  *  Throws an ApiError if the request fails. */
 export function* send(
   { client, warn }: Pick<Invocation, 'client' | 'warn'>,
-  { method, query = {}, contentType, body: sent, ...place }: Sent,
+  { method, query = {}, contentType, body: sent, ...place }: RawRequest,
 ): Process<ApiObject> {
   const { code, headers, body } = yield* client.request({
     method,
@@ -62,7 +64,9 @@ export function* send(
     'the server could not find the requested resource', { code });
 }
 
-function pathOf({ resource, namespace, name, subresource }: Place): string {
+function pathOf(
+  { resource, namespace, name, subresource }: RequestTarget,
+): string {
   const version = apiVersionOf(resource);
   const parts = [
     resource.group === '' ? 'api' : 'apis', version,

@@ -10,7 +10,7 @@ import { Signal } from '../machinery/base/signal.ts';
 import type { Invocation } from './invocation.ts';
 import { requestTimeout } from './objects.ts';
 
-export interface Change {
+export interface StreamEvent {
   readonly type: string;
   readonly object: object;
 }
@@ -28,9 +28,9 @@ export function* changesFrom(
   { network, clock, args }: Invocation,
   { path, accept = 'application/json', timeoutMs = requestTimeout(args) }:
     WatchRequest,
-  tell: (change: Change) => boolean,
+  tell: (change: StreamEvent) => boolean,
 ): Process<boolean> {
-  const changes: Change[] = [];
+  const changes: StreamEvent[] = [];
   const news = new Signal();
   let isOver = false;
   const end = (): void => {
@@ -40,7 +40,7 @@ export function* changesFrom(
   const http = { method: 'GET', path, headers: { Accept: accept } };
   const stream = network.open('api', { http }, {
     deliver: (items) => {
-      changes.push(...items as readonly Change[]);
+      changes.push(...items as readonly StreamEvent[]);
       news.fire();
     },
     closed: end,

@@ -102,7 +102,7 @@ export function* createMade(
   });
 }
 
-export interface Change {
+export interface PatchRequest {
   readonly type: 'json' | 'merge' | 'strategic';
   readonly patch: unknown;
   readonly subresource?: string | undefined;
@@ -117,7 +117,7 @@ export const PATCH_TYPES = {
 export function* patchObject(
   invocation: Invocation,
   { resource, object }: Pick<Manifest, 'resource' | 'object'>,
-  { type, patch, subresource }: Change,
+  { type, patch, subresource }: PatchRequest,
   query: Query,
 ): Process<ApiObject> {
   const { args, schema } = invocation;

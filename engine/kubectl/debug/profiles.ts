@@ -8,12 +8,12 @@ import type { Arguments } from '../arguments.ts';
 import { without } from '../patches/json.ts';
 
 /** Where the debug container runs: in the Pod, in a copy, or on a node. */
-export type Place = 'ephemeral' | 'copy' | 'node';
+export type DebugMode = 'ephemeral' | 'copy' | 'node';
 
 type Security = NonNullable<v1.Container['securityContext']>;
 
 export interface Profile {
-  readonly security: (old: Security, place: Place) => Security | undefined;
+  readonly security: (old: Security, place: DebugMode) => Security | undefined;
   /** When debugging a node, `hasHost` shares the node's process, IPC and
    *  network namespaces, and `hasFiles` mounts its root filesystem at /host. */
   readonly hasHost: boolean;
@@ -55,7 +55,7 @@ function withCapabilities(old: Security, add: readonly string[]): Security {
 export function secured<T extends Pick<v1.Container, 'securityContext'>>(
   container: T,
   { security }: Profile,
-  place: Place,
+  place: DebugMode,
 ): T {
   const { securityContext = {}, ...rest } = container;
   const next = security(securityContext, place);

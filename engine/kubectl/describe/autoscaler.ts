@@ -4,7 +4,7 @@
 import type * as autoscalingv2 from '../../machinery/api/autoscalingv2.ts';
 import type { Describer } from './describer.ts';
 import { longTime, UNSET, writeLabels, writeName } from './phrases.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 
 type Value = autoscalingv2.MetricValueStatus;
 
@@ -97,7 +97,7 @@ function amounts(
 }
 
 function writeRules(
-  sheet: Sheet,
+  sheet: TabWriter,
   name: string,
   rules: autoscalingv2.HPAScalingRules | undefined,
 ): void {

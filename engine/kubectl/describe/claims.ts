@@ -4,7 +4,7 @@
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import { annotationLines, bracketed, pairs } from './phrases.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 
 type Claim = Pick<v1.PersistentVolumeClaim, 'spec'> & {
   readonly metadata?: Partial<v1.PersistentVolumeClaim['metadata']>;
@@ -13,7 +13,7 @@ type Claim = Pick<v1.PersistentVolumeClaim, 'spec'> & {
 
 /** Prints a claim's fields. `phase` is omitted for a claim template. */
 export function writeClaim(
-  sheet: Sheet,
+  sheet: TabWriter,
   { metadata = {}, spec, status }: Claim,
   level: number,
   phase?: string,

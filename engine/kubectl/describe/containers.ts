@@ -7,9 +7,9 @@ import { milliValue } from '../../machinery/api/quantity.ts';
 import {
   bracketed, longTime, NONE, pairs, writeAmounts, yesNo,
 } from './phrases.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 
-export interface ContainersOf {
+export interface PodContext {
   /** Absent for the containers of a template. */
   readonly statuses?: readonly v1.ContainerStatus[] | undefined;
   /** The Pod whose fields `fieldRef` and `resourceFieldRef` read. */
@@ -17,10 +17,10 @@ export interface ContainersOf {
 }
 
 export function writeContainers(
-  sheet: Sheet,
+  sheet: TabWriter,
   title: string,
   containers: readonly v1.Container[],
-  { statuses, pod }: ContainersOf = {},
+  { statuses, pod }: PodContext = {},
 ): void {
   const [indent, nameIndent] = pod === undefined ? ['  ', ' '] : ['', ''];
   const none = containers.length === 0 ? ' <none>' : '';
@@ -40,7 +40,7 @@ export function writeContainers(
 }
 
 function writeImage(
-  sheet: Sheet,
+  sheet: TabWriter,
   { image = '', ports = [], securityContext }: v1.Container,
   status: v1.ContainerStatus | undefined,
 ): void {
@@ -63,7 +63,7 @@ function writeImage(
 }
 
 function writeWords(
-  sheet: Sheet,
+  sheet: TabWriter,
   title: string,
   words: readonly string[] = [],
 ): void {
@@ -74,7 +74,7 @@ function writeWords(
   }
 }
 
-function writeStatus(sheet: Sheet, status: v1.ContainerStatus): void {
+function writeStatus(sheet: TabWriter, status: v1.ContainerStatus): void {
   writeState(sheet, 'State', status.state);
   if (status.lastState.terminated !== undefined) {
     writeState(sheet, 'Last State', status.lastState);
@@ -84,7 +84,7 @@ function writeStatus(sheet: Sheet, status: v1.ContainerStatus): void {
 }
 
 function writeState(
-  sheet: Sheet,
+  sheet: TabWriter,
   title: string,
   { running, terminated, waiting }: v1.ContainerState,
 ): void {
@@ -104,7 +104,7 @@ function writeState(
 }
 
 export function writeResources(
-  sheet: Sheet,
+  sheet: TabWriter,
   { limits = {}, requests = {} }: v1.ResourceRequirements = {},
   level: number,
 ): void {
@@ -116,7 +116,7 @@ export function writeResources(
   }
 }
 
-function writeProbes(sheet: Sheet, container: v1.Container): void {
+function writeProbes(sheet: TabWriter, container: v1.Container): void {
   for (const [title, probe] of [
     ['Liveness', container.livenessProbe],
     ['Readiness', container.readinessProbe],
@@ -148,7 +148,7 @@ function probeText(probe: v1.Probe): string {
 }
 
 function writeEnvironment(
-  sheet: Sheet,
+  sheet: TabWriter,
   container: v1.Container,
   pod: v1.Pod | undefined,
 ): void {
@@ -231,7 +231,7 @@ function amountOf(
 }
 
 function writeMounts(
-  sheet: Sheet,
+  sheet: TabWriter,
   { volumeMounts = [], volumeDevices = [] }: v1.Container,
 ): void {
   const none = volumeMounts.length === 0 ? [NONE] : [];

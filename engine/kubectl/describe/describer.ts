@@ -3,10 +3,10 @@
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
 import type { Client } from '../../machinery/contract/component.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 
 /** What a describer can use in addition to the object itself. */
-export interface Surroundings {
+export interface DescribeContext {
   readonly client: Client;
   /** The wall clock, in milliseconds since 1970. */
   readonly now: number;
@@ -14,9 +14,9 @@ export interface Surroundings {
 
 export interface Describer<T extends ApiObject = ApiObject> {
   readonly write: (
-    sheet: Sheet,
+    sheet: TabWriter,
     object: T,
-    surroundings: Surroundings,
+    surroundings: DescribeContext,
   ) => Process | void;
   /** Omits the Events section. Upstream prints none for this kind. */
   readonly hasNoEvents?: true;

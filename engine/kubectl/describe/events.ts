@@ -7,15 +7,15 @@ import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
 import { events } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Surroundings } from './describer.ts';
+import type { DescribeContext } from './describer.ts';
 import { since } from './phrases.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 
 export function* writeEvents(
-  sheet: Sheet,
+  sheet: TabWriter,
   kind: string,
   { metadata: { name, namespace = '', uid } }: ApiObject,
-  { client, now }: Surroundings,
+  { client, now }: DescribeContext,
 ): Process {
   const found: v1.Event[] = [];
   // The kubelet records Node events with the node's name in place of its UID.

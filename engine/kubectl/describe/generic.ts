@@ -5,7 +5,7 @@ import { apiVersionOf } from '../../machinery/api/resource.ts';
 import type { Resource } from '../../machinery/api/resource.ts';
 import type { Describer } from './describer.ts';
 import { writeLabels, writeName } from './phrases.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 
 const SHOWN_ABOVE = ['managedFields', 'name', 'namespace', 'labels',
   'annotations'];
@@ -27,7 +27,7 @@ export function genericDescriber(resource: Resource): Describer {
   };
 }
 
-function writeFields(sheet: Sheet, fields: Fields, level: number): void {
+function writeFields(sheet: TabWriter, fields: Fields, level: number): void {
   for (const name of Object.keys(fields).sort()) {
     const value = fields[name];
     const title = `${words(name)}:`;

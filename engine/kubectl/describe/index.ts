@@ -1,7 +1,7 @@
 // The entry point for the per-kind output of `kubectl describe`.
 
-export type { Surroundings } from './describer.ts';
+export type { DescribeContext } from './describer.ts';
 export { describerFor } from './describers.ts';
 export { eventAge, writeEvents } from './events.ts';
 export { longTime, since } from './phrases.ts';
-export { Sheet } from './sheet.ts';
+export { TabWriter } from './sheet.ts';

@@ -10,7 +10,7 @@ import {
   longTime, NONE, UNSET, writeController, writeLabels, writeName, yesNo,
 } from './phrases.ts';
 import { writeTemplate } from './pods.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 
 const INDEXES_LENGTH = 50;
 
@@ -45,7 +45,7 @@ export const job: Describer<batchv1.Job> = {
 };
 
 function writeKnown(
-  sheet: Sheet,
+  sheet: TabWriter,
   fields: readonly (readonly [string, unknown])[],
 ): void {
   for (const [name, value] of fields) {
@@ -54,7 +54,7 @@ function writeKnown(
 }
 
 function writeTimes(
-  sheet: Sheet,
+  sheet: TabWriter,
   { startTime: start, completionTime: end }: batchv1.JobStatus,
 ): void {
   if (start !== undefined) sheet.field('Start Time', longTime(start));

@@ -5,7 +5,7 @@ import { limitranges, resourcequotas } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { Describer } from './describer.ts';
 import { longTime, writeLabels, writeName } from './phrases.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 
 const SCOPES: Readonly<Record<string, string>> = {
   Terminating: 'Matches all pods that have an active deadline. These pods have '
@@ -59,7 +59,7 @@ function rulesBelow(head: readonly string[]): string[] {
 }
 
 function writeQuotas(
-  sheet: Sheet,
+  sheet: TabWriter,
   quotas: readonly v1.ResourceQuota[],
 ): void {
   if (quotas.length === 0) return sheet.line(0, 'No resource quota.');
@@ -73,7 +73,7 @@ function writeQuotas(
 }
 
 function writeScopes(
-  sheet: Sheet,
+  sheet: TabWriter,
   { spec: { scopes = [] } }: v1.ResourceQuota,
   level: number,
   dot: string,

@@ -5,7 +5,7 @@ import type * as networkingv1 from '../../machinery/api/networkingv1.ts';
 import { selectorText } from '../../machinery/api/selectors.ts';
 import type { Describer } from './describer.ts';
 import { NONE, writeLabels, writeName } from './phrases.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 
 interface Direction {
   readonly type: 'Ingress' | 'Egress';
@@ -42,7 +42,7 @@ export const networkPolicy: Describer<networkingv1.NetworkPolicy> = {
 };
 
 function writeRules(
-  sheet: Sheet,
+  sheet: TabWriter,
   { policyTypes = [] }: networkingv1.NetworkPolicySpec,
   { type, side, end }: Direction,
   rules: readonly Rule[],
@@ -76,7 +76,7 @@ function writeRules(
 }
 
 function writePeer(
-  sheet: Sheet,
+  sheet: TabWriter,
   { namespaceSelector, podSelector, ipBlock }: networkingv1.NetworkPolicyPeer,
 ): void {
   if (namespaceSelector !== undefined) {

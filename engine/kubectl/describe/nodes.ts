@@ -14,7 +14,7 @@ import type { Describer } from './describer.ts';
 import {
   longTime, NONE, since, UNSET, writeAmounts, writeLabels,
 } from './phrases.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 
 const ROLE = 'node-role.kubernetes.io/';
 const PLAIN = ['cpu', 'memory', 'ephemeral-storage'];
@@ -65,7 +65,7 @@ function taintLines(taints: readonly v1.Taint[] = []): string[] {
       effect}`);
 }
 
-function* writeLease(sheet: Sheet, client: Client, name: string): Process {
+function* writeLease(sheet: TabWriter, client: Client, name: string): Process {
   try {
     const { spec } = yield* client.resource(leases)
       .get(`${LEASE_NAMESPACE}/${name}`);
@@ -81,7 +81,7 @@ function* writeLease(sheet: Sheet, client: Client, name: string): Process {
 }
 
 function writeConditions(
-  sheet: Sheet,
+  sheet: TabWriter,
   conditions: readonly v1.NodeCondition[] = [],
 ): void {
   if (conditions.length === 0) return;
@@ -94,7 +94,7 @@ function writeConditions(
     'Reason', 'Message'], rows);
 }
 
-function writeSystem(sheet: Sheet, { spec, status }: v1.Node): void {
+function writeSystem(sheet: TabWriter, { spec, status }: v1.Node): void {
   const { nodeInfo } = status;
   sheet.line(0, 'System Info:');
   for (const [name, value = ''] of [
@@ -121,7 +121,7 @@ function share(name: string, taken: Amounts, of: Amounts): string {
 }
 
 function writePods(
-  sheet: Sheet,
+  sheet: TabWriter,
   object: v1.Node,
   items: readonly v1.Pod[],
   now: number,
@@ -143,7 +143,7 @@ function writePods(
 }
 
 function writeSums(
-  sheet: Sheet,
+  sheet: TabWriter,
   object: v1.Node,
   items: readonly v1.Pod[],
 ): void {

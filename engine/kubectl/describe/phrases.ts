@@ -6,7 +6,7 @@ import type { ApiObject, Time } from '../../machinery/api/meta.ts';
 import { controllerOf } from '../../machinery/api/owners.ts';
 import { parseTime } from '../../machinery/api/time.ts';
 import { LAST_APPLIED } from '../../machinery/api/well-known.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -47,17 +47,17 @@ function cut(line: string): string {
 }
 
 /** Prints Name and Namespace, the first lines of nearly every description. */
-export function writeName(sheet: Sheet, { metadata }: ApiObject): void {
+export function writeName(sheet: TabWriter, { metadata }: ApiObject): void {
   sheet.field('Name', metadata.name);
   sheet.field('Namespace', metadata.namespace ?? '');
 }
 
-export function writeLabels(sheet: Sheet, { metadata }: ApiObject): void {
+export function writeLabels(sheet: TabWriter, { metadata }: ApiObject): void {
   sheet.list('Labels', pairs(metadata.labels));
   sheet.list('Annotations', annotationLines(metadata.annotations));
 }
 
-export function writeController(sheet: Sheet, object: ApiObject): void {
+export function writeController(sheet: TabWriter, object: ApiObject): void {
   const owner = controllerOf(object);
   if (owner === undefined) return;
   sheet.field('Controlled By', `${owner.kind}/${owner.name}`);
@@ -88,7 +88,7 @@ export function yesNo(value: boolean | undefined): string {
 
 /** Prints resource quantities, one per line, sorted by name. */
 export function writeAmounts(
-  sheet: Sheet,
+  sheet: TabWriter,
   amounts: Texts | undefined,
   level: number,
 ): void {

@@ -11,7 +11,7 @@ import {
   annotationLines, longTime, NONE, pairs, since, writeController, writeLabels,
   writeName,
 } from './phrases.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 import { writeVolumes } from './volumes.ts';
 
 export const pod: Describer<v1.Pod> = {
@@ -30,7 +30,7 @@ export const pod: Describer<v1.Pod> = {
   },
 };
 
-function writePlace(sheet: Sheet, object: v1.Pod): void {
+function writePlace(sheet: TabWriter, object: v1.Pod): void {
   const { spec, status } = object;
   writeName(sheet, object);
   if (spec.priority !== undefined) sheet.field('Priority', spec.priority);
@@ -48,7 +48,7 @@ function writePlace(sheet: Sheet, object: v1.Pod): void {
   if (status?.startTime) sheet.field('Start Time', longTime(status.startTime));
 }
 
-function writeState(sheet: Sheet, object: v1.Pod, now: number): void {
+function writeState(sheet: TabWriter, object: v1.Pod, now: number): void {
   const { metadata, spec, status = {} } = object;
   const { deletionTimestamp: deleted } = metadata;
   if (deleted !== undefined && !isFinished(object)) {
@@ -73,7 +73,7 @@ function writeState(sheet: Sheet, object: v1.Pod, now: number): void {
   }
 }
 
-function writeAllContainers(sheet: Sheet, object: v1.Pod): void {
+function writeAllContainers(sheet: TabWriter, object: v1.Pod): void {
   const { spec, status } = object;
   if (spec.resources !== undefined) {
     sheet.line(0, 'Resources:');
@@ -92,7 +92,7 @@ function writeAllContainers(sheet: Sheet, object: v1.Pod): void {
     { statuses: status?.ephemeralContainerStatuses, pod: object });
 }
 
-function writeConditions(sheet: Sheet, object: v1.Pod): void {
+function writeConditions(sheet: TabWriter, object: v1.Pod): void {
   const { readinessGates = [] } = object.spec;
   const { conditions = [] } = object.status ?? {};
   const gates = readinessGates.map(({ conditionType: type }) =>
@@ -125,7 +125,7 @@ function tolerationLines(
 }
 
 function writeSpread(
-  sheet: Sheet,
+  sheet: TabWriter,
   constraints: readonly v1.TopologySpreadConstraint[] = [],
   indent = '',
 ): void {
@@ -140,7 +140,7 @@ function writeSpread(
 }
 
 export function writeTemplate(
-  sheet: Sheet,
+  sheet: TabWriter,
   { metadata, spec }: v1.PodTemplateSpec,
 ): void {
   sheet.line(0, 'Pod Template:');

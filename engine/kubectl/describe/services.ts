@@ -15,7 +15,7 @@ import type { Describer } from './describer.ts';
 import {
   annotationLines, NONE, pairs, pairsText, UNSET, writeLabels, writeName,
 } from './phrases.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 
 export const service: Describer<v1.Service> = {
   *write(sheet, object, { client }) {
@@ -48,7 +48,7 @@ export const service: Describer<v1.Service> = {
   },
 };
 
-function writeAddresses(sheet: Sheet, spec: v1.ServiceSpec): void {
+function writeAddresses(sheet: TabWriter, spec: v1.ServiceSpec): void {
   if (spec.ipFamilyPolicy !== undefined) {
     sheet.field('IP Family Policy', spec.ipFamilyPolicy);
   }
@@ -64,7 +64,7 @@ function writeAddresses(sheet: Sheet, spec: v1.ServiceSpec): void {
 }
 
 function writePort(
-  sheet: Sheet,
+  sheet: TabWriter,
   { name = '', port, protocol, targetPort, appProtocol, nodePort }:
     v1.ServicePort,
   slices: readonly discoveryv1.EndpointSlice[],

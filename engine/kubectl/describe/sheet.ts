@@ -6,7 +6,7 @@ const GAP = 2;
 
 /** Collects rows of cells. A column is aligned across consecutive rows in which
  *  another cell follows it. */
-export class Sheet {
+export class TabWriter {
   readonly #done: string[] = [];
   #rows: (readonly string[])[] = [];
 

@@ -10,7 +10,7 @@ import type { Describer } from './describer.ts';
 import {
   bracketed, longTime, NONE, pairsText, since, writeLabels, writeName, yesNo,
 } from './phrases.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 import { writeSource } from './volumes.ts';
 
 export const persistentVolumeClaim: Describer<v1.PersistentVolumeClaim> = {
@@ -69,7 +69,7 @@ export const persistentVolume: Describer<v1.PersistentVolume> = {
 };
 
 function writeAffinity(
-  sheet: Sheet,
+  sheet: TabWriter,
   required: v1.NodeSelector | undefined,
 ): void {
   if (required === undefined) return sheet.field('Node Affinity', NONE);

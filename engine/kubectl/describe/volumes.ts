@@ -6,10 +6,10 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import { milliValue } from '../../machinery/api/quantity.ts';
 import { writeClaim } from './claims.ts';
 import { NONE, pairs, UNSET } from './phrases.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 
 /** A volume source's type, followed by the fields to print for it. */
-type Told = readonly [
+type SourceRows = readonly [
   type: string, ...fields: (readonly [name: string, value: unknown])[],
 ];
 
@@ -17,7 +17,7 @@ type Source = Omit<v1.Volume, 'name' | 'csi'>
   & Pick<v1.PersistentVolume['spec'], 'local' | 'csi'>;
 
 export function writeVolumes(
-  sheet: Sheet,
+  sheet: TabWriter,
   volumes: readonly v1.Volume[] = [],
   isTemplate = false,
 ): void {
@@ -30,7 +30,7 @@ export function writeVolumes(
   }
 }
 
-export function writeSource(sheet: Sheet, source: Source): void {
+export function writeSource(sheet: TabWriter, source: Source): void {
   if (source.downwardAPI !== undefined) {
     return writeDownward(sheet, source.downwardAPI);
   }
@@ -49,7 +49,7 @@ export function writeSource(sheet: Sheet, source: Source): void {
 
 function plainSource(
   { hostPath, emptyDir, secret, configMap, projected, nfs, local }: Source,
-): Told | undefined {
+): SourceRows | undefined {
   if (hostPath !== undefined) {
     return ['HostPath (bare host directory volume)',
       ['Path', hostPath.path], ['HostPathType', hostPath.type ?? NONE]];
@@ -102,7 +102,7 @@ function projection(
 
 function claimSource(
   { persistentVolumeClaim: claim, csi: given, image }: Source,
-): Told | undefined {
+): SourceRows | undefined {
   if (claim !== undefined) {
     return ['PersistentVolumeClaim (a reference to a PersistentVolumeClaim in '
       + 'the same namespace)', ['ClaimName', claim.claimName],
@@ -125,7 +125,7 @@ function claimSource(
 }
 
 function writeEphemeral(
-  sheet: Sheet,
+  sheet: TabWriter,
   { volumeClaimTemplate }: v1.EphemeralVolumeSource,
 ): void {
   sheet.field('Type', 'EphemeralVolume (an inline specification for a volume '
@@ -135,7 +135,7 @@ function writeEphemeral(
 }
 
 function writeDownward(
-  sheet: Sheet,
+  sheet: TabWriter,
   { items = [] }: v1.DownwardAPIVolumeSource,
 ): void {
   sheet.field('Type',

@@ -20,7 +20,7 @@ import {
   writeController, writeLabels, writeName,
 } from './phrases.ts';
 import { writeTemplate } from './pods.ts';
-import type { Sheet } from './sheet.ts';
+import type { TabWriter } from './sheet.ts';
 
 export const deployment: Describer<appsv1.Deployment> = {
   *write(sheet, object, { client }) {
@@ -82,7 +82,7 @@ function setsText(sets: readonly appsv1.ReplicaSet[]): string {
 }
 
 function writeConditions(
-  sheet: Sheet,
+  sheet: TabWriter,
   conditions: readonly {
     readonly type: string;
     readonly status: string;

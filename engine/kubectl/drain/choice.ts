@@ -8,13 +8,15 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import { isOn } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';
 
-export interface Choice {
+export interface DrainPlan {
   readonly leaving: readonly v1.Pod[];
   readonly problems: readonly string[];
   readonly warnings: readonly string[];
 }
 
-export function choiceAmong(pods: readonly v1.Pod[], args: Arguments): Choice {
+export function choiceAmong(
+  pods: readonly v1.Pod[], args: Arguments,
+): DrainPlan {
   const isDaemon = (pod: v1.Pod): boolean =>
     controllerOf(pod)?.kind === 'DaemonSet' && !isFinished(pod);
   // Skip DaemonSet Pods and mirror Pods: they would just be recreated.

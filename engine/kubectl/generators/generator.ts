@@ -15,7 +15,7 @@ import type { Flags, Invocation, Verb } from '../invocation.ts';
 import { createMade, writeQuery } from '../writes.ts';
 
 /** An object's fields, without its apiVersion, kind, name and namespace. */
-export type Fields = Readonly<Record<string, unknown>>;
+export type ObjectFields = Readonly<Record<string, unknown>>;
 
 export interface Generator {
   readonly resource: Resource;
@@ -30,7 +30,7 @@ export interface Generator {
   readonly make: (
     name: string,
     invocation: Invocation,
-  ) => Fields | Process<Fields>;
+  ) => ObjectFields | Process<ObjectFields>;
 }
 
 export function generator(given: Generator): Verb {
@@ -56,7 +56,7 @@ function* run(
   const query = writeQuery(args, 'kubectl-create');
   const name = nameIn(args);
   const made = make(name, invocation);
-  const fields = isProcess(made) ? yield* made as Process<Fields> : made;
+  const fields = isProcess(made) ? yield* made as Process<ObjectFields> : made;
   const object = {
     apiVersion: apiVersionOf(resource), kind: resource.kind, ...fields,
     metadata: { ...fields['metadata'] as object, name },

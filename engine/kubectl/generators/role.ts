@@ -11,7 +11,7 @@ import { UsageError } from '../errors.ts';
 import { listOf, repeated } from '../flag-values.ts';
 import type { Flags, Invocation } from '../invocation.ts';
 import { generator } from './generator.ts';
-import type { Fields } from './generator.ts';
+import type { ObjectFields } from './generator.ts';
 
 const VERBS = new Set([
   '*', 'get', 'delete', 'list', 'create', 'update', 'patch', 'watch', 'proxy',
@@ -97,7 +97,7 @@ export const clusterRole = generator({
   },
 });
 
-function aggregated({ flags }: Arguments, text: string): Fields {
+function aggregated({ flags }: Arguments, text: string): ObjectFields {
   const others = ['non-resource-url', 'verb', 'resource', 'resource-name'];
   if (others.some((flag) => flags.has(flag))) {
     throw new UsageError('aggregation rule must be specified without '

@@ -11,7 +11,7 @@ import { family } from '../family.ts';
 import type { Invocation } from '../invocation.ts';
 import { contentOf, DATA_FLAGS, pairsGiven } from './data.ts';
 import { generator } from './generator.ts';
-import type { Fields } from './generator.ts';
+import type { ObjectFields } from './generator.ts';
 
 const COMMON = { resource: secrets, failure: 'failed to create secret' };
 const DOCKER_KEY = '.dockerconfigjson';
@@ -107,7 +107,7 @@ function pemFile(invocation: Invocation, path: string): string {
 }
 
 /** Builds the Secret's Base64 `data` field, which is omitted if empty. */
-function data(pairs: readonly (readonly [string, string])[]): Fields {
+function data(pairs: readonly (readonly [string, string])[]): ObjectFields {
   const encoded = new Map<string, string>();
   for (const [key, value] of pairs) {
     const wrong = configMapKey(key);

@@ -18,7 +18,7 @@ const TCP: Flags = {
   },
 };
 
-interface Sort {
+interface ServiceVariant {
   readonly type: string;
   readonly about: string;
   readonly usage?: string;
@@ -27,7 +27,7 @@ interface Sort {
   readonly spec?: (args: Arguments) => object;
 }
 
-function sortOf(sort: Sort): Verb {
+function sortOf(sort: ServiceVariant): Verb {
   const { type, about, usage = '--tcp=PORT:TARGET', flags, example } = sort;
   return generator({
     resource: services, about, usage, flags: { ...TCP, ...flags },

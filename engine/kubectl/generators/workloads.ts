@@ -14,7 +14,7 @@ import { listOf, required, wholeNumber } from '../flag-values.ts';
 import type { Invocation } from '../invocation.ts';
 import { typeAndName } from '../targets.ts';
 import { generator } from './generator.ts';
-import type { Fields } from './generator.ts';
+import type { ObjectFields } from './generator.ts';
 
 const COMMAND = '-- [COMMAND] [ARGS …]';
 const IMAGE = { help: 'The image that the container runs.' };
@@ -143,7 +143,7 @@ function containerName(image: string): string {
 function* jobOf(
   { args, client }: Invocation,
   from: string,
-): Process<Fields> {
+): Process<ObjectFields> {
   const { resource, name } = typeAndName(from, args);
   if (resource !== cronjobs) {
     throw new UsageError(`unknown object type *v1.${resource.kind}`);

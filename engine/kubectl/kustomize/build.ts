@@ -13,9 +13,9 @@ import type { Schema } from '../schema.ts';
 import { generated, hashOf } from './generators.ts';
 import { imagesIn } from './images.ts';
 import { changedAt, itemOf, kindOf, renamed, textAt } from './item.ts';
-import type { Item } from './item.ts';
+import type { BuildItem } from './item.ts';
 import { listAt, placeAt, textsAt } from './kustomization.ts';
-import type { Place } from './kustomization.ts';
+import type { Kustomization } from './kustomization.ts';
 import { labelled } from './labels.ts';
 import { inOrder } from './order.ts';
 import { patchedItems } from './patches.ts';
@@ -47,7 +47,7 @@ class Build {
 
   /** Builds one folder. For a Kustomize component, `before` holds the objects
    *  that it is applied to. */
-  folder(path: string, before: readonly Item[]): readonly Item[] {
+  folder(path: string, before: readonly BuildItem[]): readonly BuildItem[] {
     const place = placeAt(this.#files, path);
     if (this.#open.includes(place.folder)) {
       throw new UsageError(`cycle detected: candidate root '${place.folder}' `
@@ -71,7 +71,7 @@ class Build {
     return withReferences(items);
   }
 
-  #resources(place: Place, source: string): readonly Item[] {
+  #resources(place: Kustomization, source: string): readonly BuildItem[] {
     const path = plainPath(`${place.folder}/${source}`);
     const isFolder = path === '.' || Object.keys(this.#files).some((name) =>
       plainPath(name).startsWith(`${path}/`));
@@ -93,7 +93,7 @@ class Build {
   }
 }
 
-function refuseDoubles(items: readonly Item[]): void {
+function refuseDoubles(items: readonly BuildItem[]): void {
   const seen = new Set<string>();
   for (const item of items) {
     const { object } = item;
@@ -112,8 +112,8 @@ const UNNAMED = ['APIService', 'CustomResourceDefinition', 'Namespace'];
 
 function transformed(
   kustomization: Json,
-  items: readonly Item[],
-): readonly Item[] {
+  items: readonly BuildItem[],
+): readonly BuildItem[] {
   const prefix = textAt(kustomization, 'namePrefix');
   const suffix = textAt(kustomization, 'nameSuffix');
   const namespace = textAt(kustomization, 'namespace');
@@ -127,7 +127,7 @@ function transformed(
   });
 }
 
-function placed(item: Item, namespace: string): Item {
+function placed(item: BuildItem, namespace: string): BuildItem {
   if (kindOf(item) === 'Namespace') return renamed(item, namespace);
   const { object } = item;
   const resource = resourceOfKind(textAt(object, 'apiVersion'), kindOf(item));
@@ -136,7 +136,7 @@ function placed(item: Item, namespace: string): Item {
     object: changedAt(object, ['metadata', 'namespace'], () => namespace) };
 }
 
-function withLabels(kustomization: Json, given: Item): Item {
+function withLabels(kustomization: Json, given: BuildItem): BuildItem {
   const { commonLabels, commonAnnotations } = kustomization;
   let item = given;
   if (isMap(commonLabels)) {
@@ -157,7 +157,7 @@ function withLabels(kustomization: Json, given: Item): Item {
   ) : item;
 }
 
-function withReplicas(kustomization: Json, item: Item): Item {
+function withReplicas(kustomization: Json, item: BuildItem): BuildItem {
   const found = listAt(kustomization, 'replicas').find((each) =>
     item.names.includes(textAt(each, 'name')));
   // Upstream has the same fixed list.
@@ -169,7 +169,7 @@ function withReplicas(kustomization: Json, item: Item): Item {
     () => found['count']) };
 }
 
-function withImages(kustomization: Json, item: Item): Item {
+function withImages(kustomization: Json, item: BuildItem): BuildItem {
   const images = listAt(kustomization, 'images').filter(isMap);
   if (images.length === 0) return item;
   return { ...item, object: imagesIn(item.object, images) };

@@ -8,15 +8,15 @@ import { isMap } from '../patches/json.ts';
 import type { Json } from '../patches/json.ts';
 import { sorted } from '../sorted.ts';
 import { itemOf, kindOf, textAt } from './item.ts';
-import type { Item } from './item.ts';
+import type { BuildItem } from './item.ts';
 import { listAt, textsAt } from './kustomization.ts';
-import type { Place } from './kustomization.ts';
+import type { Kustomization } from './kustomization.ts';
 import { sha256 } from '../../machinery/formats/sha256.ts';
 
 export function generated(
-  place: Place,
-  before: readonly Item[],
-): readonly Item[] {
+  place: Kustomization,
+  before: readonly BuildItem[],
+): readonly BuildItem[] {
   let items = before;
   for (const [field, kind] of [['configMapGenerator', 'ConfigMap'],
     ['secretGenerator', 'Secret']] as const) {
@@ -30,11 +30,11 @@ export function generated(
 /** Runs one generator. Its `behavior` (create, merge or replace) decides what
  *  happens if the object already exists. */
 function withOne(
-  place: Place,
-  items: readonly Item[],
+  place: Kustomization,
+  items: readonly BuildItem[],
   kind: string,
   given: Json,
-): readonly Item[] {
+): readonly BuildItem[] {
   const made = objectOf(place, kind, given);
   const name = textAt(given, 'name');
   const old = items.find((item) =>
@@ -65,7 +65,7 @@ function mapAt(value: Json, key: string): Json {
   return isMap(found) ? found : {};
 }
 
-function objectOf(place: Place, kind: string, given: Json): Json {
+function objectOf(place: Kustomization, kind: string, given: Json): Json {
   const isSecret = kind === 'Secret';
   const data = Object.fromEntries(pairsOf(place, given).map(([key, value]) =>
     [key, isSecret ? toBase64(value) : value]));
@@ -93,7 +93,7 @@ function objectOf(place: Place, kind: string, given: Json): Json {
 
 type Pair = readonly [string, string];
 
-function pairsOf({ read }: Place, given: Json): readonly Pair[] {
+function pairsOf({ read }: Kustomization, given: Json): readonly Pair[] {
   const lines = [...textsAt(given, 'envs'), ...textsAt(given, 'env')]
     .flatMap((path) => read(path).split(/\r?\n/))
     .filter((line) => line.trim() !== '' && !line.startsWith('#'));
@@ -124,7 +124,7 @@ const LETTERS: Readonly<Record<string, string>> = {
 
 /** Computes the hash suffix of a generated name. New content gives a new name,
  *  so that the Pods that refer to it are replaced. */
-export function hashOf({ object }: Item): string {
+export function hashOf({ object }: BuildItem): string {
   const { kind, data = '', type } = object;
   const whole = kind === 'Secret' ? { data, kind, name: '', type }
     : { data, kind, name: '' };

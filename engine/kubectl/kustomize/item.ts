@@ -6,7 +6,7 @@
 import { isMap } from '../patches/json.ts';
 import type { Json } from '../patches/json.ts';
 
-export interface Item {
+export interface BuildItem {
   readonly object: Json;
   /** Every name that the object has had, with the current one last. */
   readonly names: readonly string[];
@@ -14,15 +14,15 @@ export interface Item {
   readonly isHashed: boolean;
 }
 
-export function itemOf(object: Json, isHashed = false): Item {
+export function itemOf(object: Json, isHashed = false): BuildItem {
   return { object, names: [textAt(object, 'metadata', 'name')], isHashed };
 }
 
-export function kindOf({ object }: Item): string {
+export function kindOf({ object }: BuildItem): string {
   return textAt(object, 'kind');
 }
 
-export function renamed(item: Item, name: string): Item {
+export function renamed(item: BuildItem, name: string): BuildItem {
   if (name === item.names.at(-1)) return item;
   const object = changedAt(item.object, ['metadata', 'name'], () => name);
   return { ...item, object, names: [...item.names, name] };

@@ -10,7 +10,7 @@ import type { Files } from '../manifests/sources.ts';
 import { isMap } from '../patches/json.ts';
 import type { Json } from '../patches/json.ts';
 
-export interface Place {
+export interface Kustomization {
   readonly folder: string;
   readonly kustomization: Json;
   /** Reads a file by its path relative to the kustomization's folder. */
@@ -33,7 +33,7 @@ const FURTHER = [
   'helmCharts', 'helmGlobals', 'openapi', 'transformers', 'validators', 'vars',
 ];
 
-export function placeAt(files: Files, path: string): Place {
+export function placeAt(files: Files, path: string): Kustomization {
   const texts = new Map(Object.entries(files).map(([name, text]) =>
     [plainPath(name), text] as const));
   const folder = plainPath(path);

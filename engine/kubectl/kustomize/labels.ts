@@ -5,9 +5,9 @@
 import { isMap } from '../patches/json.ts';
 import type { Json } from '../patches/json.ts';
 import { changedAt, kindOf } from './item.ts';
-import type { Item } from './item.ts';
+import type { BuildItem } from './item.ts';
 
-type Place = 'object' | 'template' | 'selector';
+type LabelTarget = 'object' | 'template' | 'selector';
 
 const POD = ['spec', 'template'];
 
@@ -33,11 +33,11 @@ const SELECTORS: Readonly<Record<string, readonly string[]>> = {
 };
 
 export function labelled(
-  item: Item,
+  item: BuildItem,
   field: 'labels' | 'annotations',
   pairs: Json,
-  places: readonly Place[],
-): Item {
+  places: readonly LabelTarget[],
+): BuildItem {
   const add = (value: unknown): unknown => {
     const merged = { ...isMap(value) ? value : {}, ...pairs };
     return Object.keys(merged).length === 0 ? value : merged;

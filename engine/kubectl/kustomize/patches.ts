@@ -10,16 +10,16 @@ import { isMap } from '../patches/json.ts';
 import type { Json } from '../patches/json.ts';
 import type { Schema } from '../schema.ts';
 import { kindOf, textAt } from './item.ts';
-import type { Item } from './item.ts';
+import type { BuildItem } from './item.ts';
 import { listAt } from './kustomization.ts';
-import type { Place } from './kustomization.ts';
+import type { Kustomization } from './kustomization.ts';
 import { changedByAll } from './operations.ts';
 
 export function patchedItems(
-  place: Place,
-  items: readonly Item[],
+  place: Kustomization,
+  items: readonly BuildItem[],
   schema: Schema,
-): readonly Item[] {
+): readonly BuildItem[] {
   const { kustomization, read } = place;
   const given = [
     ...listAt(kustomization, 'patchesStrategicMerge').map((source) =>
@@ -44,13 +44,13 @@ export function patchedItems(
 }
 
 function withPatch(
-  items: readonly Item[],
+  items: readonly BuildItem[],
   patch: unknown,
   target: Json | undefined,
   schema: Schema,
-): readonly Item[] {
+): readonly BuildItem[] {
   const isMeant = target === undefined ? meantBy(patch)
-    : (item: Item) => isSelected(item, target);
+    : (item: BuildItem) => isSelected(item, target);
   if (target === undefined && !items.some(isMeant)) {
     const name = [textAt(patch, 'kind'), textAt(patch, 'metadata', 'name')]
       .join('/');
@@ -65,14 +65,14 @@ function withPatch(
 }
 
 /** A patch without a `target` selects an object by its own kind and name. */
-function meantBy(patch: unknown): (item: Item) => boolean {
+function meantBy(patch: unknown): (item: BuildItem) => boolean {
   const name = textAt(patch, 'metadata', 'name');
   return (item) => kindOf(item) === textAt(patch, 'kind')
     && item.names.includes(name);
 }
 
 /** Whether an object matches a target's type, name, namespace and selectors. */
-export function isSelected(item: Item, target: Json): boolean {
+export function isSelected(item: BuildItem, target: Json): boolean {
   const { object, names } = item;
   const fits = (wanted: string, ...found: readonly string[]): boolean =>
     wanted === '' || found.some((text) => isLike(text, wanted));
@@ -111,7 +111,7 @@ function isLike(text: string, wanted: string): boolean {
 }
 
 /** Applies a patch. A strategic merge patch cannot change the name or kind. */
-function changed({ object }: Item, patch: unknown, schema: Schema): Json {
+function changed({ object }: BuildItem, patch: unknown, schema: Schema): Json {
   if (Array.isArray(patch)) return changedByAll(object, patch, schema);
   if (!isMap(patch)) throw new UsageError('a patch is a map or a list');
   const { apiVersion, kind } = object;

@@ -5,7 +5,7 @@
 
 import type { Json } from '../patches/json.ts';
 import { changedMaps, kindOf, textAt } from './item.ts';
-import type { Item } from './item.ts';
+import type { BuildItem } from './item.ts';
 
 /** Maps each reference field to the kind that it refers to. 'configMap.name'
  *  means the `name` field of any map under a `configMap` key. */
@@ -37,11 +37,15 @@ const CLUSTER_WIDE = [
   'ClusterRole', 'PersistentVolume', 'PriorityClass', 'StorageClass',
 ];
 
-type Find = (kind: string, name: string, space?: string) => Item | undefined;
+type Find = (
+  kind: string, name: string, space?: string,
+) => BuildItem | undefined;
 
-export function withReferences(items: readonly Item[]): readonly Item[] {
-  const known = new Map<string, Item>();
-  const keyOf = (item: Item, name: string): string =>
+export function withReferences(
+  items: readonly BuildItem[],
+): readonly BuildItem[] {
+  const known = new Map<string, BuildItem>();
+  const keyOf = (item: BuildItem, name: string): string =>
     `${kindOf(item)}/${spaceOf(item)}/${name}`;
   // An object's current name takes precedence over another's former name.
   for (const item of items) {
@@ -60,7 +64,7 @@ export function withReferences(items: readonly Item[]): readonly Item[] {
   });
 }
 
-function spaceOf({ object }: Item): string {
+function spaceOf({ object }: BuildItem): string {
   return textAt(object, 'metadata', 'namespace');
 }
 

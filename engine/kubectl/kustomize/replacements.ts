@@ -9,15 +9,15 @@ import { documentsIn } from '../manifests/documents.ts';
 import { isMap } from '../patches/json.ts';
 import type { Json } from '../patches/json.ts';
 import { textAt } from './item.ts';
-import type { Item } from './item.ts';
+import type { BuildItem } from './item.ts';
 import { listAt, textsAt } from './kustomization.ts';
-import type { Place } from './kustomization.ts';
+import type { Kustomization } from './kustomization.ts';
 import { isSelected } from './patches.ts';
 
 export function replacedItems(
-  place: Place,
-  items: readonly Item[],
-): readonly Item[] {
+  place: Kustomization,
+  items: readonly BuildItem[],
+): readonly BuildItem[] {
   let result = items;
   for (const replacement of replacementsOf(place)) {
     const targets = listAt(replacement, 'targets').filter(isMap);
@@ -33,7 +33,9 @@ export function replacedItems(
 }
 
 /** Returns the replacements, whether inline or in files named by `path`. */
-function replacementsOf({ kustomization, read }: Place): readonly Json[] {
+function replacementsOf(
+  { kustomization, read }: Kustomization,
+): readonly Json[] {
   return listAt(kustomization, 'replacements').filter(isMap).flatMap((each) => {
     const { path } = each;
     if (typeof path !== 'string') return [each];
@@ -43,7 +45,7 @@ function replacementsOf({ kustomization, read }: Place): readonly Json[] {
   });
 }
 
-function valueOf(items: readonly Item[], source: Json): unknown {
+function valueOf(items: readonly BuildItem[], source: Json): unknown {
   const { fieldPath, options, ...id } = source;
   const shown = idText(id);
   const found = items.filter((item) => isSelected(item, id));
@@ -94,10 +96,10 @@ function optionsIn(options: unknown): Options {
 }
 
 function withValue(
-  items: readonly Item[],
+  items: readonly BuildItem[],
   target: Json,
   value: unknown,
-): readonly Item[] {
+): readonly BuildItem[] {
   const { select, reject, options } = target;
   if (!isMap(select)) {
     throw new UsageError('target must specify resources to select');

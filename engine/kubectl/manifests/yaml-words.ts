@@ -17,7 +17,7 @@ export function yamlSentence(
   const [at] = first.pos;
   // An error at the end of a line refers to the next token.
   const blanks = /^ *\n\s*(?=\S)/.exec(text.slice(at))?.[0].length ?? 0;
-  const words = new Words(text, at + blanks);
+  const words = new ErrorFormatter(text, at + blanks);
   switch (first.code) {
     case 'BLOCK_AS_IMPLICIT_KEY': return words.nested();
     case 'MULTILINE_IMPLICIT_KEY':
@@ -47,7 +47,7 @@ export function yamlSentence(
 
 const NO_TOKEN = 'found character that cannot start any token';
 
-class Words {
+class ErrorFormatter {
   readonly #text: string;
   readonly #at: number;
   /** The lines above the error, and the error's own line up to its position. */

@@ -10,16 +10,16 @@ import { isMap, isSame, kindOf } from './json.ts';
 import type { Json } from './json.ts';
 import { byKey, keyOf } from './merge-key.ts';
 
-export type Half = 'changes' | 'deletions';
+export type PatchHalf = 'changes' | 'deletions';
 
 /** A patch that is being built. */
 export type Patch = Map<string, unknown>;
 
 export class Difference {
   readonly #schema: Schema;
-  readonly #half: Half;
+  readonly #half: PatchHalf;
 
-  constructor(schema: Schema, half: Half) {
+  constructor(schema: Schema, half: PatchHalf) {
     this.#schema = schema;
     this.#half = half;
   }

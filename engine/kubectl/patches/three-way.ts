@@ -12,7 +12,7 @@ import { isMap } from './json.ts';
 import type { Json } from './json.ts';
 import { keyOf } from './merge-key.ts';
 
-export interface Manifests {
+export interface MergeInputs {
   /** The configuration that was last applied. */
   readonly last: Json;
   readonly wanted: Json;
@@ -23,7 +23,7 @@ export interface Manifests {
 /** Returns the patch, which is empty if nothing has changed. Throws a
  *  UsageError if an item of a merged list lacks its merge key. */
 export function threeWayPatch(
-  { last, wanted, current }: Manifests,
+  { last, wanted, current }: MergeInputs,
   struct: Struct | undefined,
   schema: Schema,
 ): Json {

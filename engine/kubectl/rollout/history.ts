@@ -4,7 +4,7 @@
 import type { Process } from '../../kernel/process.ts';
 import { flagOf } from '../arguments.ts';
 import { writeTemplate } from '../describe/pods.ts';
-import { Sheet } from '../describe/sheet.ts';
+import { TabWriter } from '../describe/sheet.ts';
 import { Report } from '../dry-run.ts';
 import { UsageError } from '../errors.ts';
 import { wholeNumber } from '../flag-values.ts';
@@ -84,7 +84,7 @@ function templateLines({ annotations, template }: Revision): readonly string[] {
     ...template.metadata,
     annotations: { ...template.metadata?.annotations, [CHANGE_CAUSE]: cause },
   };
-  const sheet = new Sheet();
+  const sheet = new TabWriter();
   writeTemplate(sheet, { ...template, ...(metadata && { metadata }) });
   return [...sheet.tabbed(), ''];
 }

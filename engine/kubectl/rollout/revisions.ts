@@ -12,7 +12,7 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import { HASH_LABEL, REVISION } from '../../machinery/api/well-known.ts';
 import type { Invocation } from '../invocation.ts';
 import { foundIn } from '../objects.ts';
-import type { Found } from '../objects.ts';
+import type { FoundObject } from '../objects.ts';
 
 export interface Revision {
   readonly number: number;
@@ -20,7 +20,7 @@ export interface Revision {
   /** The Pod template. For a Deployment, it has the pod-template-hash label. */
   readonly template: v1.PodTemplateSpec;
   /** The ReplicaSet or ControllerRevision that stores this revision. */
-  readonly kept: Found;
+  readonly kept: FoundObject;
 }
 
 /** Lists a workload's revisions, oldest first. */

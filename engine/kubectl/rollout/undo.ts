@@ -9,7 +9,7 @@ import {
   DESIRED_REPLICAS, LAST_APPLIED, MAX_REPLICAS, REVISION, REVISION_HISTORY,
 } from '../../machinery/api/well-known.ts';
 import { writeTemplate } from '../describe/pods.ts';
-import { Sheet } from '../describe/sheet.ts';
+import { TabWriter } from '../describe/sheet.ts';
 import { dryRunIn, Report } from '../dry-run.ts';
 import { UsageError } from '../errors.ts';
 import { wholeNumber } from '../flag-values.ts';
@@ -17,7 +17,7 @@ import { DRY_RUN, OUTPUT } from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
 import type { Target } from '../targets.ts';
 import { changeQuery, patchObject } from '../writes.ts';
-import type { Change } from '../writes.ts';
+import type { PatchRequest } from '../writes.ts';
 import { ownersTemplate, revisionsOf } from './revisions.ts';
 import type { Revision } from './revisions.ts';
 import { COMMON, eachWorkload } from './workloads.ts';
@@ -111,7 +111,7 @@ function* undoOne(
 
 /** Describes the template that a rollback would restore, for a dry run. */
 function shownTemplate({ kind }: Workload, revision: Revision): string {
-  const sheet = new Sheet();
+  const sheet = new TabWriter();
   const isDeployment = kind === 'Deployment';
   writeTemplate(sheet, isDeployment ? revision.template
     : ownersTemplate(revision));
@@ -119,7 +119,7 @@ function shownTemplate({ kind }: Workload, revision: Revision): string {
   return isDeployment ? text : `will roll back to ${text}`;
 }
 
-function patchTo(workload: Workload, revision: Revision): Change {
+function patchTo(workload: Workload, revision: Revision): PatchRequest {
   const template = ownersTemplate(revision);
   if (workload.kind !== 'Deployment') {
     const whole = { $patch: 'replace', ...template };

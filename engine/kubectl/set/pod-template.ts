@@ -11,7 +11,7 @@ import type { ApiObject } from '../../machinery/api/meta.ts';
 import { groupResource } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { choose, objectOf } from '../chosen.ts';
-import type { Chosen } from '../chosen.ts';
+import type { ChosenTarget } from '../chosen.ts';
 import { Report } from '../dry-run.ts';
 import { sentencesOf, UsageError } from '../errors.ts';
 import {
@@ -29,9 +29,9 @@ export const COMMON: Flags = {
 export const RECORDING: Flags = { ...COMMON, record: RECORD };
 
 /** Prints an error and continues. The command then exits with code 1. */
-export type Problem = (text: string) => void;
+export type ReportError = (text: string) => void;
 
-export interface Change {
+export interface PodSpecChange {
   /** The success message, such as 'image updated'. */
   readonly done: string;
   /** The prefix of the error message if the server rejects the patch. */
@@ -40,7 +40,7 @@ export interface Change {
    *  change. */
   readonly of: (
     pod: v1.PodSpec,
-    problem: Problem,
+    problem: ReportError,
     object: ApiObject,
   ) => v1.PodSpec;
 }
@@ -50,7 +50,7 @@ export interface Change {
 export function* changePods(
   invocation: Invocation,
   words: readonly string[],
-  change: Change,
+  change: PodSpecChange,
 ): Process<number> {
   const report = new Report(invocation, 'one by one');
   const { chosen, problems } = yield* choose(invocation, words,
@@ -73,9 +73,11 @@ export const NAMES_NOTHING = 'one or more resources must be specified as '
 
 function* changeOne(
   invocation: Invocation,
-  chosen: Chosen,
-  change: Change,
-  { problem, report }: { readonly problem: Problem; readonly report: Report },
+  chosen: ChosenTarget,
+  change: PodSpecChange,
+  { problem, report }: {
+    readonly problem: ReportError; readonly report: Report;
+  },
 ): Process {
   const { args } = invocation;
   const { resource, name } = chosen;

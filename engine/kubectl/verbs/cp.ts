@@ -29,7 +29,7 @@ export const cp: Verb = {
   run,
 };
 
-interface Place {
+interface FileSpec {
   /** The Pod, as 'web' or 'shop/web'. Absent for a local file. */
   readonly pod?: string;
   readonly path: string;
@@ -40,7 +40,7 @@ function* run(invocation: Invocation): Process<number> {
   if (args.words.length !== 2) {
     throw new UsageError('source and destination are required');
   }
-  const [from, to] = args.words.map(placeOf) as [Place, Place];
+  const [from, to] = args.words.map(placeOf) as [FileSpec, FileSpec];
   if (from.path === '' || to.path === '') {
     throw new UsageError('filepath can not be empty');
   }
@@ -54,7 +54,7 @@ function* run(invocation: Invocation): Process<number> {
     + 'specification');
 }
 
-function placeOf(word: string): Place {
+function placeOf(word: string): FileSpec {
   const at = word.indexOf(':');
   if (at < 0) return { path: word };
   const [pod, path] = [word.slice(0, at), word.slice(at + 1)];
@@ -65,8 +65,8 @@ function placeOf(word: string): Place {
 
 function* printed(
   invocation: Invocation,
-  { pod = '', path }: Place,
-  to: Place,
+  { pod = '', path }: FileSpec,
+  to: FileSpec,
 ): Process<number> {
   if (to.path !== '-') {
     throw new UsageError(`cannot write ${to.path}: there are no local files `
@@ -86,8 +86,8 @@ function* printed(
 
 function* copied(
   invocation: Invocation,
-  from: Place,
-  { pod = '', path }: Place,
+  from: FileSpec,
+  { pod = '', path }: FileSpec,
 ): Process<number> {
   const text = from.path === '-'
     ? invocation.stdin : fileNamed(invocation, from.path);

@@ -12,7 +12,7 @@ import type { Arguments } from '../arguments.ts';
 import { attachTo } from '../debug/attached.ts';
 import { DEBUG_FLAGS, refuseWrong } from '../debug/flags.ts';
 import { copied, onHost, PROFILES, secured } from '../debug/profiles.ts';
-import type { Place, Profile } from '../debug/profiles.ts';
+import type { DebugMode, Profile } from '../debug/profiles.ts';
 import { UsageError } from '../errors.ts';
 import { listOf } from '../flag-values.ts';
 import type { Invocation, Verb } from '../invocation.ts';
@@ -60,7 +60,7 @@ function* run(invocation: Invocation): Process<number> {
 function containerFrom(
   args: Arguments,
   old: Pick<v1.Container, 'name'> & Partial<v1.Container>,
-  place: Place,
+  place: DebugMode,
 ): v1.Container {
   const { rest } = args;
   const { args: before, ...kept } = old;

@@ -7,9 +7,9 @@ import { isApiError, isNotFound } from '../../machinery/api/errors.ts';
 import type { Arguments } from '../arguments.ts';
 import { flagOf, isOn } from '../arguments.ts';
 import { choose } from '../chosen.ts';
-import type { Chosen } from '../chosen.ts';
+import type { ChosenTarget } from '../chosen.ts';
 import { DELETION, deleteTarget, deletionIn, untilGone } from '../deletion.ts';
-import type { Asked, Deletion } from '../deletion.ts';
+import type { DeletedTarget, Deletion } from '../deletion.ts';
 import { dryRunIn, SUFFIXES } from '../dry-run.ts';
 import { inFile, sentencesOf, UsageError } from '../errors.ts';
 import { durationIn } from '../flag-values.ts';
@@ -65,7 +65,7 @@ function* run(invocation: Invocation): Process<number> {
   }
   warnOfClusterScope(invocation, chosen);
   const errors = [...problems];
-  const asked: Asked[] = [];
+  const asked: DeletedTarget[] = [];
   const isDry = dryRunIn(args) !== 'none';
   const mayLack = isOn(args, 'ignore-not-found', isOn(args, 'all')
     || args.flags.has('selector') || args.flags.has('field-selector'));
@@ -126,7 +126,7 @@ function howToDelete(args: Arguments): Deletion {
 /** Asks as upstream does, and reads the answer from the standard input. */
 function isConfirmed(
   { say, write, stdin }: Invocation,
-  chosen: readonly Chosen[],
+  chosen: readonly ChosenTarget[],
 ): boolean {
   if (chosen.length === 0) return true;
   say(`You are about to delete the following ${chosen.length} resource(s):`);
@@ -142,7 +142,7 @@ function isConfirmed(
 
 function warnOfClusterScope(
   { args, warn }: Invocation,
-  chosen: readonly Chosen[],
+  chosen: readonly ChosenTarget[],
 ): void {
   if (!args.flags.has('namespace') || args.allNamespaces
     || chosen.every(({ resource }) => resource.namespaced)) return;

@@ -6,12 +6,12 @@ import { isApiError, isNotFound } from '../../machinery/api/errors.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
 import { parseTime } from '../../machinery/api/time.ts';
 import { isOn } from '../arguments.ts';
-import { describerFor, Sheet, writeEvents } from '../describe/index.ts';
+import { describerFor, TabWriter, writeEvents } from '../describe/index.ts';
 import { serverSentence, UsageError } from '../errors.ts';
 import { ALL_NAMESPACES, FILENAME, SELECTOR } from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
 import { findObjects, wantedObjects } from '../objects.ts';
-import type { Found } from '../objects.ts';
+import type { FoundObject } from '../objects.ts';
 
 export const describe: Verb = {
   about: 'Tells all about objects, and what happened to them.',
@@ -37,7 +37,7 @@ function* run(invocation: Invocation): Process<number> {
       + 'resources.');
   }
   const wanted = wantedObjects(invocation);
-  const found: Found[] = [];
+  const found: FoundObject[] = [];
   const problems: unknown[] = [];
   for (const each of wanted) {
     try {
@@ -77,9 +77,9 @@ function* beginningWith(
   invocation: Invocation,
   type: string,
   prefix: string,
-): Process<readonly Found[]> {
+): Process<readonly FoundObject[]> {
   const args = { ...invocation.args, words: [type] };
-  const all: Found[] = [];
+  const all: FoundObject[] = [];
   for (const each of wantedObjects({ ...invocation, args })) {
     all.push(...yield* findObjects(invocation, each));
   }
@@ -88,12 +88,12 @@ function* beginningWith(
 
 function* tell(
   { client, clock, say }: Invocation,
-  { resource, object }: Found,
+  { resource, object }: FoundObject,
   hasEvents: boolean,
 ): Process {
   const surroundings = { client, now: parseTime(clock.date()) };
   const describer = describerFor(resource);
-  const sheet = new Sheet();
+  const sheet = new TabWriter();
   const writing = describer.write(sheet, object as ApiObject, surroundings);
   if (writing !== undefined) yield* writing;
   if (hasEvents && describer.hasNoEvents !== true) {

@@ -76,12 +76,12 @@ function* schemasOf(
 }
 
 /** A type along the field path: its name ('' if anonymous) and its schema. */
-interface Place {
+interface TypeInfo {
   readonly type: string;
   readonly schema: Schema | undefined;
 }
 
-function placeOf(schemas: Schemas, field: Schema): Place {
+function placeOf(schemas: Schemas, field: Schema): TypeInfo {
   const inner = innermost(field);
   const type = nameOf(inner);
   return { type, schema: type === '' ? inner : schemas[type] };
@@ -93,7 +93,7 @@ const META = ['apiVersion', 'kind', 'metadata'];
 /** Returns a field's description. Fields of anonymous types, as in custom
  *  resources, have only the description in their schema. */
 function sentenceAt(
-  { type }: Place,
+  { type }: TypeInfo,
   name: string,
   { description }: Schema,
 ): string | undefined {
@@ -108,7 +108,7 @@ function explained(
   path: readonly string[],
   isRecursive: boolean,
 ): string[] {
-  let at: Place = { type: isCustom ? '' : kind, schema: schemas[kind] };
+  let at: TypeInfo = { type: isCustom ? '' : kind, schema: schemas[kind] };
   let own: string | undefined;
   const lines: string[] = [];
   for (const [i, name] of path.entries()) {
@@ -154,7 +154,7 @@ const VALUES_MAX = 4;
 
 /** Returns a field's line, and for an enum a second line with its values. */
 function title(
-  { type, schema }: Place,
+  { type, schema }: TypeInfo,
   name: string,
   field: Schema,
   level: number,
@@ -170,7 +170,7 @@ function title(
   ];
 }
 
-function fields(at: Place): string[] {
+function fields(at: TypeInfo): string[] {
   const { properties = {} } = at.schema!;
   return Object.keys(properties).sort().flatMap((name) => {
     const field = properties[name]!;
@@ -182,7 +182,7 @@ function fields(at: Place): string[] {
 /** Lists fields for --recursive. A recursive type is expanded only once. */
 function tree(
   schemas: Schemas,
-  at: Place,
+  at: TypeInfo,
   level: number,
   above: readonly string[],
 ): string[] {

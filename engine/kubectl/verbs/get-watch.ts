@@ -9,17 +9,17 @@ import { flagOf, isOn } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
 import type { Invocation } from '../invocation.ts';
 import { pathOf, read } from '../objects.ts';
-import type { Wanted } from '../objects.ts';
+import type { ObjectQuery } from '../objects.ts';
 import { Columns } from '../table.ts';
 import { label } from '../targets.ts';
 import type { Output } from '../templates/index.ts';
 import { changesFrom } from '../watching.ts';
-import type { Change } from '../watching.ts';
+import type { StreamEvent } from '../watching.ts';
 import { Rows, TABLE } from './get-table.ts';
 
 export function* watchObjects(
   invocation: Invocation,
-  wanted: readonly Wanted[],
+  wanted: readonly ObjectQuery[],
   output: Output,
 ): Process<number> {
   const { args, complain } = invocation;
@@ -63,12 +63,12 @@ export function* watchObjects(
 const TYPE_WIDTH = 8;
 
 type Listed = ApiObject & { readonly items?: readonly ApiObject[] };
-type Tell = (change: Change) => void;
+type Tell = (change: StreamEvent) => void;
 
 /** Prints the changes of one kind as rows of a table, below one header. */
 function tableTeller(
   { args, say }: Invocation,
-  { resource }: Wanted,
+  { resource }: ObjectQuery,
 ): Tell {
   const form = new Rows(args, resource, false);
   const columns = new Columns();
@@ -88,7 +88,7 @@ function tableTeller(
 
 function objectTeller(
   { args, say, write }: Invocation,
-  { resource }: Wanted,
+  { resource }: ObjectQuery,
   { format, print }: Output,
 ): Tell {
   const tellsType = isOn(args, 'output-watch-events');

@@ -15,7 +15,7 @@ import type { Flags, Invocation, Verb } from '../invocation.ts';
 import {
   foundIn, nothingFound, read, refusalIn, wantedObjects,
 } from '../objects.ts';
-import type { Found, Wanted } from '../objects.ts';
+import type { FoundObject, ObjectQuery } from '../objects.ts';
 import { listOf } from '../printing.ts';
 import { label } from '../targets.ts';
 import { outputOf, sortedBy } from '../templates/index.ts';
@@ -131,9 +131,9 @@ function* getRaw(
 /** Reads one after the other, and tells what cannot be read. */
 function* readAll(
   invocation: Invocation,
-  wanted: readonly Wanted[],
+  wanted: readonly ObjectQuery[],
   accept: string,
-  add: (resource: Wanted['resource'], body: unknown) => void,
+  add: (resource: ObjectQuery['resource'], body: unknown) => void,
 ): Process<number> {
   const { args, complain } = invocation;
   let code = 0;
@@ -160,7 +160,7 @@ interface Part {
 /** Reads a long list in parts of --chunk-size, and puts them together. */
 function* readInParts(
   invocation: Invocation,
-  wanted: Wanted,
+  wanted: ObjectQuery,
   accept: string,
 ): Process<unknown> {
   const { args } = invocation;
@@ -186,7 +186,7 @@ function* readInParts(
 
 function* getTables(
   invocation: Invocation,
-  wanted: readonly Wanted[],
+  wanted: readonly ObjectQuery[],
 ): Process<number> {
   const { args, say, complain } = invocation;
   const areOfSeveral = wanted.some(({ resource }) =>
@@ -205,11 +205,11 @@ function* getTables(
 
 function* getObjects(
   invocation: Invocation,
-  wanted: readonly Wanted[],
+  wanted: readonly ObjectQuery[],
   { format, print }: Output,
 ): Process<number> {
   const { args, say, write } = invocation;
-  let found: readonly Found[] = [];
+  let found: readonly FoundObject[] = [];
   const code = yield* readAll(invocation, wanted, 'application/json',
     (resource, body) => {
       found = [...found, ...foundIn(resource, body)];

@@ -5,7 +5,7 @@ import type { Process } from '../../kernel/process.ts';
 import { labelValue } from '../../machinery/api/names.ts';
 import { flagOf, isOn } from '../arguments.ts';
 import { choose, objectOf } from '../chosen.ts';
-import type { Chosen } from '../chosen.ts';
+import type { ChosenTarget } from '../chosen.ts';
 import { dryRunIn, Report } from '../dry-run.ts';
 import { sentencesOf, UsageError } from '../errors.ts';
 import {
@@ -97,7 +97,7 @@ const LOCAL_FILES = 'can only use local files by -f pod.yaml or '
 /** Prints them as they would be with the changes. */
 function* listOne(
   invocation: Invocation,
-  chosen: Chosen,
+  chosen: ChosenTarget,
   field: Field,
   changes: Changes,
   isAlone: boolean,
@@ -126,7 +126,7 @@ function changed(
 
 function* changeOne(
   invocation: Invocation,
-  chosen: Chosen,
+  chosen: ChosenTarget,
   field: Field,
   changes: Changes,
   report: Report,

@@ -7,7 +7,7 @@ import type { ApiObject } from '../../machinery/api/meta.ts';
 import { apiVersionOf } from '../../machinery/api/resource.ts';
 import { flagOf } from '../arguments.ts';
 import { choose } from '../chosen.ts';
-import type { Chosen } from '../chosen.ts';
+import type { ChosenTarget } from '../chosen.ts';
 import { Report } from '../dry-run.ts';
 import { sentencesOf, UsageError } from '../errors.ts';
 import { DRY_RUN, FIELD_MANAGER, FILES, LOCAL, OUTPUT } from '../flags.ts';
@@ -21,7 +21,7 @@ import { send } from '../requests.ts';
 import {
   changeQuery, noteCause, patchObject, PATCH_TYPES,
 } from '../writes.ts';
-import type { Change } from '../writes.ts';
+import type { PatchRequest } from '../writes.ts';
 
 export const patch: Verb = {
   about: 'Changes some fields of objects.',
@@ -66,8 +66,8 @@ function* run(invocation: Invocation): Process<number> {
 
 function* patchOne(
   invocation: Invocation,
-  { resource, name, key, manifest }: Chosen,
-  change: Change,
+  { resource, name, key, manifest }: ChosenTarget,
+  change: PatchRequest,
   report: Report,
 ): Process {
   const { subresource } = change;
@@ -90,7 +90,7 @@ function* patchOne(
 function* sendPatch(
   invocation: Invocation,
   target: Pick<Manifest, 'resource' | 'object'>,
-  change: Change,
+  change: PatchRequest,
 ): Process<ApiObject> {
   try {
     return yield* patchObject(invocation, target, change,
@@ -107,7 +107,7 @@ function* sendPatch(
 const MANAGER = 'kubectl-patch';
 const TYPES = ['json', 'merge', 'strategic'];
 
-function changeIn(invocation: Invocation): Change {
+function changeIn(invocation: Invocation): PatchRequest {
   const { args } = invocation;
   const text = textIn(invocation);
   const type = (flagOf(args, 'type') || 'strategic').toLowerCase();
@@ -116,7 +116,7 @@ function changeIn(invocation: Invocation): Change {
       flagOf(args, 'type')}"`);
   }
   return {
-    type: type as Change['type'], patch: readPatch(type, text),
+    type: type as PatchRequest['type'], patch: readPatch(type, text),
     subresource: flagOf(args, 'subresource') || undefined,
   };
 }

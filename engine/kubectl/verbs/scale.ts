@@ -14,7 +14,7 @@ import { ALL, DRY_RUN, FILES, OUTPUT, SELECTOR, TIMEOUT } from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
 import { RECORD } from '../record.ts';
 import { placeOf, send } from '../requests.ts';
-import type { Place } from '../requests.ts';
+import type { RequestTarget } from '../requests.ts';
 import { changeQuery, noteCause } from '../writes.ts';
 
 export const scale: Verb = {
@@ -111,7 +111,7 @@ const PAUSE_MS = 1000;
  *  that it has to meet. */
 function* scaled(
   invocation: Invocation,
-  place: Place,
+  place: RequestTarget,
   { replicas, current, version }: Size,
 ): Process {
   const { args, clock } = invocation;
@@ -149,7 +149,9 @@ function refuseOther(
   throw new UsageError(`Expected ${what} to be ${wanted}, was ${found}`);
 }
 
-function* scaleAt(invocation: Invocation, place: Place): Process<Scale> {
+function* scaleAt(
+  invocation: Invocation, place: RequestTarget,
+): Process<Scale> {
   return (yield* send(invocation, { ...place, method: 'GET' })) as Scale;
 }
 
@@ -161,7 +163,7 @@ function replicasOf({ spec }: Scale): number {
  *  scaled it again: then nothing is waited for. */
 function* untilScaled(
   invocation: Invocation,
-  place: Place,
+  place: RequestTarget,
   replicas: number,
   limitMs: Millis,
 ): Process {

@@ -13,7 +13,7 @@ import { ALL, ALL_NAMESPACES, FIELD_SELECTOR, FILENAME, SELECTOR }
   from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
 import { findObjects, pathOf, read, wantedObjects } from '../objects.ts';
-import type { Found, Wanted } from '../objects.ts';
+import type { FoundObject, ObjectQuery } from '../objects.ts';
 import { label } from '../targets.ts';
 import { changesFrom } from '../watching.ts';
 import { conditionsOf } from './wait-conditions.ts';
@@ -62,7 +62,7 @@ function* run(invocation: Invocation): Process<number> {
     }
   }
   const isForDelete = conditions.some(({ kind }) => kind === 'delete');
-  const found: Found[] = [];
+  const found: FoundObject[] = [];
   const problems: string[] = [];
   for (const each of wanted) {
     try {
@@ -100,7 +100,7 @@ function timeoutOf(args: Arguments): Millis {
     + `invalid duration "${text}"\nSee 'kubectl wait --help' for usage.`);
 }
 
-function wantedIn(invocation: Invocation): readonly Wanted[] {
+function wantedIn(invocation: Invocation): readonly ObjectQuery[] {
   const { args } = invocation;
   if (args.words.length === 0 && !args.flags.has('filename')) {
     throw new UsageError('You must provide one or more resources by argument '
@@ -118,7 +118,7 @@ function wantedIn(invocation: Invocation): readonly Wanted[] {
 /** Watches until `isEnough` is true (returns true) or the deadline passes. */
 function* watchOne(
   invocation: Invocation,
-  { resource, namespace, name }: Wanted,
+  { resource, namespace, name }: ObjectQuery,
   end: Millis,
   isEnough: (type: string, object: ApiObject) => boolean,
 ): Process<boolean> {
@@ -138,7 +138,7 @@ function* watchOne(
 
 function* isCreated(
   invocation: Invocation,
-  wanted: Wanted,
+  wanted: ObjectQuery,
   end: Millis,
 ): Process<boolean> {
   try {
@@ -153,7 +153,7 @@ function* isCreated(
  *  Lists first to catch an earlier deletion, then watches from that point. */
 function* isGone(
   invocation: Invocation,
-  { resource, namespace, name }: Wanted,
+  { resource, namespace, name }: ObjectQuery,
   uid: string,
   end: Millis,
 ): Process<boolean> {
@@ -183,7 +183,7 @@ function* isGone(
  *  whether all were met before the deadline. */
 function* areMet(
   invocation: Invocation,
-  { resource, object }: Found,
+  { resource, object }: FoundObject,
   conditions: readonly Condition[],
   end: Millis,
 ): Process<boolean> {
