@@ -57,13 +57,13 @@ function siblingFor(
     : courseFileFor(relative(top, path).replaceAll(sep, '/'));
 }
 
-let areKnown = false;
+const hooked = new Set<string>();
 
 /** Node looks for `#engine` and for packages around a file. Of an exercise
  *  that stands elsewhere, they are ours. */
 export function knowDoors(top: string): void {
-  if (top === ROOT || areKnown) return;
-  areKnown = true;
+  if (top === ROOT || hooked.has(top)) return;
+  hooked.add(top);
   const own = pathToFileURL(join(top, 'exercises')).href;
   registerHooks({
     resolve(specifier, context, next) {

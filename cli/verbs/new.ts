@@ -1,26 +1,28 @@
-// clusterwright new exercise: an exercise of a teacher's own, which begins as
-// a whole one and is changed from there.
+// `clusterwright new exercise` starts an exercise in a teacher's own folder,
+// from the template or as a copy of an existing exercise.
 
 import {
   cpSync, existsSync, mkdirSync, readFileSync, writeFileSync,
 } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
-import { places } from '../course/course.ts';
+import { dirname, join, relative, resolve } from 'node:path';
+import { placeNamed, places } from '../course/course.ts';
+import { exerciseFolders } from '../course/exercise-parts.ts';
 import { ROOT } from '../course/files.ts';
-import { OWN_EXERCISES } from '../course/own-exercises.ts';
+import { ENTRY_POINTS, OWN_EXERCISES, topOf }
+  from '../course/own-exercises.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 
-/** The smallest of ours, with all the parts that an exercise has. */
-const MODEL = 'exercises/01-state/first-loop';
-const PART = '90-own';
+const TEMPLATE = 'exercises/template';
+const PART = 'exercises/90-own';
 const NAME = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 
 export function runNew(
   args: readonly string[],
   terminal: Terminal,
 ): Promise<number> {
-  const read = readArguments(args, { in: { type: 'string' } }, 2);
+  const read = readArguments(args,
+    { in: { type: 'string' }, from: { type: 'string' } }, 2);
   const [what, name = ''] = read.words;
   if (what !== 'exercise') {
     throw new UsageError(`expected "exercise", found "${what ?? 'nothing'}"`);
@@ -33,45 +35,52 @@ export function runNew(
   if (all.some(({ slug }) => slug === name)) {
     throw new UsageError(`there is an exercise "${name}" already`);
   }
+  const from = read.text('from');
+  const source = from === undefined ? TEMPLATE : placeNamed(from).folder;
   const top = resolve(read.text('in') ?? (process.env[OWN_EXERCISES] || '.'));
-  const folder = join(top, 'exercises', PART, name);
+  const folder = join(top, PART, name);
   if (existsSync(folder)) {
     throw new UsageError(`there is a folder ${folder} already`);
   }
   mkdirSync(folder, { recursive: true });
-  cpSync(join(ROOT, MODEL), folder, { recursive: true });
+  cpSync(join(topOf(source), source), folder, { recursive: true });
   const number = Math.max(900, ...all.map(({ spec }) => spec.number)) + 1;
-  const yaml = join(folder, 'exercise.yaml');
-  writeFileSync(yaml, readFileSync(yaml, 'utf8')
-    .replace(/^slug: .*$/m, `slug: ${name}`)
-    .replace(/^number: .*$/m, `number: ${number}`)
-    .replaceAll('attach first-loop', `attach ${name}`));
-  makeProject(top);
+  rename(join(folder, 'exercise.yaml'), name, number);
+  writeTsconfig(top);
   const shown = relative('', top) || '.';
   terminal.say([
-    `${join(shown, 'exercises', PART, name)} is yours: "Keep one Pod alive" `
-      + 'under another name,',
-    'to be changed step by step. After each:',
+    `Created ${join(shown, PART, name)} from ${from ?? 'the template'}.`,
+    'Edit it one step at a time, and test each change with:',
     '',
     `  ${OWN_EXERCISES}=${shown} npx clusterwright check ${name}`,
   ].join('\n'));
   return Promise.resolve(0);
 }
 
-/** Editors find the engine's types by it. */
-function makeProject(top: string): void {
+function rename(yaml: string, slug: string, number: number): void {
+  const text = readFileSync(yaml, 'utf8');
+  const former = /^slug: (.*)$/m.exec(text)?.[1];
+  writeFileSync(yaml, text
+    .replace(/^slug: .*$/m, `slug: ${slug}`)
+    .replace(/^number: .*$/m, `number: ${number}`)
+    .replaceAll(`attach ${former}`, `attach ${slug}`));
+}
+
+/** Tells editors where the import aliases and the course's stages are. */
+function writeTsconfig(top: string): void {
   const path = join(top, 'tsconfig.json');
   if (existsSync(path)) return;
-  const to = (door: string): string[] =>
-    [relative(top, join(ROOT, door)).replaceAll('\\', '/')];
+  const inProject = (file: string): string =>
+    relative(top, join(ROOT, file)).replaceAll('\\', '/');
+  const aliases = { ...ENTRY_POINTS, 'fast-check': 'node_modules/fast-check' };
+  const parts = new Set(exerciseFolders(ROOT).map((each) => dirname(each)));
   writeFileSync(path, `${JSON.stringify({
     compilerOptions: {
       target: 'es2023', module: 'preserve', strict: true, noEmit: true,
       allowImportingTsExtensions: true, types: [],
-      paths: {
-        '#engine': to('engine/realm.ts'), '#cluster': to('engine/index.ts'),
-        '#grader': to('grader/index.ts'),
-      },
+      paths: Object.fromEntries(Object.entries(aliases)
+        .map(([alias, file]) => [alias, [inProject(file)]])),
+      rootDirs: [PART, ...[...parts].map(inProject)],
     },
     include: ['exercises'],
   }, null, 2)}\n`);

@@ -62,7 +62,7 @@ const SPECIAL: readonly Suite[] = [
   },
   {
     title: 'slow tests of the runner', tier: 'keyed',
-    reads: [...RUNNER, 'kits'],
+    reads: [...RUNNER, 'kits', 'exercises/template'],
     tests: [
       ...testsIn('unit/cli', 'cluster/verb', 'progress/editor-files', 'worlds'),
       ...testsIn('cli', 'bytes', 'encodings', 'grade-goes-on', 'kits',
@@ -114,7 +114,8 @@ const FOLDERS: readonly Suite[] = [
   },
   unit('kubectl', 'recordings', 'tests/tutorials'),
   unit('grader', 'recordings'),
-  unit('cli', 'content', 'recordings'),
+  unit('exercises', 'recordings'),
+  unit('cli', 'content', 'exercises', 'recordings'),
   unit('site', 'exercises', 'content', 'site/styles'),
   unit('scripts', 'scripts'),
   {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import {
-  cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync,
+  cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -42,8 +42,43 @@ test('it is made, listed, and judged by its own checks', () => {
   assert.equal(verdict.checks[0].sentence, 'Mine.');
 });
 
+test('the template passes all of its proofs', () => {
+  runner('new', 'exercise', 'fresh');
+  const { status, said } = runner('check', 'fresh');
+  assert.equal(status, 0, said);
+  assert.match(said, /✓ near-miss always-creates/);
+});
+
 test('its worlds are made with the packages of the runner', () => {
-  const { status, said } = runner('check', 'keep-two', '--worlds', '1');
+  runner('new', 'exercise', 'copied', '--from', 'first-loop');
+  const { status, said } = runner('check', 'copied', '--worlds', '1');
   assert.equal(status, 0, said);
   assert.match(said, /✓ worlds +5 right answers in 1 world/);
+});
+
+test('a copy of a last stage finds the earlier stages and passes', () => {
+  runner('new', 'exercise', 'my-preempt', '--from', 'scheduler-preempt');
+  const { status, said } = runner('run', 'my-preempt', '--file',
+    'mine/exercises/90-own/my-preempt/solution.ts');
+  assert.equal(status, 0, said);
+});
+
+test('an exercise from before the kit keeps its imports and files', () => {
+  runner('new', 'exercise', 'former', '--from', 'first-loop');
+  const own = join(folder, 'mine', 'exercises', '90-own', 'former');
+  const move = (from, to, edit = (text) => text) => writeFileSync(
+    join(own, to), edit(readFileSync(join(own, from), 'utf8')));
+  move('proofs/near-misses.txt', 'near-misses.txt');
+  mkdirSync(join(own, 'right-answers'));
+  move('solution.ts', 'right-answers/same.ts',
+    (text) => `import type { Learner } from '../contract.ts';\n${text}`);
+  rmSync(join(own, 'proofs'), { recursive: true });
+  writeFileSync(join(own, 'worlds.ts'), `
+    import fc from 'fast-check';
+    import { away, worldOf } from '#grader';
+    export const worlds = fc.constant(worldOf({ fixture: 'solo', rest: 5,
+      happenings: away('keep-one', { at: 1, what: 'pause', time: 2 }) }));`);
+  const { status, said } = runner('check', 'former');
+  assert.equal(status, 0, said);
+  assert.match(said, /✓ near-miss [^]*✓ worlds +2 right answers/);
 });

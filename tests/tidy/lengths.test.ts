@@ -33,11 +33,11 @@ test('finds a function of 71 lines, and none of 70', () => {
   assert.match(found[0]?.message ?? '', /^swells has 71 of at most 70/);
 });
 
-test('finds a file of 401 lines and a starter of 161', () => {
+test('finds a file of 401 lines and a starter of 101', () => {
   const found = longFiles([
     file('engine/a.ts', ...times(400)),
     file('engine/b.ts', ...times(401)),
-    file('exercises/01-a/b/starter.ts', ...times(161)),
+    file('exercises/01-a/b/starter.ts', ...times(101)),
   ]);
   assert.equal(found.length, 2);
 });

@@ -26,8 +26,7 @@ const LIMITS: readonly Limit[] = [
   },
   {
     path: /^exercises\/.*\/starter\.ts$/,
-    // The third stage of a file carries the two before it.
-    linesMax: 160,
+    linesMax: 100,
     advice: 'a learner reads all of it first: move the given parts into '
       + 'the harness or the contract',
   },
@@ -105,6 +104,8 @@ export function longFunctions(files: readonly SourceFile[]): Finding[] {
 export function deepFolders(files: readonly SourceFile[]): Finding[] {
   return files
     .filter(({ path }) => TOPS.some((top) => path.startsWith(top)))
+    // An exercise is itself two folders down, and proofs/ is not counted.
+    .filter(({ path }) => !/^exercises\/.*\/proofs\//.test(path))
     .filter(({ path }) => path.split('/').length - 2 > FOLDER_DEPTH_MAX)
     .map(({ path }) => ({
       path,

@@ -92,19 +92,21 @@ Options:
   },
   new: {
     summary: 'create an exercise of your own',
-    usage: 'exercise NAME [--in DIR]',
+    usage: 'exercise NAME [--from EXERCISE] [--in DIR]',
     details: `
-Copies the exercise first-loop under a new name, for you to edit. Then set the
+Creates a small working exercise from a template, for you to edit. Then set the
 environment variable CLUSTERWRIGHT_EXERCISES to your folder, so that check,
 run, watch, list and grade find the exercises in it. Test each change with
 "clusterwright check NAME".
 
 Arguments:
-  NAME      Lowercase words joined by hyphens.
+  NAME             Lowercase words joined by hyphens.
 
 Options:
-  --in DIR  The folder for your exercises, outside this project. Default:
-            CLUSTERWRIGHT_EXERCISES if it is set, or else the current folder.`,
+  --from EXERCISE  Copy this exercise instead of the template.
+  --in DIR         The folder for your exercises, outside this project.
+                   Default: CLUSTERWRIGHT_EXERCISES if it is set, or else the
+                   current folder.`,
     run: async (args, terminal) =>
       (await import('../new.ts')).runNew(args, terminal),
   },

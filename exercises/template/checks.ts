@@ -1,0 +1,43 @@
+// Each check reads the journal of one run. This runs outside the sandbox.
+
+import { deadlineFor, fail, pass, seconds, storedIn, writesIn } from '#kit';
+import type { Check } from '#kit';
+import { KEY } from './harness.ts';
+
+const createsWhenMissing: Check = {
+  id: 'creates-when-missing',
+  sentence: 'A Pod that is missing is asked for within a second.',
+  run(run) {
+    // Journal entries are stamped in microseconds, everything else in ms.
+    const deletions = storedIn(run, 'pods')
+      .filter(({ key, after }) => key === KEY && after === undefined)
+      .map(({ at }) => at / 1000);
+    for (const since of [0, ...deletions]) {
+      const at = deadlineFor(run, since, 1_000);
+      if (run.objectAt('pods', KEY, at) !== undefined) continue;
+      return fail({
+        at, expected: `Pod ${KEY} to exist by ${seconds(at)}`,
+        happened: `it has been missing since ${seconds(since)}`,
+        look: 'what your function does when there is no Pod',
+      });
+    }
+    return pass();
+  },
+};
+
+const quietWhenRight: Check = {
+  id: 'quiet-when-right',
+  sentence: 'Nothing is written while the Pod exists.',
+  run(run) {
+    const entry = writesIn(run).find(({ sentAt }) =>
+      run.objectAt('pods', KEY, sentAt / 1000) !== undefined);
+    return entry === undefined ? pass() : fail({
+      at: entry.at / 1000, entries: [entry],
+      expected: 'no write while the Pod exists',
+      happened: `you sent a ${entry.request.verb} request`,
+      look: 'what your function does when the Pod is there',
+    });
+  },
+};
+
+export const checks = [createsWhenMissing, quietWhenRight];
