@@ -3,6 +3,7 @@
 // array; new keys wait beside it until somebody asks for a range, because
 // most requests name one key and need no order.
 
+import { assert } from '../../kernel/assert.ts';
 import type { EtcdKey } from './mvcc.ts';
 
 export class KeyIndex {
@@ -26,7 +27,10 @@ export class KeyIndex {
   removeAll(gone: ReadonlySet<EtcdKey>): void {
     if (gone.size === 0) return;
     this.#settle();
-    this.#sorted = this.#sorted.filter((key) => !gone.has(key));
+    const kept = this.#sorted.filter((key) => !gone.has(key));
+    assert(kept.length === this.#sorted.length - gone.size,
+      'each removed key was indexed exactly once');
+    this.#sorted = kept;
   }
 
   #settle(): void {

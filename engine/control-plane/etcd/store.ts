@@ -168,6 +168,10 @@ class Store implements SnapshotStore {
   // #endregion put
 
   #append(change: Change): void {
+    const { revision, key, before, now } = change;
+    assert(revision === this.revision + 1, 'a change has the next revision');
+    assert(before === this.#current(key), 'a change replaces the latest value');
+    assert(before ?? now, 'deleting a missing key records no change');
     this.#log.push(change);
     this.#remember(change);
   }
@@ -176,6 +180,7 @@ class Store implements SnapshotStore {
     const { key } = change;
     const history = this.#historyOf(key);
     if (history !== undefined) {
+      assert(history.length > 0, 'an emptied history is never reused');
       history.push(change);
       return;
     }
@@ -237,12 +242,14 @@ class Store implements SnapshotStore {
     if (last < 0) return false;
     const change = history[last]!;
     const { now } = change;
+    const current = history.at(-1)!.now;
     if (now === undefined) history.splice(0, last + 1);
     else {
       // What it replaced is forgotten, too.
       const kept: Change = { revision: change.revision, key, now };
       history.splice(0, last + 1, kept);
     }
+    assert(history.at(-1)?.now === current, 'compaction keeps current values');
     if (history.length > 0) return false;
     this.#history.delete(key);
     this.#lastKey = undefined;

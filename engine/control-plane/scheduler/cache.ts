@@ -4,6 +4,7 @@
 // for a cycle, because a cycle cannot be interrupted; an assumed Pod does not
 // expire, as upstream's default.
 
+import { assert } from '../../kernel/assert.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { Snapshot } from './framework.ts';
 import { NodeInfo } from './node-info.ts';
@@ -117,6 +118,8 @@ export class Cache implements Snapshot {
       this.#leave(uid);
     }
     const node = this.#info(nodeName);
+    assert((node.podOf(uid) !== undefined) === this.#places.has(uid),
+      'a Pod is counted only on the node that is recorded for it');
     node.add(pod);
     if (!this.#places.has(uid)) {
       this.#countPriority(priority, 1);
@@ -129,6 +132,8 @@ export class Cache implements Snapshot {
     const place = this.#places.get(uid);
     if (place === undefined) return;
     const { node, priority, hasPodAffinity } = place;
+    assert(node.podOf(uid), 'a placed Pod is counted on its node');
+    assert(this.#byName.get(node.name) === node, 'a node with Pods is cached');
     this.#version += 1;
     if (hasPodAffinity) this.#podsWithAffinity -= 1;
     this.#places.delete(uid);

@@ -1,6 +1,7 @@
 // A node and the Pods that count on it, with their sums kept up to date.
 // Upstream: pkg/scheduler/framework/types.go (NodeInfo). Same.
 
+import { assert } from '../../kernel/assert.ts';
 import { withTag } from '../../machinery/api/image-name.ts';
 import {
   allocatable, isTerminating, portsClash,
@@ -126,6 +127,8 @@ export class NodeInfo {
     if (pod === undefined) return;
     this.#pods.delete(uid);
     this.#count(pod, -1);
+    assert(this.#pods.size > 0 || this.#hostPorts === 0,
+      'a node without Pods has no host ports in use');
   }
 
   /** Whether a port is taken by a Pod here. */
@@ -161,6 +164,9 @@ export class NodeInfo {
     this.#nonZero.memory += sign * bookedNonZero.memory;
     this.#hostPorts += sign * hostPorts.length;
     if (hasPodAffinity) this.#podsWithAffinity += sign;
+    const withAffinity = this.#podsWithAffinity;
+    assert(withAffinity >= 0 && withAffinity <= this.#pods.size,
+      'the Pods with affinity are among the Pods of the node');
   }
 
   #countKin({ metadata: { namespace, labels } }: v1.Pod, sign: 1 | -1): void {

@@ -4,6 +4,7 @@
 // default_rate_limiters.go). Different: no shut-down, since a process that
 // ends takes its queues with it.
 
+import { assert } from '../../kernel/assert.ts';
 import type { Call } from '../../kernel/call.ts';
 import type { Realm, Timer } from '../../kernel/realm.ts';
 import { microsOf, MICROS_PER_MS } from '../../kernel/time.ts';
@@ -97,6 +98,8 @@ export class RateLimitedQueue implements Workqueue {
       earlier.timer.cancel();
     }
     const ready = (): void => {
+      assert(this.#waiting.get(key)?.timer === timer,
+        'a key has at most one pending timer');
       this.#waiting.delete(key);
       this.add(key);
     };
@@ -129,6 +132,7 @@ export class RateLimitedQueue implements Workqueue {
   /** As if so many workers had called `get`: each is told of its first key,
    *  at the moment at which it would have gone on with it. */
   rest(workers: number, begin: (key: Key) => void): void {
+    assert(this.length === 0, 'workers go idle only on an empty queue');
     const worker: Taker = {
       settle: (key) => this.#realm.resume(() => begin(key)),
     };
@@ -141,12 +145,17 @@ export class RateLimitedQueue implements Workqueue {
   }
 
   #enqueue(key: Key): void {
+    assert(this.#dirty.has(key), 'only a dirty key is queued');
+    assert(!this.#processing.has(key), 'a key in progress is not queued');
+    assert(this.#workers.length === 0 || this.length === 0,
+      'no key waits while a worker is idle');
     this.#queue.push(key);
     const worker = this.#workers.shift();
     worker?.settle(this.#take());
   }
 
   #take(): Key {
+    assert(this.length > 0, 'no key is taken from an empty queue');
     const key = this.#queue[this.#taken]!;
     this.#taken += 1;
     if (this.#taken === this.#queue.length) {

@@ -3,6 +3,7 @@
 // Upstream: pkg/kubelet/pod_workers.go and SyncPod, SyncTerminatingPod and
 // SyncTerminatedPod of pkg/kubelet/kubelet.go. Same states and order.
 
+import { assert } from '../../kernel/assert.ts';
 import type { Process } from '../../kernel/process.ts';
 import type { Random } from '../../kernel/random.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
@@ -96,6 +97,7 @@ export class PodWorker {
   }
 
   update(pod: v1.Pod): void {
+    assert(pod.metadata.uid === this.uid, 'a worker manages only one Pod');
     this.pod = pod;
     this.#services.probes.update(pod);
     if (pod.metadata.deletionTimestamp !== undefined) this.end();
@@ -137,6 +139,8 @@ export class PodWorker {
 
   finish(): void {
     if (this.state === 'finished') return;
+    assert(this.state === 'terminated', 'only a terminated Pod is finished');
+    assert(this.isRemoved, 'a worker lives as long as its Pod is in the API');
     this.state = 'finished';
     this.#requeue?.cancel();
     this.#host.finished(this.uid);
@@ -167,6 +171,7 @@ export class PodWorker {
       // Each state's end is the next one's beginning.
       if (this.state !== state) this.#isPending = true;
     } while (this.#isPending);
+    assert(this.#isWorking, 'a Pod has at most one work loop');
     this.#isWorking = false;
   }
 
@@ -253,6 +258,7 @@ export class PodWorker {
     yield* this.#kill(this.#killer);
     probes.remove(this.uid);
     yield* pleg.refresh(this.uid);
+    assert(this.state === 'terminating', 'termination is never undone');
     this.#killer = undefined;
     this.state = 'terminated';
     this.#host.ended(this.uid);
@@ -293,6 +299,7 @@ export class PodWorker {
   }
 
   *#clear(): Process {
+    assert(this.#killer === undefined, 'cleanup waits until the kill is done');
     const { writer, volumes, images, backoffs } = this.#services;
     this.#write(finalStatus(this.pod, this.#generate(true)));
     volumes.unmount(this.uid);

@@ -2,6 +2,7 @@
 // Upstream: etcd-io/raft raft.go (hup, campaign, Step, stepCandidate), with
 // PreVote and CheckQuorum enabled, as in etcd.
 
+import { assert } from '../../../kernel/assert.ts';
 import { Leader } from './leader.ts';
 import type { Message, Position, VoteReply, VoteRequest } from './messages.ts';
 import { isMajority } from './quorum.ts';
@@ -22,6 +23,7 @@ export function timeOut(state: State): void {
 
 export function stand(state: State, isTransfer = false): void {
   state.become('candidate', state.term + 1);
+  assert(state.vote === undefined, 'a candidate starts a term with no vote');
   state.vote = state.id;
   const { last } = state.log;
   const request: VoteRequest = isTransfer
@@ -90,6 +92,8 @@ function count(state: State): void {
   if (isMajority(membership, (voter) => votes.get(voter) === true)) {
     if (state.role === 'pre-candidate') stand(state);
     else {
+      assert(state.role === 'candidate' && state.vote === state.id,
+        'only a candidate that voted for itself becomes the leader');
       state.become('leader', state.term, state.id);
       state.leading = new Leader(state);
     }

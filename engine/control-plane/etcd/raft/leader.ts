@@ -4,6 +4,7 @@
 // read_only.go. Here, a membership change takes effect when it is appended, as
 // in Ongaro's thesis, and not when it is applied.
 
+import { assert } from '../../../kernel/assert.ts';
 import type {
   AppendReply, Content, Index, MemberId, Membership, Message,
 } from './messages.ts';
@@ -79,7 +80,8 @@ export class Leader {
   }
 
   #append(content: Content): void {
-    const { id, log, term } = this.#state;
+    const { id, log, role, term } = this.#state;
+    assert(role === 'leader', 'only a leader creates entries');
     const index = log.last.index + 1;
     log.append([{ index, term, ...content }]);
     const { voters, learners } = log.membership;

@@ -3,6 +3,7 @@
 // Upstream: etcd-io/raft tracker/progress.go. Here, there is no limit on
 // in-flight messages, and a snapshot is sent like any other probe.
 
+import { assert } from '../../../kernel/assert.ts';
 import type { Log } from './log.ts';
 import type { AppendReply, Body, Index } from './messages.ts';
 
@@ -34,6 +35,7 @@ export class Progress {
    *  in flight. */
   nextMessage(log: Log, entriesMax: number): Body | undefined {
     if (this.#mode === 'probed') return undefined;
+    assert(this.#next > this.match, 'acknowledged entries are not sent again');
     const index = this.#next - 1;
     const term = log.termAt(index);
     if (term === undefined || this.#mode === 'probe') this.#mode = 'probed';

@@ -84,6 +84,8 @@ export class Raft {
 
   tick(): void {
     const state = this.#state;
+    assert((state.leading !== undefined) === (state.role === 'leader'),
+      'a member has leader state exactly while it leads');
     if (state.leading !== undefined) return state.leading.tick();
     state.silence += 1;
     if (state.silence >= state.patience) timeOut(state);
@@ -123,6 +125,7 @@ export class Raft {
   /** Replaces the log up to `index` with a snapshot of the applied state. */
   compact(index: Index, data: unknown, kept: number): void {
     const { log } = this.#state;
+    assert(index <= this.#applied, 'a snapshot covers only applied entries');
     if (index > log.snapshot.index) log.compact(index, data, kept);
   }
 
@@ -187,6 +190,7 @@ export class Raft {
     const state = this.#state;
     state.leading?.flush();
     const { log, term, vote, outbox, reads } = state;
+    assert(this.#applied <= log.commit, 'only committed entries are applied');
     const isWhole = log.snapshot !== this.#snapshot;
     const isNewBallot = term !== this.#ballot.term
       || vote !== this.#ballot.vote;
@@ -221,6 +225,7 @@ export class Raft {
 
   /** Reports that the caller has finished all the work in a Ready. */
   advance({ entries }: Ready): void {
+    assert(this.#isHostAtWork, 'each Ready is advanced only once');
     this.#isHostAtWork = false;
     const last = entries.at(-1);
     const { leading, log } = this.#state;
