@@ -1,5 +1,6 @@
-// Explains the decisions of a run's scheduler by the configuration that it had.
-// Only here does this meet the reader of configurations.
+// Explains a scheduler's decisions from a run's journal, using the
+// configuration that the scheduler ran with. This file supplies the YAML
+// parser, which the scheduler may not import.
 
 import {
   explainDecisions as explainAll, explainPod as explainOne,
@@ -17,15 +18,15 @@ export { annotationsOf as schedulingAnnotations }
   from '../control-plane/scheduler/recall/annotations.ts';
 
 export interface ExplainOptions {
-  /** Attempt that is explained; by default the last one. */
+  /** The scheduling attempt to explain. Defaults to the last one. */
   readonly attempt?: WhichAttempt;
-  /** Text of the scheduler's configuration, if the cluster was given one:
+  /** The text of the scheduler's configuration, if the cluster has one:
    *  `cluster.flags['kube-scheduler']?.config`. */
   readonly config?: string | undefined;
 }
 
-/** Explains what a scheduler did with a Pod. `entries` are a run's journal from
- *  its beginning: `cluster.entries()`. */
+/** Explains how the scheduler handled a Pod. `entries` must be the run's whole
+ *  journal, as `cluster.entries()` returns it. */
 export function explainPod(
   entries: Iterable<JournalEntry>,
   pod: Key,
@@ -35,8 +36,8 @@ export function explainPod(
   return explainOne(entries, pod, attempt, options);
 }
 
-/** Explains all decisions of which entries at these places of the journal tell,
- *  be it in the Pod or in an Event. */
+/** Explains the scheduling decisions that are reported, in a Pod or in an
+ *  Event, by the journal entries at the indexes in `places`. */
 export function explainDecisions(
   entries: Iterable<JournalEntry>,
   places: readonly number[],

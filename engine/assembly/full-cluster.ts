@@ -16,10 +16,12 @@ import type { Verbs } from '../kubectl/index.ts';
 import { terminal } from '../terminal/terminal.ts';
 import { busybox } from '../world/programs/shell/index.ts';
 
-/** The API's types, which kubectl has compiled in as the server has. */
+/** The API's schema and patch functions. As upstream, kubectl and the API
+ *  server share the same compiled-in types. */
 const SCHEMA = { rootOf, structOf, patched, changedBy: jsonPatch };
 
-/** Without a struct nothing says how a strategic patch merges lists. */
+/** Applies a strategic merge patch. Without a schema, there are no merge keys
+ *  for lists, so this falls back to a JSON merge patch. */
 function patched(
   ...[target, patch, struct]: Parameters<typeof strategicMergePatch>
 ): Readonly<Record<string, unknown>> {
@@ -27,8 +29,8 @@ function patched(
     : strategicMergePatch(target, patch, struct);
 }
 
-/** As `createCluster`; its kubectl has the verbs that `verbs` gives when a
- *  line is typed. For pages, which load most verbs when one is needed. */
+/** Like `createCluster`, but calls `verbs` for the available kubectl verbs each
+ *  time a command runs. This lets a web page load most verbs lazily. */
 export function createClusterWithVerbs(
   verbs: () => Verbs,
   options: ClusterOptions = {},

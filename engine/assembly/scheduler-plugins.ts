@@ -1,5 +1,5 @@
-// Makes a kube-scheduler that knows plugins of a user's own. Only here does it
-// meet the reader of its configuration.
+// Creates a kube-scheduler with user-written plugins. This file supplies the
+// YAML parser, which the scheduler may not import.
 
 import type { Component } from '../machinery/contract/component.ts';
 import type { SchedulerPlugin }
@@ -7,8 +7,8 @@ import type { SchedulerPlugin }
 import { configuredScheduler } from '../control-plane/scheduler/index.ts';
 import { documentsIn } from '../kubectl/index.ts';
 
-/** Gives a component for the slot `kube-scheduler`. Its flag `config` enables
- *  the plugins by their names. */
+/** Returns a component for the `kube-scheduler` slot. The configuration in its
+ *  `config` flag enables the plugins by name. */
 export function schedulerWithPlugins(
   ...plugins: readonly SchedulerPlugin[]
 ): Component {

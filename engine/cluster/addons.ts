@@ -1,4 +1,4 @@
-// Addons that a host asks for: manifests that are applied during the boot.
+// Addons: manifests that are applied while the cluster boots.
 
 import { INGRESS_MANIFEST } from '../addons/ingress/index.ts';
 import type { ClusterOptions } from './options.ts';
@@ -6,7 +6,8 @@ import type { ClusterOptions } from './options.ts';
 /** The manifest of each addon, under the name that minikube uses for it. */
 export const ADDONS = { ingress: INGRESS_MANIFEST } as const;
 
-/** Throws an Error with a sentence for addons that cannot be meant. */
+/** Returns the manifests of the requested addons. Throws if an addon is
+ *  unknown, or if addons are combined with a cold boot. */
 export function addonManifests(
   { addons = [], boot }: ClusterOptions,
 ): readonly string[] {

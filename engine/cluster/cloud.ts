@@ -1,6 +1,6 @@
-// Wires a cluster to a cloud: rents its machines, and adds the provider and the
-// cloud-controller-manager to its parts. Clusters without a provider run none
-// of this.
+// Connects a cluster to a simulated cloud: creates a VM for each node, and adds
+// the provider's components and the cloud-controller-manager. Clusters without
+// a cloud provider do not use this file.
 
 import { cloudLoops } from '../control-plane/cloud-controller-manager/index.ts';
 import type { Interference, Phase } from '../kernel/exchange.ts';
@@ -23,15 +23,15 @@ import { sightOf } from './load-balancer-view.ts';
 import { CLOUD_MANAGER, CONTROLLER_MANAGER, MASTER, part } from './slots.ts';
 import type { Part } from './slots.ts';
 
-/** Machine on which the provider's own components run. */
+/** The machine that runs the cloud provider's own components. */
 const PROVIDER = 'datacentre';
 
 export class Cloud {
   readonly #builder: Builder;
   readonly #account: Account;
 
-  /** Gives the options with the flags that a cluster in a cloud has unless it
-   *  is told otherwise. Throws a sentence for an unknown provider. */
+  /** Returns the options with the default flags of a cloud cluster filled in.
+   *  Throws if the provider is unknown. */
   static completed(options: ClusterOptions): ClusterOptions {
     const { cloud, flags = {} } = options;
     if (!Object.hasOwn(PROVIDERS, cloud!)) {
@@ -76,13 +76,13 @@ export class Cloud {
     ];
   }
 
-  /** Rents the machine that the builder has added last. */
+  /** Creates the VM for the node that the builder added most recently. */
   rent({ name, cpu = '4', labels }: NodeSpec): void {
     const ip = nodeAddress(this.#builder.nodes.size);
     this.#account.instances.rent({ name, ip, cpu, zone: labels?.[ZONE] });
   }
 
-  /** Throws a sentence for a name that is none of the provider's machines. */
+  /** Deletes, stops or starts a VM. Throws if the provider has no such VM. */
   order(what: 'remove' | 'stop' | 'start', machine: string): void {
     const { instances, provider } = this.#account;
     if (instances.find(machine)) return instances[what](machine);
@@ -99,7 +99,7 @@ export class Cloud {
     return balancer && { ...balancer, address, nodes: nodesInUse(balancer) };
   }
 
-  /** Answers a health check as the node's kube-proxy would. */
+  /** Answers a load balancer's health check as the node's kube-proxy would. */
   #isHealthy(sight: Sight, node: string, balancer: Balancer): boolean {
     const { kernel, state } = this.#builder;
     const proxy = kernel.instances.get(`kube-proxy/${node}`);
@@ -108,8 +108,8 @@ export class Cloud {
       .some(({ endpoint }) => endpoint.nodeName === node);
   }
 
-  /** Refuses a packet for another machine's Pod unless the provider's network
-   *  has a route to its range. */
+  /** Rejects a packet for a Pod on another node unless the provider's network
+   *  has a route to that node's Pod CIDR. */
   #unrouted({ address }: HostCall, phase: Phase): Interference | undefined {
     if (phase !== 'request' || !address.startsWith(ROUTE)) return undefined;
     const first = `${address.slice(ROUTE.length)}.0`;

@@ -1,4 +1,5 @@
-// Command lines that a host starts, and what becomes of them.
+// Starts kubectl commands and shell lines in the cluster's terminal, and
+// collects their output and results.
 
 import { assert } from '../kernel/assert.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -6,11 +7,11 @@ import type { EntryBody } from '../machinery/contract/journal.ts';
 import { sentence } from './journal/observer.ts';
 import type { KubectlInput, KubectlResult, KubectlRun } from './options.ts';
 
-/** Arguments of kubectl, or a line with kubectl in it. */
+/** Either kubectl's arguments or a whole shell line. */
 type Typed = { readonly args: readonly string[] } | { readonly line: string };
 
-/** Throws a sentence for a line in the place of arguments, which only
- *  JavaScript lets through. */
+/** Throws if a JavaScript caller passes a string instead of an argument list,
+ *  or the reverse. TypeScript catches this at compile time. */
 function checkTyped(typed: Typed): void {
   if ('line' in typed ? typeof typed.line === 'string'
     : Array.isArray(typed.args)) return;
@@ -20,7 +21,7 @@ function checkTyped(typed: Typed): void {
 }
 
 export interface Command {
-  /** Command line as a user types it: 'kubectl get pods'. */
+  /** The command line as a user would type it, such as 'kubectl get pods'. */
   readonly line: string;
   readonly run: KubectlRun;
 }
@@ -34,7 +35,7 @@ export class Commands {
     this.#kernel = kernel;
   }
 
-  /** Commands that have no result yet. */
+  /** The commands that are still running. */
   get underWay(): readonly Command[] {
     this.#started = this.#started.filter(({ run }) => run.result === undefined);
     return this.#started;

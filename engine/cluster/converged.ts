@@ -1,5 +1,5 @@
-// Tells when a cluster has converged: it has what was asked for, and nothing
-// that is known already will change that.
+// Detects when a cluster has converged: its actual state matches the desired
+// state, and no known pending change will disturb that.
 
 import type { HostCall } from '../kernel/host-call.ts';
 import type { Instance } from '../kernel/instance.ts';
@@ -20,22 +20,24 @@ import type { StoredState } from '../machinery/contract/stored-state.ts';
 import type { Command } from './commands.ts';
 import { apiRequestOf } from './untrusted.ts';
 
-/** Time in which a kubelet that is back reports what became of its Pods. */
+/** The time that a kubelet needs after it recovers to report its Pods'
+ *  status. */
 const REPORTED_MICROS: Micros = 3 * MICROS_PER_SECOND;
 
-/** Components without which nobody knows how a node's Pods are. */
+/** The node components that must be running for Pod status to be reliable. */
 const RUN_PODS = /^(kubelet|container-runtime|shim)\//;
 
-/** Commands under way, and when a part of the cluster last came back. */
+/** Recent activity that delays convergence. */
 interface Deeds {
   readonly commands: readonly Command[];
-  /** Time at which a part was last started or reconnected. */
+  /** The last time that a component was started or reconnected. */
   readonly backAt: Micros;
 }
 
-/** Converged: all commands have been answered, every workload has what it asks
- *  for, and every Pod is ready, finished or being deleted. While a node is down
- *  or cut off, nobody believes that its Pods are ready. */
+/** Watches for convergence: all commands have been answered, every workload has
+ *  reached its desired state, and every Pod is ready, finished or being
+ *  deleted. A Pod's readiness is not trusted while its node is down or
+ *  partitioned. */
 export class ConvergedWatch {
   readonly #kernel: Kernel<EntryBody>;
   readonly #state: StoredState;
@@ -44,7 +46,8 @@ export class ConvergedWatch {
   readonly #servers: readonly Instance[];
   #seen = -1;
   #isMet = false;
-  /** Pod that seems ready, and what on its node is down or cut off. */
+  /** A Pod that appears ready, and the component on its node that is down or
+   *  partitioned. */
   #doubt: { readonly pod: v1.Pod; readonly down: Instance } | undefined;
 
   constructor(
@@ -60,11 +63,12 @@ export class ConvergedWatch {
     this.#believedAt = backAt + REPORTED_MICROS;
   }
 
-  /** Throws an Error with kubectl's words if a command was refused. */
+  /** Returns whether the cluster has converged. Throws with kubectl's error
+   *  message if a command failed. */
   readonly isThere = (): boolean => {
     if (!this.#areCommandsAnswered()) return false;
     const { writes } = this.#state;
-    // Objects are looked at only if something was stored since the last time.
+    // Check the objects again only if there has been a write since last time.
     if (writes !== this.#seen) {
       this.#seen = writes;
       this.#isMet = this.#areWorkloadsMet() && this.#arePodsMet();
@@ -78,11 +82,12 @@ export class ConvergedWatch {
       ? Math.min(end, this.#believedAt) : end;
   }
 
-  /** Tells whether all commands but those that wait or watch are answered. */
+  /** Whether every command has been answered, except those that wait or
+   *  watch. */
   #areCommandsAnswered(): boolean {
     if (this.#commands.length === 0) return true;
     for (const { line, run: { result } } of this.#commands) {
-      // Commands such as diff say by their code alone what they have found.
+      // Commands such as diff report a result with a nonzero exit code alone.
       if (result === undefined || result.code === 0 || result.stderr === '') {
         continue;
       }
@@ -107,8 +112,8 @@ export class ConvergedWatch {
       && pods.every((pod) => this.#isWanted(pod));
   }
 
-  /** Tells whether the object's controller, if it has one, is still there.
-   *  Otherwise the garbage collector is going to delete the object. */
+  /** Whether the object's controlling owner, if any, still exists. If it does
+   *  not, the garbage collector is about to delete the object. */
   #isWanted(object: ApiObject): boolean {
     const owner = controllerOf(object);
     const kind = kindOf(owner);
@@ -119,7 +124,7 @@ export class ConvergedWatch {
       === owner.uid;
   }
 
-  /** Tells whether a Pod seems ready whose node is down or cut off. */
+  /** Whether any Pod appears ready although its node is down or partitioned. */
   #isInDoubt(): boolean {
     const { pod, down } = this.#doubt ?? {};
     if (pod && this.#state.get('pods', keyOf(pod)) === pod
@@ -138,7 +143,8 @@ export class ConvergedWatch {
     return false;
   }
 
-  /** Tells whether an instance has stopped or cannot reach the API server. */
+  /** Whether the instance is a node component that has stopped or cannot reach
+   *  any API server. */
   #isSilent(instance: Instance): boolean {
     const { network } = this.#kernel;
     const isOfPods = RUN_PODS.test(instance.name);
@@ -151,15 +157,15 @@ function kindOf(owner: OwnerReference | undefined): Resource | undefined {
   return owner && resourceOfKind(owner.apiVersion, owner.kind);
 }
 
-/** Tells whether the Pod's workload may have what it asks for without this Pod:
- *  a DaemonSet asks for none on a dead node, and does not delete the one that
- *  is there. */
+/** Whether the Pod's workload can reach its desired state without this Pod. For
+ *  example, a DaemonSet wants no Pod on a dead node, but does not delete the
+ *  one that is there. */
 function isSpared(pod: v1.Pod): boolean {
   const { workload } = kindOf(controllerOf(pod)) ?? {};
   return workload !== undefined && !workload.isScaled;
 }
 
-/** True for all requests but exec and logs, which may go on for hours. */
+/** True for every request except exec and logs, which can run for hours. */
 function isShort(call: HostCall): boolean {
   const { subresource = '' } = apiRequestOf(call) ?? {};
   return subresource !== 'exec' && subresource !== 'log';

@@ -1,5 +1,5 @@
-// Late parts: components that start with the first object that they look after,
-// so that a cluster without such objects pays nothing for them.
+// Decides when lazy components start. Each starts with the first object that it
+// manages, so it costs nothing in a cluster without such objects.
 
 import type { ApiObject } from '../machinery/api/meta.ts';
 import type * as v1 from '../machinery/api/v1.ts';
@@ -10,10 +10,10 @@ import type { LazyComponent, Part } from './slots.ts';
 export class LazyComponents {
   readonly #all: readonly LazyComponent[];
   readonly #nodes: ReadonlyMap<string, unknown>;
-  /** Parts of every node that have begun, so that a new node gets them too. */
+  /** The per-node components that have started. A new node gets them too. */
   readonly #begun = new Set<LazyComponent>();
 
-  /** `nodes` has the cluster's machines by name, and grows with it. */
+  /** `nodes` is a live map of the cluster's nodes, by name. */
   constructor(
     all: readonly LazyComponent[],
     nodes: ReadonlyMap<string, unknown>,
@@ -22,7 +22,8 @@ export class LazyComponents {
     this.#nodes = nodes;
   }
 
-  /** Gives the parts that a write calls for; some may be there already. */
+  /** Returns the components that a write triggers. Some may already be
+   *  running. */
   calledBy({ resource, after }: StoredEntry): readonly Part[] | undefined {
     let parts: Part[] | undefined;
     for (const lazy of this.#all) {
@@ -33,8 +34,9 @@ export class LazyComponents {
     return parts;
   }
 
-  /** Gives the parts of nodes that a name stands for: 'kube-proxy' or
-   *  'kube-proxy/node-1'. Whoever crashes or replaces one needs it now. */
+  /** Returns the per-node components that a name such as 'kube-proxy' or
+   *  'kube-proxy/node-1' refers to. They must exist before they can be crashed
+   *  or replaced. */
   named(name: string): readonly Part[] {
     const [slot, node] = name.split('/');
     const lazy = this.#all.find((each) => each.name === slot);
@@ -42,7 +44,7 @@ export class LazyComponents {
     return this.#begin(lazy, node);
   }
 
-  /** Gives the parts that a node has from its beginning. */
+  /** Returns the lazy components that a new node starts with. */
   ofNewNode(node: string): readonly Part[] {
     return [...this.#begun].map((lazy) => lazyPart(lazy, node));
   }
@@ -57,7 +59,8 @@ export class LazyComponents {
   }
 }
 
-/** Gives the node of a Pod; '' if it has none, or if the object is no Pod. */
+/** Returns a Pod's node, or '' if it is unscheduled or the object is not a
+ *  Pod. */
 function nodeOf(object: ApiObject): string {
   return (object as Partial<v1.Pod>).spec?.nodeName ?? '';
 }

@@ -1,5 +1,5 @@
-// Sight of the cluster for its front: what is stored, and which machines a
-// packet from outside comes to.
+// Builds the view of the cluster that external traffic is routed by: the stored
+// objects, and which machines are reachable from outside.
 
 import { NO_BALANCERS } from '../machinery/api/well-known.ts';
 import { nodeAddress } from '../machinery/packets/addresses.ts';

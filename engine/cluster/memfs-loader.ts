@@ -1,6 +1,6 @@
-// Waits for what machines' disks are made of. In Node it is there at once; the
-// page loads it when the first machine asks, and virtual time stands still
-// meanwhile. Upstream: nothing; there a disk is there.
+// Waits for memfs, the library behind the machines' file systems. Node loads it
+// up front. A browser loads it when a machine first needs it, and virtual time
+// is paused meanwhile. Upstream: nothing.
 
 import type { LocalCapability } from '../kernel/instance.ts';
 import type { Step } from '../kernel/sequence.ts';
@@ -19,8 +19,8 @@ export class MemoryArrival implements LocalCapability {
     this.#host = host;
   }
 
-  /** The agenda has the same entries everywhere, so that a run is the same with
-   *  and without a wait. */
+  /** Schedules the same event whether or not memfs is loaded yet, so that the
+   *  run is identical in both cases. */
   call(): { value: unknown; after: Micros } {
     const { agenda, now } = this.#host;
     agenda.add(now, memoryArrives);

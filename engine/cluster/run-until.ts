@@ -1,4 +1,5 @@
-// Lets virtual time pass for a host: for a duration, or until a watch is met.
+// Advances virtual time until a condition holds or a time limit is reached, and
+// parses the durations that callers pass.
 
 import type { Kernel } from '../kernel/kernel.ts';
 import { microsOf } from '../kernel/time.ts';

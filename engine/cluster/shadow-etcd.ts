@@ -1,17 +1,20 @@
-// Holds a handed-in component against a twin of ours that gets the same turns.
-// All components believe what etcd says, and the journal does, too, so nothing
-// may come out of an etcd with foreign code that ours would not have said.
+// Checks an etcd that contains learner code against a shadow copy of the
+// built-in etcd, which receives the same inputs. Every component and the
+// journal trust etcd, so it must never output anything that the built-in one
+// would not.
 // Upstream: none; etcd's members compare hashes of their stores instead.
 
 import type { Effect, Input, RealmEnd, Turn } from '../kernel/protocol.ts';
 
-/** Line with which a component is stopped that differs from its twin. */
+/** The log line of a component that is stopped for differing from its
+ *  shadow. */
 export const UNLIKE_TWIN = 'stopped: it has not done what the engine\'s own '
   + 'does in its place';
 
-/** `twin` has to be synchronous. `given` may also log, keep timers and ask the
- *  API server, as every handed-in component may; any other difference stops
- *  it, and nothing of that turn is done but its log. */
+/** Runs `given` in lockstep with its shadow, `twin`, which must be synchronous.
+ *  Like any custom component, `given` may also log, set timers and call the API
+ *  server. Any other difference stops it, and discards every effect of that
+ *  turn except its log lines. */
 export function twinned(given: RealmEnd, twin: RealmEnd): RealmEnd {
   const ids = new Ids();
   return {
@@ -34,8 +37,9 @@ export function twinned(given: RealmEnd, twin: RealmEnd): RealmEnd {
   };
 }
 
-/** Gives the effects with the twin's own in place of their equals, or undefined
- *  if one is missing or is too many. */
+/** Returns `effects` with each one that matches the shadow's replaced by the
+ *  shadow's version. Returns undefined if an effect is missing or not
+ *  allowed. */
 function agreed(
   effects: readonly Effect[], wanted: readonly Effect[], ids: Ids,
 ): readonly Effect[] | undefined {
@@ -63,7 +67,7 @@ function isOwnAffair(effect: Effect): boolean {
     .includes(effect.kind);
 }
 
-/** Compares as JSON does, in any order of fields. */
+/** Compares two values as JSON, ignoring the order of fields. */
 function isAlike(one: unknown, other: unknown): boolean {
   const [ours, theirs] = [asSent(one), asSent(other)];
   if (ours === theirs) return true;
@@ -74,7 +78,8 @@ function isAlike(one: unknown, other: unknown): boolean {
       Object.hasOwn(ours, name) || theirs[name] === undefined);
 }
 
-/** Gives what a port makes of a value that has its own way into text. */
+/** Applies the value's `toJSON` method, if it has one, as serialization
+ *  would. */
 function asSent(value: unknown): unknown {
   const toJSON = isObject(value) ? value['toJSON'] : undefined;
   return typeof toJSON === 'function' ? toJSON.call(value) : value;
@@ -95,14 +100,15 @@ function namesId(effect: Effect): effect is Extract<Effect, Numbered> {
     || effect.kind === 'mayWait';
 }
 
-/** Numbers of calls and timers. Each realm counts its own, and the given one
- *  has more of them. */
+/** Maps call and timer IDs between the two realms. Each realm numbers its own,
+ *  and the custom one can have more of them than the shadow. */
 class Ids {
-  /** Twin's numbers, by those of the given realm. */
+  /** The shadow's IDs, keyed by the custom realm's IDs. */
   readonly #twins = new Map<number, number>();
   #last = 0;
 
-  /** Gives undefined for an input that concerns the given realm alone. */
+  /** Translates an input for the shadow. Returns undefined if the input
+   *  concerns only the custom realm. */
   forTwin(input: Input): Input | undefined {
     if (input.kind === 'unsent') return undefined;
     if (!('id' in input) || input.kind === 'serve' || input.kind === 'hangup') {
@@ -113,8 +119,8 @@ class Ids {
     return id === undefined ? undefined : { ...input, id };
   }
 
-  /** Refuses a number that comes again: it would lead one's answer to the
-   *  other. */
+  /** Returns false for a reused ID, which could route a reply to the wrong
+   *  call. */
   isInOrder(effect: Effect): boolean {
     if (!takesId(effect)) return true;
     const isNew = effect.id > this.#last;
@@ -122,7 +128,7 @@ class Ids {
     return isNew;
   }
 
-  /** Renumbers an effect of the twin as `given` would have it. */
+  /** Renumbers one of the shadow's effects with the ID that `given` uses. */
   asGiven(ours: Effect, given: Effect): Effect | undefined {
     if (takesId(ours) && takesId(given)) return { ...ours, id: given.id };
     if (!namesId(ours) || !namesId(given)) return ours;

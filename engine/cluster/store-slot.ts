@@ -1,6 +1,7 @@
-// Slot etcd/store: an etcd around somebody else's store. Ours carries the warm
-// boot; at t = 0 the other takes over its disk, and replays the log.
-// Upstream: none; a real etcd has its one store.
+// The etcd/store slot: an etcd that runs on a custom MVCC store. The built-in
+// store handles the warm boot. At t = 0 the custom store takes over the disk
+// and replays the write-ahead log.
+// Upstream: none; a real etcd's store cannot be replaced.
 
 import { createEtcd, createStore } from '../control-plane/etcd/index.ts';
 import type { EtcdContext, MvccStore } from '../control-plane/etcd/index.ts';
@@ -8,15 +9,15 @@ import type { Component } from '../machinery/contract/component.ts';
 
 export const STORE_SLOT = 'etcd/store';
 
-/** Gives an etcd for that slot, which calls `begin` at each start. It writes no
- *  snapshots, so a store needs to know none. */
+/** Returns an etcd for this slot that calls `begin` for a new store each time
+ *  it starts. It writes no snapshots, so the store need not support them. */
 export function etcdWithStore(begin: () => MvccStore): Component {
   const member = createEtcd({ createStore: () => withoutSnapshots(begin()) });
-  // API servers know the store by one address, whoever stands there.
+  // API servers always reach the store at the address 'etcd'.
   return (ctx) => member({ ...ctx, name: 'etcd' } as unknown as EtcdContext);
 }
 
-/** Engine's own store in that slot. */
+/** An etcd for this slot that uses the built-in store. */
 export const etcdWithOwnStore: Component = etcdWithStore(() => createStore());
 
 function withoutSnapshots(store: MvccStore): MvccStore {

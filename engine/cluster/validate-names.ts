@@ -1,13 +1,14 @@
-// Names by which hosts ask for objects. For a wrong one there is never an
-// object, and whoever expects none would go on as if all were well.
+// Validates the resource names and keys that callers use to look up objects. A
+// misspelled name would match nothing, so a check that expects no objects would
+// pass by accident.
 
 import type { Key } from '../machinery/api/meta.ts';
 import {
   groupResource, resourceCalled, RESOURCES, resourceOfWord,
 } from '../machinery/api/resource.ts';
 
-/** Throws an Error that names the right ones, if nothing of this name is
- *  stored. Groups that Kubernetes lacks may still be defined. */
+/** Throws an error that lists the valid names if the resource is unknown. Names
+ *  in other API groups are accepted, because a CRD may define them later. */
 export function checkResource(name: string): void {
   if (resourceCalled(name) !== undefined) return;
   const [, group = ''] = /^[^.]+\.(.+\..+)$/.exec(name) ?? [];
@@ -18,8 +19,8 @@ export function checkResource(name: string): void {
     name}"`);
 }
 
-/** Throws an Error that names a right key, 'default/web' or 'node-1', if this
- *  one lacks a namespace, or has one though the resource has none. */
+/** Throws if the key lacks a namespace that the resource needs, or has one that
+ *  it does not. The error suggests a key such as 'default/web' or 'node-1'. */
 export function checkKey(resource: string, key: Key): void {
   const { namespaced = key.includes('/') } = resourceCalled(resource) ?? {};
   if (key.includes('/') === namespaced) return;

@@ -1,24 +1,27 @@
-// Requests that a host may send to the parts of the world, and a sentence for
-// one that nobody would understand.
+// Types and validation for the control requests that callers can send to
+// simulated components, such as the registry or the traffic generator.
 
 import type { FaultRequest } from '../world/programs/index.ts';
 import type { RegistryFault } from '../world/registry/index.ts';
 
 export type { TrafficRequest as UsersRequest } from '../world/traffic/index.ts';
 
-/** Deeds of a machine's programs, or a folder of it, for 'shim/NODE'. */
+/** A request to 'shim/NODE': a fault in the machine's programs, or files to
+ *  write to one of its folders. */
 export type MachineRequest = FaultRequest | {
   readonly writeFolder: string;
   readonly files: Readonly<Record<string, string>>;
 };
 
-/** Images and pulls, for 'registry'. */
+/** A request to 'registry': defines an image, or makes pulls fail or
+ *  recover. */
 export type RegistryRequest = RegistryFault;
 
-/** Fields that may stand beside the first one, which says what is asked. */
+/** Maps the field that identifies a request to the other fields that it
+ *  allows. */
 type Forms = Readonly<Record<string, readonly string[]>>;
 
-/** Forms by the component's name, without its node. */
+/** The valid requests of each component, keyed by its name without the node. */
 const FORMS: Readonly<Record<string, Forms>> = {
   'container-runtime': { networkPlugin: [] },
   kubelet: { delayRenewals: [] },
@@ -39,14 +42,15 @@ const FORMS: Readonly<Record<string, Forms>> = {
   },
 };
 
-/** Requests that components send each other. Hosts may, too. */
+/** Fields that identify requests between components. These are not validated,
+ *  and callers may send them too. */
 const OWN = new Set([
   'connect', 'cri', 'exec', 'interrupt', 'log', 'lookUp', 'method', 'pull',
   'readFolder', 'shim', 'usage',
 ]);
 
-/** Throws an Error with a sentence for a request that has none of the forms of
- *  its component. */
+/** Throws if the request matches none of the forms that its component
+ *  accepts. */
 export function checkRequest(component: string, request: unknown): void {
   const [name = ''] = component.split('/');
   const forms = Object.hasOwn(FORMS, name) ? FORMS[name] : undefined;

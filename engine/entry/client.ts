@@ -1,6 +1,6 @@
-// The door for hosts that run a component against an API server of their own:
-// a realm without a cluster around it, requests as a component makes them, and
-// what upstream's client libraries do with them.
+// The entry point for running a component against an external API server. It
+// exports a standalone realm, the request types, and the equivalents of
+// upstream's client libraries.
 
 export { fieldsOf, textOf } from '../cluster/untrusted.ts';
 export { patchTypeOf } from '../control-plane/apiserver/doors/media.ts';

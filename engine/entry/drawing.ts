@@ -1,5 +1,4 @@
-// The door for whoever draws: markup that is escaped, pictures of a timeline,
-// and moments in words.
+// The entry point for drawing: escaped HTML, timeline graphics and time labels.
 
 export { arrow, diamond, faultMark } from '../timeline/drawing/arrows.ts';
 export { canvas, layoutOf } from '../timeline/drawing/canvas.ts';

@@ -1,5 +1,5 @@
-// The door for hosts that run one simulated machine of a cluster that is not
-// simulated: its kernel, its container runtime and its programs.
+// The entry point for running one simulated machine in a real cluster, with its
+// simulation kernel, container runtime and programs.
 
 export { defaultDependencies } from '../assembly/full-cluster.ts';
 export { Builder } from '../cluster/create-cluster.ts';

@@ -1,5 +1,5 @@
-// Door for hosts that serve a cluster to real clients: its tokens are
-// signed with the host's secret, and the host sees what its store commits.
+// The entry point for serving a cluster to real clients. The caller supplies
+// the token signer and an etcd, so that it can see what the store commits.
 
 import { defaultDependencies } from '../assembly/full-cluster.ts';
 import { buildCluster } from '../cluster/create-cluster.ts';
@@ -29,14 +29,14 @@ export type { TokenSigner };
 export interface Host {
   readonly signer: TokenSigner;
   readonly etcd: (ctx: EtcdContext) => void;
-  /** Commands that images have; by default busybox's. */
+  /** The commands that containers can run. Defaults to BusyBox's. */
   readonly commands?: Commands;
-  /** Hears each entry of the journal, from the boot on. */
+  /** Called with every journal entry, including those from the boot. */
   readonly heard: (actor: string, entry: EntryBody) => void;
 }
 
-/** Boots a cluster as `createCluster` does. A slot 'kube-controller-manager'
- *  stands for those of all its controllers. */
+/** Boots a cluster like `createCluster`. In `options.slots`, the name
+ *  'kube-controller-manager' applies to the slots of all its controllers. */
 export function createServedCluster(
   options: ClusterOptions,
   host: Host,

@@ -1,5 +1,5 @@
-// Door for whoever looks into a store without a cluster around it, as a
-// lesson's page does: etcd's own store, and the errors that it answers with.
+// The entry point for using etcd's MVCC store without a cluster, as lesson
+// widgets do. It exports the store and its errors.
 
 export { StoreError } from '../control-plane/etcd/mvcc.ts';
 export type {

@@ -1,6 +1,7 @@
-// Door for hosts that speak protobuf, OpenAPI and streams: the API's types
-// as data, and what a program needs to run in a container on a client's
-// streams. Pages do not import it, and so pay nothing for it.
+// The entry point for serving protobuf, OpenAPI and exec streams. It exports
+// the API schema, and what is needed to run a program in a container on a
+// client's streams. Web pages do not import it, so it adds nothing to their
+// size.
 
 export { logOptionsOf } from '../control-plane/apiserver/doors/log-text.ts';
 export { rootOf, structOf } from '../control-plane/apiserver/schema/index.ts';

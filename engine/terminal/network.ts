@@ -1,8 +1,8 @@
-// Connections of the terminal's programs. They reach its own ports, on which
-// kubectl port-forward listens, and the addresses that a cluster shows to the
-// outside: those of nodes, of balancers, and external ones.
-// Upstream: the network of whoever uses the cluster. Simpler: it has no names
-// but those of a cloud's load balancers.
+// Network access for the terminal's programs. They can reach local ports, where
+// kubectl port-forward listens, and the cluster's external addresses: node IPs,
+// load balancer IPs and external IPs.
+// Upstream: the network of the user's workstation. Here, the only host names
+// that resolve are those of cloud load balancers.
 
 import type { Process } from '../kernel/process.ts';
 import type { LocalPorts } from '../kubectl/local-ports.ts';
@@ -17,9 +17,11 @@ import type { Reached, ReachRequest } from '../world/programs/network/reach.ts';
 import { FRONT } from '../world/traffic/index.ts';
 import type { DoorResult } from '../world/traffic/front.ts';
 
-/** Address of the terminal's machine, from a range that is for examples. */
+/** The terminal's IP address, from a range that is reserved for
+ *  documentation. */
 const OWN_IP = '192.0.2.1';
-/** Range of cluster IPs as kubeadm sets it, which holds the default here. */
+/** kubeadm's default Service CIDR, which contains the simulator's default
+ *  range. */
 const SERVICE_CIDR = '10.96.0.0/12';
 const SILENCE: Delivery = { outcome: 'timeout', hops: [] };
 
@@ -43,7 +45,8 @@ export function* reachFromTerminal(
   return { ...delivery, address: ip };
 }
 
-/** Gives undefined if the packet is for a name that stands for nothing. */
+/** Sends a packet to the cluster. Returns undefined if its host does not
+ *  resolve. */
 function* send(
   { network }: ServerContext,
   packet: Packet,

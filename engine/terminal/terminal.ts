@@ -1,7 +1,6 @@
-// Terminal beside the cluster: it runs lines as people type them, in a shell
-// that has kubectl among its commands.
-// Upstream: bash on the machine of whoever uses the cluster. Simpler: busybox's
-// shell and programs. Files that a line writes stay for the next one.
+// The user's terminal: runs command lines in a shell that includes kubectl.
+// Upstream: bash on the user's workstation. Here, it is BusyBox's shell and
+// programs. Files persist from one command line to the next.
 
 import type { Call } from '../kernel/call.ts';
 import type { Process } from '../kernel/process.ts';
@@ -26,10 +25,10 @@ type TerminalContext = ServerContext & {
   readonly memory: { arrives(): Call<unknown> };
 };
 
-/** Exit code after Ctrl-C. */
+/** The exit code of a command that Ctrl-C interrupted. */
 const INTERRUPTED = 130;
 
-/** Folder in which a terminal opens, and files are kept. */
+/** The terminal's working directory, which holds the user's files. */
 const HOME = '/root';
 
 const MACHINE: TaskSpec = {
@@ -71,14 +70,15 @@ export function terminal(ctx: TerminalContext, ports: LocalPorts): LineRunner {
     const input = { stdin, files, onStart };
     const code = yield* kubectl(rest, input, (stream, text) =>
       (stream === 'stdout' ? streams.out(text) : streams.error(text)));
-    // Ctrl-C ends the loop or the list in which a command stands, too.
+    // Ctrl-C also aborts the loop or command list that contains the command.
     if (code === INTERRUPTED) throw new ExitRequest(code);
     return code;
   };
   const variables = new Map([['HOME', HOME]]);
   return {
     *run(line, runKubectl) {
-      // Lines interrupt their own commands, so each brings its own runner.
+      // Each line has its own runner, so that it interrupts only its own
+      // commands.
       runners.set(`line ${line.id}`, runKubectl);
       yield* saveFiles(container, line);
       return yield* typed(container, variables, line);
@@ -117,7 +117,7 @@ function* typed(
   return { ...printed, code: code ?? 0 };
 }
 
-/** Files that are handed in with a line lie in the terminal's folder. */
+/** Writes the files that were passed with a line to the home directory. */
 function* saveFiles(
   container: Container,
   { files }: TypedLine,
@@ -133,7 +133,8 @@ function* saveFiles(
   }
 }
 
-/** Texts by their path below a folder, as kubectl takes them. */
+/** Returns the contents of all files under a folder, keyed by relative path,
+ *  which is the form that kubectl takes. */
 function filesBelow(
   files: FileTree,
   folder: string,
@@ -150,8 +151,8 @@ function filesBelow(
 
 const ASKS_PEOPLE = new Set(['attach', 'debug', 'edit', 'exec', 'run']);
 
-/** True if a command looks at its standard input. Others leave it to the next
- *  one in the line. */
+/** Whether a kubectl command reads its standard input. If not, the input is
+ *  left for the next command in the line. */
 function readsInput(args: readonly string[]): boolean {
   const end = args.indexOf('--');
   const own = end < 0 ? args : args.slice(0, end);

@@ -1,5 +1,5 @@
-// Faults that lie in wait for calls: they delay, lose or refuse them, or crash
-// whoever makes one.
+// Faults that intercept calls between components. They delay, drop or reject a
+// call, or crash the caller.
 
 import type { Interceptor, Interference, Phase }
   from '../../kernel/exchange.ts';
@@ -17,7 +17,7 @@ interface Ambush {
   readonly method: string;
 }
 
-/** Calls `crash` once, with the component that makes the next such call. */
+/** Calls `crash` once, with the component that makes the next matching call. */
 export function crashAtCall(
   builder: Builder,
   { name, when, method }: Ambush,
@@ -39,7 +39,8 @@ export function crashAtCall(
   interceptors.push(intercept);
 }
 
-/** Returns what ends the fault. */
+/** Injects the fault into matching calls. Returns a function that removes
+ *  it. */
 export function interfere(
   { kernel }: Builder,
   fault: CallFault,
@@ -53,7 +54,7 @@ export function interfere(
     const index = interceptors.indexOf(intercept);
     if (index >= 0) interceptors.splice(index, 1);
   };
-  // Naming a watch means all that it brings, and not its opening alone.
+  // Delaying a watch also delays its events, not just the opening request.
   const isOfNews = fault.method.endsWith('.watch') && fault.what === 'delay';
   function intercept(call: HostCall, at: Phase): Interference | undefined {
     if (at !== phase && !(isOfNews && at === 'push')) return undefined;

@@ -1,4 +1,4 @@
-// Faults of a node's network plugin, by their names in the journal.
+// Validates faults of a node's CNI plugin, and names them for the journal.
 
 import { fieldsOf } from '../untrusted.ts';
 
@@ -7,8 +7,8 @@ const NAMES = new Map<unknown, string>([
   ['back', 'restore-plugin'],
 ]);
 
-/** Names the fault that a request to a runtime is; undefined if it is none.
- *  Throws an Error with a sentence for one that cannot be meant. */
+/** Returns the name of the CNI fault that a request to the container runtime
+ *  injects, or undefined if it injects none. Throws if the fault is invalid. */
 export function pluginFaultIn(request: unknown): string | undefined {
   const { networkPlugin: fault } = fieldsOf(request);
   if (fault === undefined || NAMES.has(fault)) return NAMES.get(fault);

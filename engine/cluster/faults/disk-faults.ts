@@ -1,5 +1,5 @@
-// Faults of the disks below etcd's members. Upstream: nothing; etcd's own
-// robustness tests use a file system that loses writes.
+// Faults that slow down or corrupt the disks of etcd members. Upstream:
+// nothing; etcd's own robustness tests use a file system that loses writes.
 
 import type { Micros } from '../../kernel/time.ts';
 import type { Builder } from '../create-cluster.ts';
@@ -7,7 +7,7 @@ import type { MemoryDisk } from '../memory-disk.ts';
 
 const LOG = 'wal';
 
-/** Throws a sentence for a name that is no member's. */
+/** Returns an etcd member's disk. Throws if there is no such member. */
 function diskOf({ disks, parts }: Builder, member: string): MemoryDisk {
   const members = [...parts.values()].filter(({ slot }) => slot === 'etcd')
     .map(({ name }) => name);
@@ -17,7 +17,8 @@ function diskOf({ disks, parts }: Builder, member: string): MemoryDisk {
   );
 }
 
-/** `name` is a member, its machine, or `etcd` for all of them. */
+/** Adds `by` to the latency of etcd's disks. `name` is a member, a member's
+ *  machine, or `etcd` for all members. */
 export function slowDisks(builder: Builder, name: string, by: Micros): void {
   const members = [...builder.parts.values()].filter(({ slot, machine }) =>
     slot === 'etcd' && (name === slot || name === machine));

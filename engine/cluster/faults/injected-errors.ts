@@ -1,6 +1,6 @@
-// A refusal that a call is answered with in the server's place, as if the
-// server had met somebody else's write, a limit or a trouble of its own.
-// Different from the real one: it refuses any method with any of these codes.
+// Builds the error that a fault returns in place of the server's response: a
+// conflict, throttling, an internal error or unavailability. Unlike a real API
+// server, a fault can fail any method with any of these codes.
 
 import type { HostCall, Outcome } from '../../kernel/host-call.ts';
 import {
@@ -12,8 +12,8 @@ import { apiRequestOf, fieldsOf, httpRequestOf, textOf } from '../untrusted.ts';
 export const REFUSAL_CODES = [409, 429, 500, 503] as const;
 export type RefusalCode = (typeof REFUSAL_CODES)[number];
 
-/** Makes what the client gets. Over HTTP that is a response with a status code;
- *  any other call fails. */
+/** Returns the outcome that the client sees. An HTTP call gets a response with
+ *  the status code, and any other call fails with the error. */
 export function refusalOf(call: HostCall, code: RefusalCode = 500): Outcome {
   const error = toStatus(errorFor(code, objectOf(call)));
   if (fieldsOf(call.request)['http'] === undefined) return { ok: false, error };
@@ -30,7 +30,7 @@ interface Target {
 function objectOf(call: HostCall): Target {
   const { group = '', resource = call.to, name, body }
     = apiRequestOf(call) ?? httpRequestOf(call) ?? {};
-  // A create has it in the object alone.
+  // A create request carries the name only in the object's metadata.
   const written = textOf(fieldsOf(fieldsOf(body)['metadata'])['name']);
   return { group, resource, name: name ?? written ?? '' };
 }

@@ -1,5 +1,5 @@
-// Finds the components that a name in a fault stands for: one of them, a slot's
-// replicas, a group, all on a machine, or whoever leads or follows.
+// Resolves the target of a fault to components. A target can name a component,
+// all replicas of a slot, a group, a machine, or a leader or follower.
 
 import type { Endpoint } from '../../kernel/network.ts';
 import type { Builder } from '../create-cluster.ts';
@@ -10,9 +10,9 @@ const ELECTED = [
   'cloud-controller-manager',
 ];
 
-/** Gives the replica that 'leader of SLOT' or 'follower of SLOT' is now, the
- *  API for a cloud's provider, and any other name as it is. Throws a sentence
- *  if there is none. */
+/** Resolves 'leader of SLOT' or 'follower of SLOT' to the replica that has that
+ *  role now, and the cloud provider's name to its API component. Returns other
+ *  names unchanged. Throws if no replica has the role. */
 export function resolved(builder: Builder, name: string): string {
   const { cloud } = builder.options;
   if (cloud !== undefined && [cloud, 'provider'].includes(name)) return 'cloud';
@@ -34,12 +34,14 @@ export function resolved(builder: Builder, name: string): string {
   throw new Error(`expected a ${role} of ${slot}, found none at this moment`);
 }
 
-/** Throws a sentence for a name that stands for nobody. */
+/** Returns the components that `name` refers to, after starting any lazy ones
+ *  that it names. Throws if there are none. */
 export function partsNamed(builder: Builder, name: string): string[] {
   for (const part of builder.wake(builder.lazy.named(name))) {
     void builder.kernel.start(part.name);
   }
-  // Controllers within a manager share its fate, and are hit by name alone.
+  // Controllers inside a controller manager fail together with it, so they
+  // match only when they are named explicitly.
   const found = [...builder.parts.values()].filter((part) =>
     isNamed(builder, part, name) && builder.isFilled(part)
       && (part.within === undefined || [part.name, part.slot].includes(name)));
@@ -47,8 +49,8 @@ export function partsNamed(builder: Builder, name: string): string[] {
   throw unknownName(builder, name);
 }
 
-/** Makes the test for one side of a partition. It holds for components that
- *  start later, too. */
+/** Returns a predicate for one side of a network partition. It also matches
+ *  components that start later. */
 export function among(
   builder: Builder,
   names: readonly string[],

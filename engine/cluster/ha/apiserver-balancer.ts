@@ -1,9 +1,10 @@
-// Balancer before the API servers. Each client has one connection, as client-go
-// has over HTTP/2, and keeps its server until that connection breaks.
+// The load balancer in front of the API servers. Each client has one
+// connection, like client-go over HTTP/2, and stays with the same server until
+// that connection breaks.
 // Upstream: HAProxy in TCP mode, with `option httpchk GET /readyz`, its default
-// pace of checks and `on-marked-down shutdown-sessions`. Different: it never
-// fails itself, adds no latency, and passes connections on to servers that are
-// not ready while none is, as the balancers of clouds do.
+// check interval and `on-marked-down shutdown-sessions`. Unlike HAProxy, this
+// balancer never fails and adds no latency. If no server is ready, it fails
+// open, as cloud load balancers do.
 
 import type { Outcome } from '../../kernel/host-call.ts';
 import type { Instance, Switch } from '../../kernel/instance.ts';
@@ -15,23 +16,25 @@ import type { HttpResponse } from '../../machinery/contract/component.ts';
 import type { EntryBody } from '../../machinery/contract/journal.ts';
 
 const CHECK_MICROS: Micros = 2 * MICROS_PER_SECOND;
-/** Number of checks in a row that a server fails before it is taken out. */
+/** The number of consecutive failed checks that marks a server as down. */
 const FALL = 3;
 const READYZ = { http: { method: 'GET', path: '/readyz' } };
 
 interface Session {
   readonly server: Instance;
-  /** Incarnations of both ends when the connection was made. */
+  /** The run numbers of both ends when they connected. A restart changes
+   *  them. */
   readonly serverRun: number;
   readonly clientRun: number;
-  /** Time since which no packet of the two reaches the other. */
+  /** When a network partition first separated the two ends, if one does now. */
   cutSince: Micros | undefined;
 }
 
 export class Balancer implements Switch {
   readonly #kernel: Kernel<EntryBody>;
   readonly #servers: readonly string[];
-  /** Checks that each server has not passed since the last one that it did. */
+  /** The number of consecutive health checks that each server has not
+   *  passed. */
   readonly #failures = new Map<string, number>();
   readonly #sessions = new Map<Instance, Session>();
   #turn = 0;
@@ -41,7 +44,7 @@ export class Balancer implements Switch {
     this.#servers = servers;
   }
 
-  /** Begins the checks, which go on for ever. */
+  /** Starts the periodic health checks, which never stop. */
   start(): void {
     const { agenda, now } = this.#kernel;
     agenda.add(now + CHECK_MICROS, () => {
@@ -66,16 +69,16 @@ export class Balancer implements Switch {
     return server.name;
   }
 
-  /** Tells whether both ends take the connection for open. Nobody tells them
-   *  when the server's machine loses its power. */
+  /** Whether both ends consider the connection open. If the server's machine
+   *  loses power, the client is not notified. */
   #isOpen(client: Instance, session: Session): boolean {
     const { server, serverRun, clientRun } = session;
     return client.run === clientRun && server.run === serverRun
       && (server.isAlive || !server.machine.isUp);
   }
 
-  /** Takes the servers in turn. Components beside an API server ask that one
-   *  first, as kubeadm has them do. */
+  /** Picks a server round-robin. A component on the same machine as an API
+   *  server prefers that server, as it does with kubeadm. */
   #choose(client: Instance): Instance {
     const all = this.#servers.map((name) => this.#kernel.instance(name));
     const reached = all.filter((server) =>
@@ -100,8 +103,8 @@ export class Balancer implements Switch {
     kernel.agenda.add(kernel.now, () => kernel.ask(name, READYZ, done), true);
   }
 
-  /** Closes the connections to servers that are taken out, and those that
-   *  client-go gives up because its pings get no answer. */
+  /** Closes connections to servers that are marked down, and connections that
+   *  client-go would drop because its pings go unanswered. */
   #closeDeadSessions(): void {
     const { now } = this.#kernel;
     for (const [client, session] of this.#sessions) {

@@ -1,31 +1,33 @@
-// Shape of a control plane on several machines, as a host asks for it.
+// The options for a highly available control plane, and their defaults.
 // Upstream: kubeadm's stacked topology.
 
 import { NO_BALANCERS } from '../../machinery/api/well-known.ts';
 import type { NodeSpec } from '../options.ts';
 
 export interface ControlPlaneSpec {
-  /** Number of machines, cp-1 … cp-n, each with a member of etcd: 1 to 7. */
+  /** The number of machines, from 1 to 7. They are named cp-1 to cp-n, and each
+   *  runs an etcd member. */
   readonly machines: number;
-  /** Number of API servers, from cp-1 on. Default: one on each machine. */
+  /** The number of API servers, starting at cp-1. Defaults to one per
+   *  machine. */
   readonly apiServers?: number;
-  /** Number of schedulers and of controller managers, from cp-1 on. Default 2,
-   *  and 1 on a single machine. */
+  /** The number of schedulers and of controller managers, starting at cp-1.
+   *  Defaults to 2, or to 1 if there is only one machine. */
   readonly managers?: number;
-  /** Set to false for machines that are no Nodes: no kubelet starts again what
-   *  has exited there. */
+  /** If false, the machines are not Nodes, so no kubelet restarts a component
+   *  that exits there. */
   readonly kubelets?: boolean;
-  /** Machine of a client -> machine of the one API server that it knows.
-   *  Clients on all other machines go through the balancer. kubectl's machine
-   *  is 'outside'. */
+  /** Maps a client's machine to the machine of the only API server that it
+   *  uses. All other clients go through the load balancer. kubectl's machine is
+   *  named 'outside'. */
   readonly pinned?: Readonly<Record<string, string>>;
 }
 
-/** Size of the largest cluster that etcd's makers recommend. */
+/** The largest cluster size that etcd's maintainers recommend. */
 const MACHINES_MAX = 7;
 const ROLE = 'node-role.kubernetes.io/control-plane';
 
-/** Throws an Error with a sentence for a shape that cannot be meant. */
+/** Fills in the defaults. Throws if the spec is invalid. */
 export function completed(spec: ControlPlaneSpec): Required<ControlPlaneSpec> {
   const {
     machines, apiServers = machines, managers = Math.min(2, machines),
@@ -48,12 +50,13 @@ function checkCount(what: string, count: number, most: number): void {
   throw new Error(`expected 1 to ${most} ${what}, found ${count}`);
 }
 
-/** Gives the names of the first so many machines. */
+/** Returns the names of the first `count` control plane machines. */
 export function machineNames(count: number): string[] {
   return Array.from({ length: count }, (_, i) => `cp-${i + 1}`);
 }
 
-/** Gives the labels and the taint that kubeadm gives such a machine. */
+/** Returns a control plane node with the labels and the taint that kubeadm
+ *  sets. */
 export function controlPlaneNode(name: string): NodeSpec {
   return {
     name, cpu: '2', memory: '4Gi',

@@ -1,6 +1,6 @@
-// Control plane on several machines: which replicas there are, how they are
-// wired, and who leads.
-// Upstream: kubeadm's stacked topology behind a balancer.
+// A highly available control plane: creates the replicas of each component,
+// connects them, and tracks which replica is the leader.
+// Upstream: kubeadm's stacked topology behind a load balancer.
 
 import { apiServer, replicaOf, storageOverMembers }
   from '../../control-plane/apiserver/index.ts';
@@ -32,13 +32,13 @@ export class ControlPlane {
   readonly #dependencies: ClusterDependencies;
   readonly #spec: Required<ControlPlaneSpec>;
   readonly #balancer: Balancer;
-  /** Latest revision in the journal, and the keys that it has changed. */
+  /** The latest revision in the journal, and the keys that changed in it. */
   #revision = 0;
   readonly #keys = new Set<string>();
-  /** Members of etcd that last said that they lead, with their terms. */
+  /** The etcd members whose last reported role is leader, with their terms. */
   readonly #terms = new Map<string, number>();
 
-  /** Throws an Error with a sentence for a shape that cannot be meant. */
+  /** Throws if the spec is invalid. */
   constructor(
     builder: Builder,
     dependencies: ClusterDependencies,
@@ -52,7 +52,7 @@ export class ControlPlane {
       builder.kernel, replicaNames(SERVER, this.#spec.apiServers));
   }
 
-  /** Machines that are Nodes, too. */
+  /** The control plane machines that are also registered as Nodes. */
   get nodes(): readonly NodeSpec[] {
     const { kubelets, machines } = this.#spec;
     return kubelets ? machineNames(machines).map(controlPlaneNode) : [];
@@ -62,7 +62,8 @@ export class ControlPlane {
     return machineNames(this.#spec.machines).includes(name);
   }
 
-  /** Gives the controller managers, which a single machine does without. */
+  /** The controller manager processes. A non-HA control plane has none, because
+   *  its controllers run on their own. */
   get managers(): readonly Part[] {
     const names = this.#builder.cloud === undefined
       ? [CONTROLLER_MANAGER] : [CONTROLLER_MANAGER, CLOUD_MANAGER];
@@ -72,7 +73,8 @@ export class ControlPlane {
     }, this.#spec.managers, () => ({ isElected: true })));
   }
 
-  /** Gives what stands in the place of a part of a single control plane. */
+  /** Returns the replicas that replace one component of a non-HA control
+   *  plane. */
   replicasOf(part: Part): readonly Part[] {
     const { machines, apiServers, managers } = this.#spec;
     const members = replicaNames('etcd', machines);
@@ -87,7 +89,7 @@ export class ControlPlane {
     }
     if (part.name === SCHEDULER) {
       const work = part.component as Component;
-      // Keeps `checkFlags`, by which a configuration is refused at once.
+      // Copy `checkFlags`, so that a bad configuration is still rejected early.
       const component = Object.assign(elected(work), work);
       return replicas(part, managers, () => ({ component, isElected: true }));
     }
@@ -96,7 +98,8 @@ export class ControlPlane {
       ({ within: `${part.group}/${machine}` }));
   }
 
-  /** Gives the wires that a part has instead of its own, or besides. */
+  /** Returns the connections that replace or add to a component's own
+   *  wiring. */
   wiringOf({ name, machine, wiring, isElected }: Part): InstanceSpec['wiring'] {
     const { pinned } = this.#spec;
     const api = Object.hasOwn(pinned, machine)
@@ -111,8 +114,9 @@ export class ControlPlane {
     this.#balancer.start();
   }
 
-  /** Tells whether the journal is to have what a component has recorded. Every
-   *  member records each write, in the same order, and the first one counts. */
+  /** Whether a component's record belongs in the journal. Every etcd member
+   *  records each write, in the same order, and only the first record is
+   *  kept. */
   admits(actor: string, body: RecordedBody): boolean {
     if (body.kind === 'raft') {
       if (body.role === 'leader') this.#terms.set(actor, body.term);
@@ -126,8 +130,8 @@ export class ControlPlane {
     return !this.#keys.has(key) && this.#keys.add(key).has(key);
   }
 
-  /** Finds the living replica that leads: the member of etcd with the latest
-   *  term, or the holder of the Lease. */
+  /** Returns the live leader of a slot: for etcd the leader with the highest
+   *  term, and otherwise the holder of the Lease. */
   leaderOf(slot: string): string | undefined {
     const { kernel, state } = this.#builder;
     const isAlive = (name: string): boolean =>
@@ -142,7 +146,8 @@ export class ControlPlane {
     return this.processes.leads(name) ? name : undefined;
   }
 
-  /** Makes an API server that asks the member beside it first. */
+  /** Creates an API server that tries the etcd member on its own machine
+   *  first. */
   #server(machine: string, members: readonly string[]): AnyComponent {
     const options = apiServerOptions(this.#builder.options, this.#dependencies);
     const beside = members.indexOf(`etcd/${machine}`);

@@ -1,8 +1,8 @@
-// Processes of the replicas that are elected. Controllers live within their
-// manager's: they start when it leads, and freeze and end with it. Whoever
-// exits is started again by its machine's kubelet, as a static Pod is.
-// Different: there is no mirror Pod, and each controller has informers of its
-// own.
+// Manages the processes of leader-elected replicas. Controllers run inside
+// their controller manager: they start when it becomes the leader, and pause
+// and exit with it. The machine's kubelet restarts a replica that exits, like a
+// static Pod. Unlike upstream, there is no mirror Pod, and each controller has
+// its own informers.
 
 import type { LocalCapability } from '../../kernel/instance.ts';
 import { inOrder } from '../../kernel/sequence.ts';
@@ -12,18 +12,18 @@ import type { Micros } from '../../kernel/time.ts';
 import type { Builder } from '../create-cluster.ts';
 import { fieldsOf } from '../untrusted.ts';
 
-/** Time in which a kubelet notices that a container has ended. */
+/** The time that a kubelet takes to notice that a container has exited. */
 const RELIST_MICROS: Micros = MICROS_PER_SECOND;
-/** Back-off of a kubelet: none at first, then from 10 s to 5 min, and none
- *  again after 10 min without an exit. */
+/** The kubelet's restart backoff: none at first, then from 10 s up to 5 min. It
+ *  resets after 10 min without an exit. */
 const BACKOFF_MICROS: Micros = 10 * MICROS_PER_SECOND;
 const BACKOFF_MAX_MICROS: Micros = 300 * MICROS_PER_SECOND;
 const FORGOTTEN_MICROS: Micros = 600 * MICROS_PER_SECOND;
 
 export class Processes {
   readonly #builder: Builder;
-  /** Replicas that believe to lead, with the controllers that they have started
-   *  since. */
+  /** The replicas that consider themselves leaders, each with the controllers
+   *  that it has started since it was elected. */
   readonly #leaders = new Map<string, Set<string>>();
   readonly #exits = new Map<string, { at: Micros; wait: Micros }>();
 
@@ -31,7 +31,7 @@ export class Processes {
     this.#builder = builder;
   }
 
-  /** Gives what a replica's `ctx.process` is wired to. */
+  /** Returns the implementation behind a replica's `ctx.process`. */
   capabilityOf(name: string): LocalCapability {
     const send = (request: unknown): void => {
       const { lead, exit } = fieldsOf(request);
@@ -44,19 +44,20 @@ export class Processes {
     return { send, call: () => ({ value: null, after: 0 }) };
   }
 
-  /** Tells whether a replica believes that it leads. */
+  /** Whether a replica considers itself the leader. */
   leads(name: string): boolean {
     return this.#leaders.has(name);
   }
 
-  /** Tells whether it also runs, and is not frozen. */
+  /** Whether a replica considers itself the leader and is running, not
+   *  paused. */
   isAtWork(name: string): boolean {
     return this.leads(name)
       && this.#builder.kernel.instance(name).state === 'running';
   }
 
-  /** Starts the controllers that a leading manager has not started yet, and
-   *  thaws those that are frozen. */
+  /** Starts the controllers that a leading manager has not started yet. With
+   *  `thaws`, it also resumes the paused ones. */
   startWithin(manager: string, thaws = false): void {
     const { kernel } = this.#builder;
     const { cause } = kernel;
@@ -73,7 +74,7 @@ export class Processes {
     });
   }
 
-  /** Ends the controllers of a replica whose process has ended. */
+  /** Kills the controllers of a manager whose process has exited. */
   ended(manager: string): void {
     this.#leaders.delete(manager);
     for (const name of this.within(manager)) this.#builder.kernel.crash(name);
@@ -98,7 +99,8 @@ export class Processes {
     this.#restart(name, kernel.instance(name).run, wait + RELIST_MICROS);
   }
 
-  /** Waits for as long as the machine's kubelet does not run. */
+  /** Restarts a replica after a delay. If the machine's kubelet is not running
+   *  by then, keeps waiting until it is. */
   #restart(name: string, run: number, after: Micros): void {
     const { kernel } = this.#builder;
     const instance = kernel.instance(name);

@@ -1,13 +1,14 @@
-// ReplicationControllers as if their kind were an older version of ReplicaSet.
-// Upstream: pkg/apis/core/v1/conversion.go. Same; different: the
-// set has the kind of what it was made of, for owner references and Events.
+// Converts between ReplicationControllers and ReplicaSets, as if they were two
+// versions of one kind.
+// Upstream: pkg/apis/core/v1/conversion.go. Here, the converted ReplicaSet
+// keeps its original `kind`, which owner references and Events need.
 
 import type * as appsv1 from './appsv1.ts';
 import { podSelectorOf } from './selectors.ts';
 import type * as v1 from './v1.ts';
 
-/** ReplicaSets by what they were made of. Caches hand out the same object again
- *  and again, and whoever compares two sets then finds them the same. */
+/** Caches conversions, so that the same ReplicationController always yields the
+ *  same object and callers can compare the results by identity. */
 const made = new WeakMap<v1.ReplicationController, appsv1.ReplicaSet>();
 
 export function asReplicaSet(

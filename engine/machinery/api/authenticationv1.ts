@@ -1,12 +1,12 @@
-// The types of authentication.k8s.io/v1, to be imported as Go does: `import
-// type * as authenticationv1 from '…/api/authenticationv1.ts'`. They are asked,
-// and nobody keeps them. Upstream: api/authentication/v1/types.go. Same fields,
-// spelling and order.
+// The types of authentication.k8s.io/v1. Import them as a namespace, as in Go:
+// `import type * as authenticationv1 from '…/api/authenticationv1.ts'`. The API
+// server answers these objects but never stores them. Upstream:
+// api/authentication/v1/types.go. Same fields, spelling and order.
 
 import { defineResource } from './kind.ts';
 import type { ApiObject } from './meta.ts';
 
-/** A user as the API server knows it. */
+/** The identity of an authenticated user. */
 export interface UserInfo {
   readonly username?: string;
   readonly uid?: string;
@@ -14,12 +14,12 @@ export interface UserInfo {
   readonly extra?: Readonly<Record<string, readonly string[]>>;
 }
 
-/** Asks the server as whom it knows the sender. */
+/** Asks the API server which user it authenticates the caller as. */
 export interface SelfSubjectReview extends ApiObject {
   readonly status?: { readonly userInfo?: UserInfo };
 }
 
-/** Asks whose token it is. */
+/** Asks the API server which user a token belongs to. */
 export interface TokenReview extends ApiObject {
   readonly spec: TokenReviewSpec;
   readonly status?: TokenReviewStatus;
@@ -27,7 +27,7 @@ export interface TokenReview extends ApiObject {
 
 export interface TokenReviewSpec {
   readonly token?: string;
-  /** The token counts only if it was made for one of these. */
+  /** The token is valid only if it was issued for one of these audiences. */
   readonly audiences?: readonly string[];
 }
 
@@ -38,7 +38,7 @@ export interface TokenReviewStatus {
   readonly error?: string;
 }
 
-/** Asks for a token of a ServiceAccount. */
+/** Requests a token for a ServiceAccount. */
 export interface TokenRequest extends ApiObject {
   readonly spec: TokenRequestSpec;
   readonly status?: TokenRequestStatus;

@@ -1,14 +1,15 @@
-// The types of authorization.k8s.io/v1, to be imported as Go does: `import type
-// * as authorizationv1 from '…/api/authorizationv1.ts'`. They ask who may do
-// what, and nobody keeps them. Upstream: api/authorization/v1/types.go. Same
-// fields, spelling and order; no selectors.
+// The types of authorization.k8s.io/v1. Import them as a namespace, as in Go:
+// `import type * as authorizationv1 from '…/api/authorizationv1.ts'`. They
+// query permissions and are never stored. Upstream:
+// api/authorization/v1/types.go. Same fields, spelling and order, without
+// selectors.
 
 import { defineResource } from './kind.ts';
 import type { ApiObject, NamespacedObject } from './meta.ts';
 
-/** What somebody wants to do with objects. */
+/** Describes an action on API objects that is to be authorized. */
 export interface ResourceAttributes {
-  /** '' is all of them, or none where the kind has none. */
+  /** '' means all namespaces, or none for a cluster-scoped resource. */
   readonly namespace?: string;
   readonly verb?: string;
   readonly group?: string;
@@ -18,7 +19,7 @@ export interface ResourceAttributes {
   readonly name?: string;
 }
 
-/** What somebody wants of a path of the server. */
+/** Describes a request for a non-resource URL, such as /healthz. */
 export interface NonResourceAttributes {
   readonly path?: string;
   readonly verb?: string;
@@ -43,25 +44,26 @@ export interface SubjectAccessReviewStatus {
   readonly evaluationError?: string;
 }
 
-/** Asks whether one may do something oneself. */
+/** Asks whether the caller may perform an action. */
 export interface SelfSubjectAccessReview extends ApiObject {
   readonly spec: SelfSubjectAccessReviewSpec;
   readonly status?: SubjectAccessReviewStatus;
 }
 
-/** Asks whether somebody else may. */
+/** Asks whether a given user may perform an action. */
 export interface SubjectAccessReview extends ApiObject {
   readonly spec: SubjectAccessReviewSpec;
   readonly status?: SubjectAccessReviewStatus;
 }
 
-/** The same about one namespace, for those who have rights only there. */
+/** A SubjectAccessReview limited to one namespace, for callers whose
+ *  permissions cover only that namespace. */
 export interface LocalSubjectAccessReview extends NamespacedObject {
   readonly spec: SubjectAccessReviewSpec;
   readonly status?: SubjectAccessReviewStatus;
 }
 
-/** Asks for all that one may do in a namespace. */
+/** Lists everything that the caller may do in a namespace. */
 export interface SelfSubjectRulesReview extends ApiObject {
   readonly spec: { readonly namespace?: string };
   readonly status?: SubjectRulesReviewStatus;

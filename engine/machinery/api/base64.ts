@@ -1,12 +1,12 @@
-// Base64 of texts. Upstream: encoding/base64. Different: UTF-8 is decoded, so
-// that a Secret's value can be printed.
+// Base64 encoding of strings. Upstream: encoding/base64. Here, the decoded
+// bytes are read as UTF-8, so that a Secret's value can be printed.
 
 import { wellFormed } from '../base/well-formed-string.ts';
 
 const DIGITS
   = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** The text's bytes in UTF-8. */
+/** Encodes a string as UTF-8 bytes. */
 export function utf8(text: string): readonly number[] {
   const escaped = encodeURIComponent(wellFormed(text));
   const parts = escaped.match(/%[\dA-F]{2}|[^%]/g) ?? [];
@@ -41,7 +41,7 @@ export function fromBase64(text: string): string {
   try {
     return decodeURIComponent(escaped.join(''));
   } catch {
-    // Not text: each byte stands for itself.
+    // The bytes are not valid UTF-8, so map each byte to one character.
     return String.fromCharCode(...bytes);
   }
 }

@@ -1,4 +1,4 @@
-// CustomResourceDefinitions.
+// The types of CustomResourceDefinitions.
 // Upstream: apiextensions-apiserver/pkg/apis/apiextensions/v1/types.go. Same
 // fields, spelling and order.
 
@@ -32,7 +32,8 @@ export interface CustomResourceDefinitionNames {
 export interface CustomResourceDefinitionVersion {
   readonly name: string;
   readonly served: boolean;
-  /** Objects are stored in this version; it is so for one alone. */
+  /** Whether objects are stored in this version. True for exactly one
+   *  version. */
   readonly storage: boolean;
   readonly deprecated?: boolean;
   readonly deprecationWarning?: string;
@@ -48,7 +49,8 @@ export interface CustomResourceSubresources {
   readonly scale?: CustomResourceSubresourceScale;
 }
 
-/** Where the object has what a Scale says of it. */
+/** The JSON paths of the custom resource's fields that back its scale
+ *  subresource. */
 export interface CustomResourceSubresourceScale {
   readonly specReplicasPath: string;
   readonly statusReplicasPath: string;
@@ -73,7 +75,7 @@ export interface CustomResourceConversion {
 }
 
 export interface CustomResourceDefinitionStatus {
-  /** Null until the first is written. */
+  /** Null until the first condition is set. */
   readonly conditions: readonly CustomResourceDefinitionCondition[] | null;
   readonly acceptedNames: CustomResourceDefinitionNames;
   /** All versions in which objects may have been stored. */
@@ -90,7 +92,7 @@ export interface CustomResourceDefinitionCondition {
   readonly observedGeneration?: number;
 }
 
-/** CustomResourceDefinitions: kinds that a cluster has besides. */
+/** CustomResourceDefinitions, which add kinds to a cluster. */
 export const customresourcedefinitions =
   defineResource<CustomResourceDefinition>(
     'apiextensions.k8s.io/v1', 'CustomResourceDefinition',

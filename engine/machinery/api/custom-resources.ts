@@ -1,10 +1,11 @@
-// What a CustomResourceDefinition adds to the kinds of a cluster.
+// Derives the resources that a CustomResourceDefinition adds to a cluster.
 // Upstream: the discovery controller of apiextensions-apiserver.
 
 import type { CustomResourceDefinition } from './apiextensionsv1.ts';
 import type { Resource } from './resource.ts';
 
-/** One for each version that is served; none before it is established. */
+/** Returns one resource for each served version, or none until the definition
+ *  is Established. */
 export function resourcesOf(
   { spec, status }: CustomResourceDefinition,
 ): readonly Resource[] {
@@ -33,8 +34,8 @@ export function customResource(
   };
 }
 
-/** The lower, the more preferred: v2 stands before v1, that before v1beta1, and
- *  alpha last. */
+/** Ranks an API version, where lower is preferred: v2 comes before v1, then
+ *  v1beta1, and alpha versions come last. */
 export function versionRank(version: string): number {
   const [, major = '0', stage = '', minor = '0'] =
     /v(\d+)(alpha|beta)?(\d*)$/.exec(version) ?? [];

@@ -1,4 +1,4 @@
-// HorizontalPodAutoscalers: as many Pods as their work needs.
+// The types of HorizontalPodAutoscalers.
 // Upstream: api/autoscaling/v2/types.go. Same fields, spelling and order.
 
 import { defineResource } from './kind.ts';
@@ -6,7 +6,7 @@ import type {
   ConditionStatus, LabelSelector, NamespacedObject, Quantity, Time,
 } from './meta.ts';
 
-/** Sets the number of an object's Pods by what they use. */
+/** Scales a workload's replicas according to its Pods' metrics. */
 export interface HorizontalPodAutoscaler extends NamespacedObject {
   readonly spec: HorizontalPodAutoscalerSpec;
   readonly status: HorizontalPodAutoscalerStatus;

@@ -1,4 +1,4 @@
-// Ingresses: how requests from outside find a Service.
+// The types of Ingresses, which route external HTTP requests to Services.
 // Upstream: api/networking/v1/types.go. Same fields, spelling and order.
 
 import { defineResource } from './kind.ts';
@@ -12,7 +12,7 @@ export interface Ingress extends NamespacedObject {
 
 export interface IngressSpec {
   readonly ingressClassName?: string;
-  /** For requests that no rule is about. */
+  /** The backend for requests that match no rule. */
   readonly defaultBackend?: IngressBackend;
   readonly tls?: readonly IngressTLS[];
   readonly rules?: readonly IngressRule[];
@@ -73,7 +73,7 @@ export interface IngressPortStatus {
   readonly error?: string;
 }
 
-/** Who looks after the Ingresses that name it. */
+/** Names the controller that implements the Ingresses of this class. */
 export interface IngressClass extends ApiObject {
   readonly spec: IngressClassSpec;
 }

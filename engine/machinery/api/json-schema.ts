@@ -1,7 +1,7 @@
-// The schema of a custom resource's objects.
+// The OpenAPI schema types that describe a custom resource.
 // Upstream: apiextensions-apiserver/pkg/apis/apiextensions/v1/
-// types_jsonschema.go. Same fields, spelling and order; those that every
-// definition is refused for are left out.
+// types_jsonschema.go. Same fields, spelling and order, except that fields
+// which validation always rejects are omitted.
 
 export interface JSONSchemaProps {
   readonly description?: string;
@@ -30,7 +30,7 @@ export interface JSONSchemaProps {
   readonly anyOf?: readonly JSONSchemaProps[];
   readonly not?: JSONSchemaProps;
   readonly properties?: Schemas;
-  /** True allows any, as does a schema that says nothing. */
+  /** `true` or an empty schema allows any additional property. */
   readonly additionalProperties?: boolean | JSONSchemaProps;
   readonly nullable?: boolean;
   readonly 'x-kubernetes-preserve-unknown-fields'?: boolean;

@@ -1,64 +1,66 @@
-// Names of a kind of object, and what others ask of it: the scheduler,
-// pictures, kubectl, and whoever waits for a cluster. Each kind says it once,
-// beside its type.
+// Describes a kind: its names, and the traits that the scheduler, the timeline,
+// kubectl and the convergence check rely on. Each kind declares these once,
+// next to its type.
 // Upstream: apimachinery/pkg/api/meta RESTMapping and the discovery documents
-// have the names. The rest stands in many places there.
+// have the names. The traits are spread over many packages there.
 
 import type { ApiObject } from './meta.ts';
 
-/** A kind of object, as informers and clients are asked for it: `pods`,
+/** Identifies a kind of object to informers and clients, such as `pods` or
  *  `nodes`. */
 export interface Resource<T extends ApiObject = ApiObject> extends Traits<T> {
-  /** 'apps'; '' is the core group. */
+  /** The API group, such as 'apps'. The core group is ''. */
   readonly group: string;
-  /** 'v1' */
+  /** The API version, such as 'v1'. */
   readonly version: string;
-  /** The plural, as in addresses: 'pods'. */
+  /** The plural name that appears in URLs, such as 'pods'. */
   readonly resource: string;
-  /** 'Pod' */
+  /** The kind as manifests spell it, such as 'Pod'. */
   readonly kind: string;
-  /** 'pod' */
+  /** The lowercase singular name, such as 'pod'. */
   readonly singular: string;
-  /** What kubectl understands, too: 'po'. */
+  /** The abbreviations that kubectl accepts, such as 'po'. */
   readonly shortNames: readonly string[];
-  /** Whether its objects live in namespaces. */
+  /** Whether objects of this kind belong to a namespace. */
   readonly namespaced: boolean;
-  /** Set for a kind that comes from a CustomResourceDefinition: no program has
-   *  its types compiled in. */
+  /** Set for a kind that a CustomResourceDefinition adds, so that no component
+   *  has its schema compiled in. */
   readonly isCustom?: true;
-  /** Only for the type checker; never there. */
+  /** Carries the object type for the type checker. Never set at run time. */
   readonly object?: T;
 }
 
-/** What a kind says of itself where it has something to say. */
+/** The optional properties of a kind. */
 export interface Traits<T extends ApiObject = ApiObject> {
-  /** Words that mean it among others: 'all' of `kubectl get all`. */
+  /** The categories that include this kind, such as 'all' in `kubectl get
+   *  all`. */
   readonly categories?: readonly string[];
-  /** The fields that lead to a Pod's spec: spec, template, spec. `kubectl set`
-   *  changes what is there. */
+  /** The path to the Pod spec that `kubectl set` edits, such as spec, template,
+   *  spec. */
   readonly podSpec?: readonly string[];
-  /** Set if lanes have a bar for each object. They have one for each workload
-   *  in any case. */
+  /** Set if timelines draw a bar for each object. Workloads always get one. */
   readonly isDrawn?: true;
-  /** How far an object is, for lists and bars: '2 of 3 ready'. */
+  /** Summarizes an object's progress for lists and timelines, such as '2 of 3
+   *  ready'. */
   progress?(object: T): string;
-  /** Set if its objects see to it that there are Pods. */
+  /** Set if objects of this kind manage Pods. */
   readonly workload?: Workload<T>;
 }
 
-/** What a kind says whose objects see to it that there are Pods. */
+/** The properties of a kind that manages Pods. */
 export interface Workload<T extends ApiObject = ApiObject> {
-  /** Whether the cluster has done what an object asks for. Only then has a
-   *  cluster converged. */
+  /** Whether the object has reached its desired state. A cluster has not
+   *  converged until this is true for every workload. */
   isMet(object: T): boolean;
-  /** Set if spec.replicas is the number of its Pods. `kubectl scale` changes
-   *  it, and budgets for disruptions count by it. */
+  /** Set if spec.replicas is the desired number of Pods. `kubectl scale`
+   *  changes that field, and PodDisruptionBudgets use it as the expected
+   *  count. */
   readonly isScaled?: true;
-  /** Set if the scheduler spreads the Pods that an object owns, which its
-   *  spec.selector finds. */
+  /** Set if the scheduler by default spreads the Pods that the object owns,
+   *  which it finds through spec.selector. */
   readonly isSpread?: true;
-  /** Set if an object brings its Pods from one template to the next, which
-   *  `kubectl rollout` shows and takes back. */
+  /** Set if changing the Pod template starts a rollout, which `kubectl rollout`
+   *  can show and undo. */
   readonly hasRollouts?: true;
 }
 
@@ -67,22 +69,22 @@ interface Texts {
   readonly groupResource: string;
 }
 
-/** Names of each kind, put together once: JavaScript takes longer to compare or
- *  look up a text that is new. */
+/** Each kind's qualified names, computed once, because JavaScript is slower to
+ *  compare or look up a newly built string. */
 const texts = new WeakMap<object, Texts>();
 
-/** Kinds that files beside this one define; `RESOURCES` has them in order.
- *  Bundlers keep these files because `sideEffects` of engine/package.json names
- *  them. */
+/** Every kind that is defined in this folder. `RESOURCES` lists them in order.
+ *  Bundlers keep the defining files because engine/package.json names them
+ *  under `sideEffects`. */
 export const defined: Resource[] = [];
 
-/** 'pods', 'ingresses', 'networkpolicies'. Upstream: UnsafeGuessKindToResource
- *  of apimachinery/pkg/api/meta. */
+/** Guesses a kind's plural, such as 'pods', 'ingresses' or 'networkpolicies'.
+ *  Upstream: UnsafeGuessKindToResource of apimachinery/pkg/api/meta. */
 function pluralOf(kind: string): string {
   return `${kind.toLowerCase()}s`.replace(/ss$/, 'ses').replace(/ys$/, 'ies');
 }
 
-/** Defines a kind by its names and by what it says of itself. */
+/** Defines and registers a kind with its names and traits. */
 export function defineResource<T extends ApiObject>(
   apiVersion: string,
   kind: string,
@@ -101,7 +103,7 @@ export function defineResource<T extends ApiObject>(
   return made;
 }
 
-/** 'v1', 'apps/v1' */
+/** Returns the resource's apiVersion, such as 'v1' or 'apps/v1'. */
 export function apiVersionOf(
   resource: Pick<Resource, 'group' | 'version'>,
 ): string {
@@ -110,7 +112,8 @@ export function apiVersionOf(
   return texts.get(resource)?.apiVersion ?? `${group}/${version}`;
 }
 
-/** 'pods', 'deployments.apps': how errors and the journal name it. */
+/** Returns the name that errors and the journal use, such as 'pods' or
+ *  'deployments.apps'. */
 export function groupResource(
   named: Pick<Resource, 'group' | 'resource'>,
 ): string {

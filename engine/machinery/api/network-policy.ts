@@ -1,4 +1,4 @@
-// NetworkPolicies: who may talk to which Pods.
+// The types of NetworkPolicies, which restrict traffic to and from Pods.
 // Upstream: api/networking/v1/types.go. Same fields, spelling and order.
 
 import { defineResource } from './kind.ts';
@@ -9,7 +9,8 @@ export interface NetworkPolicy extends NamespacedObject {
 }
 
 export interface NetworkPolicySpec {
-  /** The Pods that it is about; an empty selector means all. */
+  /** The Pods that the policy applies to. An empty selector matches all Pods in
+   *  the namespace. */
   readonly podSelector?: LabelSelector;
   readonly ingress?: readonly NetworkPolicyIngressRule[];
   readonly egress?: readonly NetworkPolicyEgressRule[];

@@ -1,5 +1,5 @@
-// Storage that outlives Pods. Upstream: api/core/v1/types.go. Same fields,
-// spelling and order; sources of vendors' own storage have no fields here.
+// The types of PersistentVolumes. Upstream: api/core/v1/types.go. Same fields,
+// spelling and order, without the vendor-specific volume sources.
 
 import type { NodeSelector } from './affinity.ts';
 import { defineResource } from './kind.ts';
@@ -7,7 +7,7 @@ import type { ApiObject, ResourceList, Time } from './meta.ts';
 import type { ObjectReference } from './object-reference.ts';
 import type { HostPathVolumeSource, NFSVolumeSource } from './volume.ts';
 
-/** A piece of storage, which one claim can have. */
+/** A piece of storage that can be bound to one PersistentVolumeClaim. */
 export interface PersistentVolume extends ApiObject {
   readonly spec: PersistentVolumeSpec;
   readonly status: PersistentVolumeStatus;
@@ -16,7 +16,7 @@ export interface PersistentVolume extends ApiObject {
 export interface PersistentVolumeSpec extends PersistentVolumeSource {
   readonly capacity?: ResourceList;
   readonly accessModes?: readonly string[];
-  /** Whose it is. */
+  /** The claim that the volume is bound to or reserved for. */
   readonly claimRef?: ObjectReference;
   readonly persistentVolumeReclaimPolicy?: string;
   readonly storageClassName?: string;
@@ -26,7 +26,7 @@ export interface PersistentVolumeSpec extends PersistentVolumeSource {
   readonly volumeAttributesClassName?: string;
 }
 
-/** One of them says where the content is. */
+/** Where the volume's data is stored. Exactly one field is set. */
 export interface PersistentVolumeSource {
   readonly hostPath?: HostPathVolumeSource;
   readonly nfs?: NFSVolumeSource;
@@ -34,13 +34,13 @@ export interface PersistentVolumeSource {
   readonly csi?: unknown;
 }
 
-/** A disk or a folder of one node. */
+/** A disk or directory on one node. */
 export interface LocalVolumeSource {
   readonly path: string;
   readonly fsType?: string;
 }
 
-/** From which nodes it can be reached. */
+/** Restricts which nodes can access the volume. */
 export interface VolumeNodeAffinity {
   readonly required?: NodeSelector;
 }

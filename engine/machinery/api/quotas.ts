@@ -1,10 +1,10 @@
-// How much a namespace may have, and each thing in it.
+// The types of ResourceQuotas and LimitRanges.
 // Upstream: api/core/v1/types.go. Same fields, spelling and order.
 
 import { defineResource } from './kind.ts';
 import type { NamespacedObject, ResourceList } from './meta.ts';
 
-/** What all objects of a namespace may come to, together. */
+/** Limits the total resource usage of a namespace. */
 export interface ResourceQuota extends NamespacedObject {
   readonly spec: ResourceQuotaSpec;
   readonly status: ResourceQuotaStatus;
@@ -12,7 +12,7 @@ export interface ResourceQuota extends NamespacedObject {
 
 export interface ResourceQuotaSpec {
   readonly hard?: ResourceList;
-  /** It counts only Pods like these. */
+  /** If set, the quota counts only the Pods that match all of these scopes. */
   readonly scopes?: readonly string[];
   readonly scopeSelector?: ScopeSelector;
 }
@@ -32,7 +32,7 @@ export interface ResourceQuotaStatus {
   readonly used?: ResourceList;
 }
 
-/** What each Pod, container or claim may have, and has if it does not say. */
+/** Sets resource limits and defaults for each Pod, container or claim. */
 export interface LimitRange extends NamespacedObject {
   readonly spec: LimitRangeSpec;
 }
@@ -50,12 +50,12 @@ export interface LimitRangeItem {
   readonly maxLimitRequestRatio?: ResourceList;
 }
 
-/** LimitRanges: what each Pod of a namespace may have. */
+/** LimitRanges, which constrain the resources of each Pod in a namespace. */
 export const limitranges = defineResource<LimitRange>(
   'v1', 'LimitRange', { shortNames: ['limits'] },
 );
 
-/** ResourceQuotas: what a namespace may have, all together. */
+/** ResourceQuotas, which limit the total resource usage of a namespace. */
 export const resourcequotas = defineResource<ResourceQuota>(
   'v1', 'ResourceQuota', { shortNames: ['quota'] },
 );

@@ -1,28 +1,29 @@
-// The types of rbac.authorization.k8s.io/v1, to be imported as Go does:
-// `import type * as rbacv1 from '…/api/rbacv1.ts'`. They are four kinds of
-// one idea. Upstream: api/rbac/v1/types.go. Same fields, spelling and order.
+// The types of rbac.authorization.k8s.io/v1. Import them as a namespace, as in
+// Go: `import type * as rbacv1 from '…/api/rbacv1.ts'`. Upstream:
+// api/rbac/v1/types.go. Same fields, spelling and order.
 
 import { defineResource } from './kind.ts';
 import type { ApiObject, LabelSelector, NamespacedObject } from './meta.ts';
 
-/** What may be done in one namespace. */
+/** A set of permissions within one namespace. */
 export interface Role extends NamespacedObject {
   readonly rules?: readonly PolicyRule[];
 }
 
-/** What may be done anywhere, and with what is in no namespace. */
+/** A set of permissions that can apply in any namespace, and to cluster-scoped
+ *  resources. */
 export interface ClusterRole extends ApiObject {
   readonly rules?: readonly PolicyRule[];
   readonly aggregationRule?: AggregationRule;
 }
 
 export interface PolicyRule {
-  /** 'get', 'list', 'create' …, or '*'. */
+  /** The allowed verbs, such as 'get' or 'list', or '*' for all. */
   readonly verbs: readonly string[];
   readonly apiGroups?: readonly string[];
   readonly resources?: readonly string[];
   readonly resourceNames?: readonly string[];
-  /** Paths that are no objects: '/healthz'. */
+  /** URL paths that are not API objects, such as '/healthz'. */
   readonly nonResourceURLs?: readonly string[];
 }
 
@@ -30,13 +31,13 @@ export interface AggregationRule {
   readonly clusterRoleSelectors?: readonly LabelSelector[];
 }
 
-/** Who has a role in one namespace. */
+/** Grants a role to subjects within one namespace. */
 export interface RoleBinding extends NamespacedObject {
   readonly subjects?: readonly Subject[];
   readonly roleRef: RoleRef;
 }
 
-/** Who has a role everywhere. */
+/** Grants a ClusterRole to subjects across the whole cluster. */
 export interface ClusterRoleBinding extends ApiObject {
   readonly subjects?: readonly Subject[];
   readonly roleRef: RoleRef;

@@ -1,5 +1,5 @@
-// Traits of kinds that keep `spec.replicas` Pods: Deployments, ReplicaSets,
-// ReplicationControllers and StatefulSets.
+// Traits shared by the kinds that maintain `spec.replicas` Pods: Deployments,
+// ReplicaSets, ReplicationControllers and StatefulSets.
 
 import type { ApiObject } from './meta.ts';
 
@@ -16,17 +16,17 @@ interface Replicated extends Observed {
   };
 }
 
-/** Fields that lead from an object with a Pod template to the Pod's spec. */
+/** The path to the Pod spec in an object that has a Pod template. */
 export const TEMPLATE_SPEC = ['spec', 'template', 'spec'] as const;
 
-/** Tells whether a controller has seen the newest spec, so that the status is
- *  about that one. */
+/** Whether the controller has observed the latest spec, so that the status
+ *  reflects it. */
 export function isObserved({ metadata, status }: Observed): boolean {
   return (status.observedGeneration ?? 0) >= (metadata.generation ?? 0);
 }
 
-/** Tells whether there are as many Pods as the spec says, no more, all of them
- *  ready, and all of the newest template but `old`. */
+/** Whether the object has exactly the desired number of Pods, all of them
+ *  ready, and at most `old` of them from an older template. */
 export function hasReplicas(object: Replicated, old = 0): boolean {
   const { spec: { replicas: wanted = 1 }, status } = object;
   const { replicas = 0, readyReplicas = 0, updatedReplicas = 0 } = status;
@@ -34,13 +34,13 @@ export function hasReplicas(object: Replicated, old = 0): boolean {
     && updatedReplicas + old >= wanted;
 }
 
-/** '2 of 3 ready' */
+/** Formats the ready count, such as '2 of 3 ready'. */
 export function readyReplicas({ spec, status }: Replicated): string {
   return `${status.readyReplicas ?? 0} of ${spec.replicas ?? 1} ready`;
 }
 
-/** Traits of ReplicaSets and ReplicationControllers, which leave Pods of an
- *  older template as they are. */
+/** The traits of ReplicaSets and ReplicationControllers, which do not replace
+ *  their Pods when the template changes. */
 export const ONE_TEMPLATE = {
   categories: ['all'],
   podSpec: TEMPLATE_SPEC,

@@ -1,4 +1,4 @@
-// ReplicationControllers, which ReplicaSets have followed.
+// The types of ReplicationControllers, the predecessor of ReplicaSets.
 // Upstream: api/core/v1/types.go. Same fields, spelling and order.
 
 import { defineResource } from './kind.ts';
@@ -7,7 +7,7 @@ import type { PodTemplateSpec } from './pod.ts';
 import type { ReplicaSetCondition } from './replica-set.ts';
 import { ONE_TEMPLATE } from './replicas.ts';
 
-/** Keeps so many Pods of one template. A Deployment does more. */
+/** Maintains a fixed number of Pods from one template, without rollouts. */
 export interface ReplicationController extends NamespacedObject {
   readonly spec: ReplicationControllerSpec;
   readonly status: ReplicationControllerStatus;
@@ -16,7 +16,7 @@ export interface ReplicationController extends NamespacedObject {
 export interface ReplicationControllerSpec {
   readonly replicas?: number;
   readonly minReadySeconds?: number;
-  /** Labels that its Pods have. Default: those of the template. */
+  /** The labels that select its Pods. Defaults to the template's labels. */
   readonly selector?: Readonly<Record<string, string>>;
   readonly template?: PodTemplateSpec;
 }
@@ -32,7 +32,7 @@ export interface ReplicationControllerStatus {
 
 export type ReplicationControllerCondition = ReplicaSetCondition;
 
-/** ReplicationControllers: so many Pods of one template, too. */
+/** ReplicationControllers, which maintain a fixed number of Pods. */
 export const replicationcontrollers = defineResource<ReplicationController>(
   'v1', 'ReplicationController', { shortNames: ['rc'], ...ONE_TEMPLATE },
 );

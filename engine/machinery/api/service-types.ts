@@ -1,9 +1,9 @@
-// Questions about the type of a Service.
+// Predicates on a Service's type.
 // Upstream: pkg/api/service/util.go. Same.
 
 import type { ServiceSpec } from './service.ts';
 
-/** Tells whether clients outside of the cluster have a way to the Service. */
+/** Whether clients outside the cluster can reach the Service. */
 export function isExternallyAccessible(
   { type, externalIPs = [] }: ServiceSpec,
 ): boolean {
@@ -11,7 +11,7 @@ export function isExternallyAccessible(
     || (type === 'ClusterIP' && externalIPs.length > 0);
 }
 
-/** Tells whether a balancer has to ask each node if it has an endpoint. */
+/** Whether a load balancer must check each node for a local endpoint. */
 export function needsHealthCheck(spec: ServiceSpec): boolean {
   return spec.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local';
 }

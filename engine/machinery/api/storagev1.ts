@@ -1,19 +1,20 @@
-// The types of storage.k8s.io/v1, to be imported as Go does:
-// `import type * as storagev1 from '…/api/storagev1.ts'`.
+// The types of storage.k8s.io/v1. Import them as a namespace, as in Go: `import
+// type * as storagev1 from '…/api/storagev1.ts'`.
 // Upstream: api/storage/v1/types.go. Same fields, spelling and order.
 
 import { defineResource } from './kind.ts';
 import type { ApiObject } from './meta.ts';
 
-/** A sort of storage that claims can ask for by its name. */
+/** A class of storage that a claim can request by name. */
 export interface StorageClass extends ApiObject {
-  /** Who makes volumes of this sort. */
+  /** The provisioner that creates volumes of this class. */
   readonly provisioner: string;
   readonly parameters?: Readonly<Record<string, string>>;
   readonly reclaimPolicy?: string;
   readonly mountOptions?: readonly string[];
   readonly allowVolumeExpansion?: boolean;
-  /** Immediate, or WaitForFirstConsumer: once a Pod's node is known. */
+  /** 'Immediate', or 'WaitForFirstConsumer' to bind only after a node has been
+   *  chosen for the Pod. */
   readonly volumeBindingMode?: string;
   readonly allowedTopologies?: readonly TopologySelectorTerm[];
 }
@@ -27,7 +28,7 @@ export interface TopologySelectorLabelRequirement {
   readonly values: readonly string[];
 }
 
-/** StorageClasses: sorts of storage. */
+/** StorageClasses, which describe the available types of storage. */
 export const storageclasses = defineResource<StorageClass>(
   'storage.k8s.io/v1', 'StorageClass',
   { shortNames: ['sc'], namespaced: false },

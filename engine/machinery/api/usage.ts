@@ -1,7 +1,7 @@
-// What an object counts against its namespace's ResourceQuotas, and which of
-// them count it. The API server charges it, a controller counts anew.
-// Upstream: pkg/quota/v1/evaluator/core. Same for the kinds served; different:
-// claims are not counted by their class.
+// Computes an object's ResourceQuota usage, and which quotas apply to it. The
+// API server charges this usage, and the quota controller recalculates it.
+// Upstream: pkg/quota/v1/evaluator/core. Same for the served kinds, except that
+// claims are not counted per StorageClass.
 
 import type { Container } from './container.ts';
 import type { ApiObject, Millis, ResourceList } from './meta.ts';
@@ -16,14 +16,14 @@ import type { Resource } from './resource.ts';
 import type { Service } from './service.ts';
 import { parseTime } from './time.ts';
 
-/** Kinds that are also counted by their plural alone. */
+/** Resources that a quota can also name without the `count/` prefix. */
 const COUNTED = [
   'configmaps', 'persistentvolumeclaims', 'pods', 'resourcequotas', 'secrets',
   'services',
 ];
 const PLAIN = ['cpu', 'memory', 'ephemeral-storage'];
 
-/** What a Pod may take, added up as its requests are. */
+/** Returns a Pod's total limits, summed in the same way as its requests. */
 export function podLimits(pod: Pod): Amounts {
   const asked = (container: Container): Container => ({
     ...container,
@@ -40,8 +40,9 @@ export function podLimits(pod: Pod): Amounts {
   });
 }
 
-/** Amounts by the names that a quota's `hard` uses. `now` is the wall clock,
- *  for Pods that should be gone by then. */
+/** Returns an object's usage, keyed by the names in a quota's `hard`. `now` is
+ *  the wall-clock time, which is used to skip Pods that are stuck
+ *  terminating. */
 export function usageOf(
   resource: Resource,
   object: ApiObject,
@@ -62,8 +63,8 @@ export function usageOf(
   return { ...counted, 'requests.storage': storage };
 }
 
-/** A Pod that has ended takes nothing any more. Neither does one that hangs in
- *  its deletion, as on a lost node: its owner needs room for another. */
+/** A finished Pod uses no quota. Neither does a Pod that is stuck terminating,
+ *  as on a lost node, because its owner needs the quota for a replacement. */
 function usageOfPod(pod: Pod, now: Millis): ResourceList {
   if (isFinished(pod) || isOverdue(pod, now)) return {};
   const usage: Record<string, string> = { pods: '1' };
@@ -80,8 +81,8 @@ function usageOfPod(pod: Pod, now: Millis): ResourceList {
   return usage;
 }
 
-/** Tells whether a Pod hangs in its deletion: it should have been gone for as
- *  long as its grace period. */
+/** Whether a Pod is stuck terminating: its deletionTimestamp passed more than
+ *  one grace period ago. */
 function isOverdue({ metadata }: Pod, now: Millis): boolean {
   const { deletionTimestamp: end, deletionGracePeriodSeconds: grace }
     = metadata;
@@ -89,7 +90,8 @@ function isOverdue({ metadata }: Pod, now: Millis): boolean {
     && now > parseTime(end) + grace * 1_000;
 }
 
-/** Thousandths as people write them: bytes in Ki, Mi, Gi. */
+/** Formats an amount in thousandths as a quantity, using Ki, Mi or Gi for
+ *  bytes. */
 export function amountText(name: string, milli: number): string {
   if (name === 'cpu' || milli % 1_024_000 !== 0) return formatMilli(milli);
   return canonicalQuantity(`${milli / 1_024_000}Ki`);
@@ -105,7 +107,7 @@ function usageOfService({ spec }: Service): ResourceList {
   };
 }
 
-/** The sum, name by name, or with -1 the difference. */
+/** Adds two usage lists resource by resource, or subtracts if `sign` is -1. */
 export function addUsage(
   sum: ResourceList,
   more: ResourceList,
@@ -118,7 +120,8 @@ export function addUsage(
   return result;
 }
 
-/** Whether a quota counts the object: with scopes it counts only such Pods. */
+/** Whether a quota applies to the object. A quota with scopes applies only to
+ *  the Pods that match them. */
 export function isCounted(
   { spec: { scopes = [], scopeSelector } }: ResourceQuota,
   resource: Resource,

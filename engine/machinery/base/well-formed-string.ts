@@ -1,8 +1,8 @@
-// Texts as they can be sent and stored, which is in UTF-8.
-// Upstream: encoding/json, which puts the same sign in the place of half a
-// surrogate pair.
+// Makes strings safe to encode as UTF-8, in which they are sent and stored.
+// Upstream: encoding/json, which replaces a lone surrogate with the same
+// character.
 
-/** The text without halves of surrogate pairs, which UTF-8 cannot hold. */
+/** Replaces lone surrogates, which UTF-8 cannot represent, with U+FFFD. */
 export function wellFormed(text: string): string {
   return text.replace(/\p{Surrogate}/gu, '\ufffd');
 }

@@ -1,5 +1,5 @@
-// An informer's objects, with those that its owner has changed since: what is
-// written, or is about to be, counts at once, and not once a watch has told it.
+// Overlays an informer's cache with the component's own writes, so that a write
+// is visible at once, before its watch event arrives.
 // Upstream: pkg/scheduler/util/assumecache and storeObjectUpdate of pkg/
 // controller/volume/persistentvolume. Same rules.
 
@@ -30,12 +30,12 @@ export class AheadLister<T extends ApiObject> {
     return seen.map((object) => this.get(keyOf(object))!);
   }
 
-  /** Counts until a newer version is seen. */
+  /** Assumes this version of the object until the informer sees a newer one. */
   put(object: T): void {
     this.#ahead.set(keyOf(object), object);
   }
 
-  /** It was not written after all. */
+  /** Drops an assumed object because it was not written after all. */
   takeBack(object: T): void {
     const key = keyOf(object);
     if (this.#ahead.get(key) === object) this.#ahead.delete(key);

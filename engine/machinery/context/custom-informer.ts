@@ -1,7 +1,8 @@
-// Informers whose cache somebody else keeps: a component reads that cache and
-// hears of its changes as it does with the engine's own.
+// Informers whose cache is maintained by custom code, such as a learner's. A
+// component reads the cache and receives events as it does with the built-in
+// informers.
 // Upstream: client-go/tools/cache/shared_informer.go, without its reflector.
-// Different: lists and indexes look through the whole cache each time.
+// Here, each list or index lookup scans the whole cache.
 
 import { Pending } from '../../kernel/call.ts';
 import type { ApiObject, Key } from '../api/meta.ts';
@@ -13,14 +14,14 @@ import type { Clock, ComponentContext, ListOptions }
 import { informerName } from './context.ts';
 import type { Informer } from '../cache/informer.ts';
 
-/** Parts of one informer that are left to whoever keeps it. */
+/** The state of one informer that the custom code has to maintain. */
 export interface KeptInformer<T extends ApiObject> {
-  /** Name for the journal: 'pods', 'pods in ferry'. */
+  /** The informer's name in the journal, such as 'pods' or 'pods in ferry'. */
   readonly name: string;
   readonly resource: Resource<T>;
   readonly options: ListOptions;
   readonly cache: Map<Key, T>;
-  /** Functions that tell the component. Its workers wait for `onSynced`. */
+  /** Callbacks that notify the component. Its workers wait for `onSynced`. */
   readonly handlers: {
     readonly onAdd: (object: T) => void;
     readonly onUpdate: (before: T, after: T) => void;
@@ -29,12 +30,12 @@ export interface KeptInformer<T extends ApiObject> {
   };
 }
 
-/** Keeps one informer's cache for as long as the component runs. */
+/** Keeps one informer's cache up to date for as long as the component runs. */
 export type KeepInformer =
   (kept: KeptInformer<ApiObject>) => ReturnType<Spawned>;
 type Spawned = Parameters<ComponentContext['spawn']>[1];
 
-/** Gives a context like `ctx` whose informers are kept by `keep`. */
+/** Returns a copy of `ctx` whose informers are maintained by `keep`. */
 export function withGivenInformers(
   ctx: ComponentContext, keep: KeepInformer,
 ): ComponentContext {
@@ -55,7 +56,7 @@ export function withGivenInformers(
     },
     reconcile(queue, workers, reconcile) {
       ctx.spawn('waiting for caches', function* () {
-        // Components may ask for further informers after this call.
+        // Wait a tick, because the component may still create more informers.
         yield* ctx.clock.sleep(0);
         for (const { synced } of informers.values()) yield* synced;
         ctx.reconcile(queue, workers, reconcile);
@@ -88,7 +89,7 @@ class GivenInformer<T extends ApiObject> implements Informer<T> {
     return this.synced.isSettled;
   }
 
-  /** Ignores the offer: to call handlers at once is right in any case. */
+  /** Does nothing, because calling handlers without delay is always correct. */
   mayWait(): void {}
 
   get(key: Key): T | undefined {
@@ -110,7 +111,7 @@ class GivenInformer<T extends ApiObject> implements Informer<T> {
   onAdd(run: (object: T) => void): void {
     this.#onAdd.push(run);
     const present = this.list();
-    // Callers have not finished registering yet, and are told a moment later.
+    // Replay existing objects later, once the caller has finished registering.
     if (present.length > 0) {
       this.#clock.after(0, () => present.forEach((object) => run(object)));
     }

@@ -1,7 +1,7 @@
-// Context whose queues somebody else has written, so that a controller of the
-// engine runs on them without knowing it.
-// Upstream: client-go/util/workqueue, whose controllers know a queue by its
-// interface alone. Different: such a queue tells neither length nor failures.
+// A context with custom work queues, such as a learner's, so that a built-in
+// controller can run on them unchanged.
+// Upstream: client-go/util/workqueue, whose controllers also depend only on the
+// queue's interface. Here, a custom queue has no `length` or `failures`.
 
 import { AssertionError } from '../../kernel/assert.ts';
 import { Pending } from '../../kernel/call.ts';
@@ -26,13 +26,14 @@ export function withGivenQueues(
   return { ...ctx, queue: (name) => adapted(ctx, name, make) };
 }
 
-/** Lets a worker go on as soon as the given queue has a key for it. */
+/** Resumes a worker synchronously when the custom queue has a key for it. */
 const AT_ONCE: ResumeQueue = { resume: (run) => run(), failed: () => {} };
 
 function adapted(
   { clock, spawn }: ComponentContext, name: string, make: MakeQueue,
 ): Workqueue & { readonly name: string } {
-  /** Options of the `addAfter` under way, for the timers that it sets. */
+  /** The options of the running `addAfter` call, for the timers that it
+   *  sets. */
   let waitOptions: WaitOptions | undefined;
   const given = make({
     now: () => clock.now(),
@@ -54,8 +55,8 @@ function adapted(
     done: (key) => given.done(key),
     get() {
       const call = new Pending<Key>(AT_ONCE);
-      // Spawning makes the realm wait for what is asynchronous in each turn,
-      // and stops the component if `get` fails.
+      // Spawning makes the realm wait for the custom queue's promises in each
+      // turn, and stops the component if `get` fails.
       spawn(name, () => given.get().then((key) => call.settle(key)) as never);
       return call;
     },

@@ -1,26 +1,26 @@
-// Figures that a machine has of its containers: the kubelet hands them on to
-// whoever collects metrics.
-// Upstream: the kubelet's /metrics/resource. Different: CPU time is told for
-// the last whole window, not from the container's start.
+// Resource usage statistics for containers, which the kubelet passes from the
+// machine to the metrics server.
+// Upstream: the kubelet's /metrics/resource. Here, CPU time covers the last
+// complete window instead of accumulating from the container's start.
 
 import type { Key, Millis } from '../api/meta.ts';
 
-/** Length of the windows in which CPU time is counted. The first begins with
- *  the cluster. */
+/** The length of the windows over which CPU time is measured. The first window
+ *  starts with the cluster. */
 export const CPU_WINDOW_MS: Millis = 15_000;
 
 export interface StatsRequest {
   readonly stats: 'all';
 }
 
-/** Figures of a running container. */
+/** The resource usage of a running container. */
 export interface ContainerStats {
   readonly pod: Key;
   readonly container: string;
-  /** Milliseconds since the cluster began. */
+  /** The start time, in milliseconds since the cluster started. */
   readonly startedAt: Millis;
-  /** CPU time that it used in the last whole window. */
+  /** The CPU time used in the last complete window. */
   readonly cpuMs: Millis;
-  /** Memory in bytes. */
+  /** The memory in use, in bytes. */
   readonly memory: number;
 }

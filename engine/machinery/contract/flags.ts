@@ -1,5 +1,6 @@
-// What a component's flags say. Each of them has a value: the cluster gives
-// the defaults (cluster/flags.ts) and refuses what is no number or duration.
+// Reads a component's command-line flags. Every flag has a value, because the
+// cluster supplies the defaults (cluster/flags.ts) and rejects malformed
+// numbers and durations.
 
 import { assert } from '../../kernel/assert.ts';
 import { parseDuration } from '../api/duration.ts';
@@ -8,9 +9,9 @@ import type { Component } from './component.ts';
 
 export type Flags = Readonly<Record<string, string>>;
 
-/** Component that looks at its flags before a cluster is made. */
+/** A component that validates its flags before the cluster is built. */
 export interface CheckedComponent extends Component {
-  /** Throws an Error with a sentence for flags with which it cannot start. */
+  /** Throws if the component cannot start with these flags. */
   readonly checkFlags: (flags: Flags) => void;
 }
 

@@ -1,9 +1,9 @@
-// Names and log lines by which readers of a journal know the replicas of a
-// control plane on several machines. The lines are upstream's.
+// The names and log lines that identify the replicas of a highly available
+// control plane in a journal. The log lines match upstream's.
 
 import type { ComponentName } from './component.ts';
 
-/** Beginnings of the lines that a replica logs when its part changes. */
+/** The prefixes of the lines that a replica logs when its role changes. */
 export const SAID = {
   serves: 'Serving securely on',
   standsBy: 'attempting to acquire leader lease',
@@ -11,19 +11,21 @@ export const SAID = {
   lost: 'leaderelection lost',
 } as const;
 
-/** Slots that every node has, be it a machine of the control plane or not. */
+/** Slots that are not replicated, although they can run on a control plane
+ *  node. */
 const ON_NODES = [
   'kubelet', 'container-runtime', 'shim', 'kube-proxy', 'network-policy', 'dns',
   'ingress-controller', 'controllers',
 ];
 
-/** Gives 'cp-1' for 'etcd/cp-1', and undefined for whoever is no replica. */
+/** Returns a replica's machine, such as 'cp-1' for 'etcd/cp-1', or undefined if
+ *  the component is not a replica. */
 export function machineOfReplica(name: ComponentName): string | undefined {
   const [, slot = '', machine] = /^([^/]+)\/(cp-\d)$/.exec(name) ?? [];
   return ON_NODES.includes(slot) ? undefined : machine;
 }
 
-/** Gives the name that a replica would have if it were the only one. */
+/** Strips the machine from a replica's name, so 'etcd/cp-1' becomes 'etcd'. */
 export function withoutMachine(name: ComponentName): ComponentName {
   return machineOfReplica(name) === undefined
     ? name : name.slice(0, name.indexOf('/'));

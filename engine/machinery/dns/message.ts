@@ -1,14 +1,15 @@
-// Messages of DNS: what a resolver asks, and what a name server replies.
-// Upstream: RFC 1035, and RFC 2308 for replies without a record. Different: one
-// packet carries all questions that a resolver sends at once.
+// DNS queries and responses.
+// Upstream: RFC 1035, and RFC 2308 for negative responses. Here, one packet
+// carries all the questions that a resolver sends at the same time.
 
 import type { Millis } from '../api/meta.ts';
 
-/** Domain of the cluster's own names. */
+/** The cluster's DNS domain. */
 export const CLUSTER_DOMAIN = 'cluster.local';
-/** Address of the Service kube-dns: the tenth of its range, as by kubeadm. */
+/** The cluster IP of kube-dns: as with kubeadm, the tenth in the Service
+ *  range. */
 export const CLUSTER_DNS = '10.96.0.10';
-/** Address of the name server that the nodes themselves use, as in kind. */
+/** The address of the name server that the nodes themselves use, as in kind. */
 export const NODE_DNS = '172.18.0.1';
 export const DNS_PORT = 53;
 
@@ -18,45 +19,46 @@ export const RECORD_TYPES = [
 export type RecordType = typeof RECORD_TYPES[number];
 
 export interface Question {
-  /** Complete name without the final dot, in any case. */
+  /** The fully qualified name without the trailing dot, in upper or lower
+   *  case. */
   readonly name: string;
   readonly type: RecordType;
 }
 
 export interface DnsRecord extends Question {
-  /** Seconds for which whoever gets the record may keep it. */
+  /** How long the record may be cached, in seconds. */
   readonly ttl: number;
-  /** Value as a zone file has it, where names end with a dot: '10.96.0.1',
-   *  '0 100 80 web.default.svc.cluster.local.'. */
+  /** The value in zone file format, where names end with a dot, such as
+   *  '10.96.0.1' or '0 100 80 web.default.svc.cluster.local.'. */
   readonly data: string;
 }
 
 export const REPLY_CODES = ['NOERROR', 'NXDOMAIN', 'SERVFAIL'] as const;
 
 export interface Reply {
-  /** NXDOMAIN says that there is no such name. NOERROR without answers says
-   *  that the name has no record of this type, which is called NODATA. */
+  /** NXDOMAIN means that the name does not exist. NOERROR without answers,
+   *  known as NODATA, means that the name has no record of this type. */
   readonly code: typeof REPLY_CODES[number];
   readonly answers: readonly DnsRecord[];
-  /** SOA of a reply without answers: its TTL is that of the denial. */
+  /** The SOA record of a negative response. Its TTL limits negative caching. */
   readonly authority: readonly DnsRecord[];
-  /** Addresses of the names that SRV records point to. */
+  /** The address records of the targets of SRV records. */
   readonly additional: readonly DnsRecord[];
-  /** True if the name is of the server's own zone. */
+  /** True if the name is in the server's own zone. */
   readonly isAuthoritative: boolean;
 }
 
-/** Data of a packet to a name server. */
+/** The payload of a packet to a name server. */
 export interface Query {
   readonly questions: readonly Question[];
 }
 
-/** Data of the packet that comes back. */
+/** The payload of a name server's response. */
 export interface Response {
-  /** Replies in the order of the questions. */
+  /** One reply for each question, in the same order. */
   readonly replies: readonly Reply[];
-  /** Time until every kube-proxy has had its time for the last change of the
-   *  Service that was asked for. No real server knows it. */
+  /** The time until every kube-proxy should have applied the latest change to
+   *  the queried Service. A real name server does not know this. */
   readonly settlesInMs: Millis;
 }
 
@@ -65,7 +67,7 @@ export const SERVFAIL: Reply = {
   isAuthoritative: false,
 };
 
-/** Tells whether a name is a domain itself or lies below it. */
+/** Whether a name equals the domain or is one of its subdomains. */
 export function isWithin(domain: string, name: string): boolean {
   return `.${name.toLowerCase()}`.endsWith(`.${domain}`);
 }
@@ -74,12 +76,12 @@ export function withoutDot(name: string): string {
   return name.replace(/\.$/, '');
 }
 
-/** Gives the name under which an IPv4 address has its PTR record. */
+/** Returns the name of an IPv4 address's PTR record. */
 export function reverseName(address: string): string {
   return `${address.split('.').reverse().join('.')}.in-addr.arpa`;
 }
 
-/** Gives the IPv4 addresses among the answers of some replies. */
+/** Returns the IPv4 addresses in the answers of these replies. */
 export function addressesIn(replies: readonly Reply[]): readonly string[] {
   return replies.flatMap(({ answers }) => answers)
     .filter(({ type }) => type === 'A').map(({ data }) => data);

@@ -1,22 +1,25 @@
-// File /etc/resolv.conf, which the kubelet writes and a resolver reads.
-// Upstream: resolv.conf(5). Simpler: no keywords but these three.
+// Formats and parses /etc/resolv.conf, which the kubelet writes and a Pod's
+// resolver reads.
+// Upstream: resolv.conf(5). Only nameserver, search and options are supported.
 
 import { CLUSTER_DNS, CLUSTER_DOMAIN } from './message.ts';
 
 export interface ResolvConf {
   readonly nameservers: readonly string[];
   readonly searches: readonly string[];
-  /** Options as the file has them: 'ndots:5', 'edns0'. */
+  /** The options as written in the file, such as 'ndots:5' or 'edns0'. */
   readonly options: readonly string[];
 }
 
-/** Limits of the C library, to which API server and kubelet hold a Pod. */
+/** The C library's limits, which the API server and the kubelet enforce on
+ *  Pods. */
 export const NAMESERVERS_MAX = 3;
 export const SEARCHES_MAX = 32;
 export const SEARCH_CHARS_MAX = 2_048;
 
 // #region resolv-conf
-/** Gives the file of a Pod whose dnsPolicy is ClusterFirst, the default. */
+/** Returns the resolv.conf of a Pod with the default dnsPolicy,
+ *  ClusterFirst. */
 export function clusterFirst(namespace: string): ResolvConf {
   return {
     nameservers: [CLUSTER_DNS],

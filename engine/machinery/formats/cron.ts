@@ -1,5 +1,7 @@
-// When a CronJob is due: '*/5 * * * *', '@daily', '@every 1h'.
-// Upstream: github.com/robfig/cron/v3, ParseStandard. Same rules and words.
+// Parses CronJob schedules, such as '*/5 * * * *', '@daily' or '@every 1h', and
+// computes when they are next due.
+// Upstream: github.com/robfig/cron/v3, ParseStandard. Same rules and error
+// messages.
 
 import type { Millis } from '../../kernel/time.ts';
 import { parseDuration } from '../api/duration.ts';
@@ -9,7 +11,8 @@ import type { TimeZone } from './time-zone.ts';
 
 export type Schedule = Calendar | Interval;
 
-/** '@every 1h': so long after the last time. */
+/** A schedule such as '@every 1h', which is due a fixed time after the last
+ *  run. */
 export interface Interval {
   readonly everyMs: Millis;
 }
@@ -21,8 +24,8 @@ export interface Calendar {
   readonly days: ReadonlySet<number>;
   readonly months: ReadonlySet<number>;
   readonly weekdays: ReadonlySet<number>;
-  /** True if day of month and day of week are both restricted: then a day that
-   *  fits either of them counts. */
+  /** True if both the day of the month and the day of the week are restricted.
+   *  A day then has to match only one of them. */
   readonly isEitherDay: boolean;
 }
 
@@ -53,10 +56,10 @@ const SECOND_MS: Millis = 1_000;
 const MINUTE_MS: Millis = 60_000;
 const HOUR_MS: Millis = 60 * MINUTE_MS;
 const DAY_MS: Millis = 24 * HOUR_MS;
-/** 29 February is eight years apart at most. */
+/** The search limit. Leap days are at most eight years apart. */
 const DAYS_MAX = 366 * 8;
 
-/** The schedule, or what is wrong with the text. */
+/** Returns the schedule, or an error message if the text is invalid. */
 export function parseSchedule(text: string): Schedule | string {
   if (text.startsWith(EVERY)) return parseInterval(text);
   if (text.startsWith('@') && !Object.hasOwn(NAMED, text)) {
@@ -80,7 +83,8 @@ export function parseSchedule(text: string): Schedule | string {
   return { minutes, hours, days, months, weekdays, isEitherDay };
 }
 
-/** Intervals have whole seconds, and one at least. */
+/** Intervals are rounded down to whole seconds, with a minimum of one
+ *  second. */
 function parseInterval(text: string): Interval | string {
   const length = text.slice(EVERY.length);
   const ms = parseDuration(length);
@@ -108,7 +112,8 @@ function parseField(text: string, field: Field): Set<number> | string {
   return values;
 }
 
-/** First, last and step of '1-5/2', '*', 'mon'. */
+/** Parses a range such as '1-5/2', '*' or 'mon' into its start, end and
+ *  step. */
 function parseRange(
   part: string,
   field: Field,
@@ -147,9 +152,10 @@ function numberOf(text: string, { names = [] }: Field): number | string {
     + 'invalid syntax';
 }
 
-/** The first time after `after` that fits by the zone's clock, in ms since
- *  1970; undefined if there is none, as on 31 February. An hour that the clock
- *  leaves out in spring has no time, and one that it has twice has two. */
+/** Returns the first time after `after` that matches in the given time zone, in
+ *  ms since 1970, or undefined if there is none, as for February 31. An hour
+ *  that daylight saving time skips never matches, and a repeated hour matches
+ *  twice. */
 export function nextTime(
   schedule: Schedule,
   after: Millis,
@@ -165,7 +171,7 @@ export function nextTime(
     const local = nextLocalTime(schedule, from + offset);
     if (local !== undefined && local - offset < change) return local - offset;
     if (change === Infinity) return undefined;
-    // The minute in which the clock is changed may be the next time.
+    // The first minute after the clock change may itself match.
     const first = change + offsetAt(zone, change);
     const atOnce = nextLocalTime(schedule, first - 1);
     if (atOnce === first) return change;
@@ -174,7 +180,8 @@ export function nextTime(
   return undefined;
 }
 
-/** Finds the next time while nobody changes the clock, which shows `after`. */
+/** Returns the next matching local time after the local time `after`, ignoring
+ *  daylight saving changes. */
 function nextLocalTime(
   schedule: Calendar,
   after: Millis,
@@ -193,7 +200,7 @@ function nextLocalTime(
 function fitsDay(schedule: Calendar, day: number): boolean {
   const { month, day: date } = dateOf(day);
   if (!schedule.months.has(month)) return false;
-  // 1 January 1970 was a Thursday.
+  // January 1, 1970 was a Thursday.
   const isWeekday = schedule.weekdays.has((day + 4) % 7);
   const isDate = schedule.days.has(date);
   return schedule.isEitherDay ? isWeekday || isDate : isWeekday && isDate;

@@ -1,4 +1,4 @@
-// Writes the text of a container's /etc/hosts.
+// Generates a container's /etc/hosts file.
 // Upstream: managedHostsFileContent of pkg/kubelet/kubelet_pods.go. Same.
 
 import type * as v1 from '../api/v1.ts';
@@ -12,7 +12,7 @@ fe00::1\tip6-allnodes
 fe00::2\tip6-allrouters
 `;
 
-/** `names` are the Pod's own, separated by tabs. */
+/** `names` holds the Pod's own host names, separated by tabs. */
 export function hostsFile(
   ip: string,
   names: string,

@@ -1,35 +1,37 @@
-// What the program in an image does, as somebody describes it who has no real
-// image at hand: a few lines of YAML, read here from what they parse to.
-// Upstream: nothing; there an image has a real program.
+// Parses the short YAML description that tells the simulator how the program in
+// an image behaves, since it cannot run real images.
+// Upstream: nothing; a real image contains a real program.
 
 import { parseDuration } from '../api/duration.ts';
 import type { Millis } from '../api/meta.ts';
 import { wholeValue } from '../api/quantity.ts';
 
-/** A description as somebody writes it. Every field may be left out. */
+/** An image's behavior as a user writes it. Every field is optional. */
 export interface ImageDescription {
-  /** How long the program takes from its start until it accepts connections,
-   *  as '40s'. */
+  /** How long the program takes to start accepting connections, such as
+   *  '40s'. */
   readonly startsIn?: string;
-  /** Ports that it listens on; by default those that its container declares. */
+  /** The ports that the program listens on. Defaults to the container's
+   *  ports. */
   readonly listens?: readonly number[];
-  /** Status, or status and body, by path. All other paths are not found; by
-   *  default every path is there. */
+  /** The HTTP status, or status and body, for each path. Other paths return
+   *  404. By default, every path is served. */
   readonly serves?: Readonly<Record<string,
     number | { readonly status?: number; readonly body?: string }>>;
-  /** When the program ends by itself, and with which code; by default never. */
+  /** When the program exits on its own, and its exit code. By default it never
+   *  exits. */
   readonly exits?: { readonly after?: string; readonly code?: number };
-  /** Memory that it uses from each time on: {0s: 50Mi, 10m: 300Mi}. */
+  /** The program's memory usage over time, such as {0s: 50Mi, 10m: 300Mi}. */
   readonly memory?: Readonly<Record<string, string | number>>;
-  /** CPU time that each request costs it, by default '5ms'. */
+  /** The CPU time that each request uses. Defaults to '5ms'. */
   readonly cpuPerRequest?: string;
-  /** Signals that do nothing to it: [SIGTERM]. */
+  /** The signals that the program ignores, such as [SIGTERM]. */
   readonly ignores?: readonly string[];
-  /** Lines that it writes to its log once it listens. */
+  /** The lines that the program logs once it is listening. */
   readonly says?: readonly string[];
 }
 
-/** A description with its times in milliseconds and its amounts in bytes. */
+/** A parsed ImageDescription, with times in milliseconds and sizes in bytes. */
 export interface ImageBehaviour {
   readonly startsInMs?: Millis;
   readonly ports?: readonly number[];
@@ -38,7 +40,7 @@ export interface ImageBehaviour {
     readonly body: string;
   }>>;
   readonly exits?: { readonly afterMs: Millis; readonly code: number };
-  /** Sorted by time. */
+  /** The changes in memory usage, sorted by time. */
   readonly memory?: readonly {
     readonly afterMs: Millis;
     readonly bytes: number;
@@ -88,8 +90,8 @@ const READERS: Readonly<Record<keyof ImageDescription, Reader>> = {
   says: (value) => ({ says: listOf('says', value).map(String) }),
 };
 
-/** Reads a description. Throws an Error that names the first field that makes
- *  no sense. */
+/** Parses an image description. Throws an error that names the first invalid
+ *  field. */
 export function behaviourOf(description: unknown): ImageBehaviour {
   let behaviour: ImageBehaviour = {};
   for (const [name, value] of Object.entries(recordOf('', description))) {

@@ -1,7 +1,7 @@
-// What the paths of a JSONPath template lead to.
-// Upstream: client-go/util/jsonpath/jsonpath.go with missing keys allowed.
-// Same results and complaints; different: fields of a map come in the order of
-// their names, which upstream leaves to chance.
+// Evaluates a parsed JSONPath template against a value.
+// Upstream: client-go/util/jsonpath/jsonpath.go with missing keys allowed. Same
+// results and errors, except that map fields are sorted by name, where
+// upstream's order is random.
 
 import { UsageError } from '../base/usage-error.ts';
 import type { Part, Path, Slice, Step } from './json-path.ts';
@@ -9,7 +9,7 @@ import type { Part, Path, Slice, Step } from './json-path.ts';
 type Fields = Readonly<Record<string, unknown>>;
 type Values = readonly unknown[];
 
-/** A list of values for each path, in the order of the text. */
+/** Returns one list of values for each part of the template, in order. */
 export function findAll(
   parts: readonly Part[],
   value: unknown,
@@ -36,7 +36,8 @@ function take(values: Values, step: Step): Values {
     case 'union':
       return step.paths.flatMap((path) => follow(values, path));
     case 'filter': return values.flatMap((value) => filtered(value, step));
-    // A text stands for itself, a number once for each value.
+    // A string literal yields itself once, and any other literal once per
+    // input.
     case 'value': return typeof step.value === 'string'
       ? [step.value] : values.map(() => step.value);
     case 'word': throw new UsageError(step.word === 'end'
@@ -59,7 +60,8 @@ function within(value: unknown): Values {
     ? Object.keys(value).sort().map((name) => value[name]) : [];
 }
 
-/** Itself, if it holds anything, and all within it that does. */
+/** Recursive descent: returns the value and all its descendants, except those
+ *  that have no children. */
 function descend(value: unknown): Values {
   const inner = within(value);
   return inner.length === 0 ? [] : [value, ...inner.flatMap(descend)];

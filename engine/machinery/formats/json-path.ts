@@ -1,7 +1,7 @@
-// JSONPath as kubectl's templates and the columns of custom resources have it:
-// text with paths in braces, ranges, filters and slices.
-// Upstream: client-go/util/jsonpath/parser.go. Same grammar and complaints;
-// different: a range knows its body once the text has been read.
+// Parses the JSONPath templates of kubectl and of custom resource columns: text
+// with paths in braces, ranges, filters and slices.
+// Upstream: client-go/util/jsonpath/parser.go. Same grammar and errors. Here,
+// the parser nests a range's body inside the range.
 
 import { UsageError } from '../base/usage-error.ts';
 
@@ -14,12 +14,13 @@ export type Step =
   | { readonly kind: 'filter'; readonly left: Path; readonly right: Path;
     readonly operator: string }
   | { readonly kind: 'value'; readonly value: string | number | boolean }
-  /** A word that means nothing: told when the template is used. */
+  /** An unknown identifier, which is reported when the template is
+   *  evaluated. */
   | { readonly kind: 'word'; readonly word: string };
 
 export type Path = readonly Step[];
 
-/** A slice of a list. A missing start or end means that of the list. */
+/** A slice of a list. The bounds default to the start and end of the list. */
 export interface Slice {
   readonly from?: number;
   readonly to?: number;
@@ -49,8 +50,8 @@ class Reader {
     return this.text.charAt(this.at);
   }
 
-  /** Reads a match at the current position and moves behind it. Returns
-   *  undefined, and does not move, if there is none. */
+  /** Consumes a match at the current position. If there is none, returns
+   *  undefined and does not advance. */
   take(pattern: RegExp): RegExpExecArray | undefined {
     const sticky = new RegExp(pattern.source, 'y');
     sticky.lastIndex = this.at;
@@ -61,7 +62,7 @@ class Reader {
   }
 }
 
-/** Up to the end of the text, or of the range. */
+/** Parses up to the end of the template, or up to `{end}` within a range. */
 function partsIn(reader: Reader, isRange: boolean): Part[] {
   const parts: Part[] = [];
   while (reader.next !== '') {
@@ -82,7 +83,7 @@ function partsIn(reader: Reader, isRange: boolean): Part[] {
   return parts;
 }
 
-/** Behind an opening brace, up to its closing one. */
+/** Parses from just after an opening brace through its closing brace. */
 function pathIn(reader: Reader): Path {
   const steps: Step[] = [];
   while (reader.take(/\}/) === undefined) {
@@ -124,7 +125,8 @@ function stepsIn(reader: Reader, last: Step | undefined): readonly Step[] {
     + `U+${code.padStart(4, '0')} '${next}'`);
 }
 
-/** A backslash takes a point into the name: kubernetes\.io/hostname. */
+/** Parses a field name. A backslash escapes a dot, as in
+ *  kubernetes\.io/hostname. */
 function fieldIn(reader: Reader): Step {
   const [text = ''] = reader.take(/(?:\\[^]|[^\s.,[\]$@{}\\])*/) ?? [];
   if (text === '*') return { kind: 'every' };
@@ -166,12 +168,13 @@ function arrayIn(reader: Reader): readonly Step[] {
     const digits = text.replace(':', '');
     if (digits !== '') of[name] = Number(digits);
   }
-  // A single index is a slice of one.
+  // A single index is a slice of length one.
   if (to === undefined && of.from !== -1) of.to = (of.from ?? 0) + 1;
   return [{ kind: 'slice', of }];
 }
 
-/** `[?(@.status=="True")]`: a right side may hold brackets in its quotes. */
+/** Parses a filter such as `[?(@.status=="True")]`. Quoted strings in it may
+ *  contain brackets. */
 function filterIn(reader: Reader): Step {
   const [, inner] = reader.take(
     /((?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[^"')\n])*)\)/,

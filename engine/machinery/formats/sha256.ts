@@ -1,12 +1,12 @@
-// SHA-256 of a text, in hexadecimal digits.
-// Upstream: crypto/sha256 (FIPS 180-4). Same; written here because the hosts'
-// own are asynchronous, and the engine waits for nobody.
+// Computes the SHA-256 hash of a string, in hexadecimal.
+// Upstream: crypto/sha256 (FIPS 180-4). It is implemented here because Web
+// Crypto is asynchronous and the engine has to be synchronous.
 
 import { utf8 } from '../api/base64.ts';
 import { hexText } from '../../kernel/hex.ts';
 
-/** The first 32 bits of the fractions of square and cube roots of the first
- *  primes: the state to begin with, and a number for each round. */
+/** The initial state and the round constants: the first 32 fractional bits of
+ *  the square and cube roots of the first primes. */
 const { begin: BEGIN, rounds: ROUNDS } = constants();
 
 function constants(): { readonly begin: number[]; readonly rounds: number[] } {
@@ -24,7 +24,8 @@ function constants(): { readonly begin: number[]; readonly rounds: number[] } {
   return { begin, rounds };
 }
 
-/** Exact in every host, as Math's roots are not. */
+/** Uses integers, because Math.sqrt and Math.cbrt can differ between
+ *  runtimes. */
 function rootBits(value: number, degree: 2 | 3): number {
   const most = BigInt(value) << BigInt(32 * degree);
   let root = 0n;
@@ -44,7 +45,8 @@ export function sha256(text: string): string {
   return hexText([...state]);
 }
 
-/** The bytes, a one, zeros, and their number in bits, in blocks of 16 words. */
+/** Pads the message with a one bit, zeros and its length in bits, to fill
+ *  blocks of 16 words. */
 function padded(bytes: readonly number[]): Int32Array {
   const words = new Int32Array((((bytes.length + 8) >> 6) + 1) * 16);
   [...bytes, 0x80].forEach((byte, index) => {

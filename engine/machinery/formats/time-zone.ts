@@ -1,9 +1,8 @@
-// Tells what a clock on the wall shows in a time zone, and when it is changed.
-// Upstream: Go's time.LoadLocation. Same names and hours; different: the rules
-// of today hold for all years. Intl is no source for them: it asks the host's
-// copy of the tz database, and browsers and Node renew theirs at different
-// times, so that one scenario would have other bytes in each. ZONES is part of
-// the engine, and all below is arithmetic.
+// Computes a time zone's UTC offset and its daylight saving transitions.
+// Upstream: Go's time.LoadLocation. Same names and offsets, except that today's
+// rules apply to all years. Intl is not used, because browsers and Node update
+// their tz databases at different times, so the same scenario could give
+// different results. The rules are in ZONES instead.
 
 import type { Millis } from '../../kernel/time.ts';
 import { dateOf, daysOf, formatTime } from '../api/time.ts';
@@ -13,22 +12,24 @@ const MINUTE_MS: Millis = 60_000;
 const HOUR_MS: Millis = 60 * MINUTE_MS;
 const DAY_MS: Millis = 24 * HOUR_MS;
 
-/** Day of each year, such as the last Sunday in March, and a time on it. */
+/** A day that recurs each year, such as the last Sunday in March, with a
+ *  time. */
 interface YearlyDay {
   readonly month: number;
-  /** 1 is the first, 5 the last one of the month. */
+  /** The week of the month, where 1 is the first and 5 is the last. */
   readonly week: number;
-  /** 0 is Sunday. */
+  /** The day of the week, where 0 is Sunday. */
   readonly weekday: number;
   readonly time: Millis;
 }
 
 export interface TimeZone {
-  /** Time by which the clock is ahead of UTC outside of summer time. */
+  /** The offset from UTC during standard time. */
   readonly offset: Millis;
   readonly summer?: {
     readonly offset: Millis;
-    /** Changes to summer time and back, by the clock before each change. */
+    /** When daylight saving time starts and ends, each in the local time that
+     *  applies before the change. */
     readonly begin: YearlyDay;
     readonly end: YearlyDay;
   };
@@ -38,14 +39,14 @@ export const UTC: TimeZone = { offset: 0 };
 
 let rules: Map<string, string> | undefined;
 
-/** Finds a zone by its name, 'Europe/Berlin'; undefined if there is none. */
+/** Returns the zone with a name such as 'Europe/Berlin', or undefined. */
 export function timeZoneNamed(name: string): TimeZone | undefined {
   rules ??= readTable();
   const rule = rules.get(name);
   return rule === undefined ? undefined : zoneOf(rule);
 }
 
-/** Gives the rule of each zone, by its name. */
+/** Parses ZONES into a map from each zone's name to its rule. */
 export function readTable(): Map<string, string> {
   const table = new Map<string, string>();
   for (const section of ZONES.split('\n= ').slice(1)) {
@@ -83,18 +84,19 @@ function dayIn(text: string): YearlyDay {
   return { month, week, weekday, time: offsetIn(`${sign}${time}`) };
 }
 
-/** Tells how far the clock is ahead of UTC at a time in ms since 1970. */
+/** Returns the zone's offset from UTC at a time in ms since 1970. */
 export function offsetAt(zone: TimeZone, time: Millis): Millis {
   const { summer } = zone;
   if (summer === undefined) return zone.offset;
   const [begin, end] = changesIn(zone, yearAt(time + zone.offset));
-  // South of the equator summer lasts over the end of the year.
+  // In the southern hemisphere, daylight saving time spans the new year.
   const isSummer = begin < end ? time >= begin && time < end
     : time >= begin || time < end;
   return isSummer ? summer.offset : zone.offset;
 }
 
-/** Finds the next change of the zone's clock; Infinity if there is none. */
+/** Returns the next daylight saving transition, or Infinity if there is
+ *  none. */
 export function nextChange(zone: TimeZone, after: Millis): Millis {
   if (zone.summer === undefined) return Infinity;
   const year = yearAt(after + zone.offset);
@@ -106,7 +108,8 @@ function yearAt(local: Millis): number {
   return dateOf(Math.floor(local / DAY_MS)).year;
 }
 
-/** Gives the times at which summer time begins and ends in a year. */
+/** Returns the times at which daylight saving time starts and ends in a
+ *  year. */
 function changesIn(
   { offset, summer }: TimeZone,
   year: number,
@@ -120,14 +123,15 @@ function localTime(
   year: number,
 ): Millis {
   const first = daysOf(year, month, 1);
-  // 1 January 1970 was a Thursday.
+  // January 1, 1970 was a Thursday.
   const ahead = ((weekday - first - 4) % 7 + 7) % 7;
   let day = first + ahead + (week - 1) * 7;
   if (dateOf(day).month !== month) day -= 7;
   return day * DAY_MS + time;
 }
 
-/** Writes a time as the zone's clock shows it: '2026-07-01T03:00:00+02:00'. */
+/** Formats a time in the zone's local time, such as
+ *  '2026-07-01T03:00:00+02:00'. */
 export function formatLocalTime(zone: TimeZone, time: Millis): string {
   const offset = offsetAt(zone, time);
   const text = formatTime(time + offset);

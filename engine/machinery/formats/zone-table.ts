@@ -1,12 +1,13 @@
-// Time zones of the world, and when their clocks change.
-// Source: the tz database, release 2026e, which is in the public domain; its
-// rules from November 2026 on. Upstream has the names of that database, too.
-// tests/unit/machinery/time-zone.test.ts holds the table against Node's copy.
+// The world's time zones and their daylight saving rules.
+// Source: the tz database, release 2026e, which is in the public domain, with
+// the rules that apply from November 2026. Upstream uses the same zone names.
+// tests/unit/machinery/time-zone.test.ts compares this table with Node's copy.
 
-/** Rules, each followed by its zones; a word with a slash at its end begins all
- *  names behind it. A rule has the clock's difference from UTC and, if there is
- *  summer time, the difference then, and when that begins and ends: month, week
- *  (5 is the last one), weekday and hour, by the clock that is changed. */
+/** Each rule starts with '=' and is followed by the zones that use it. A word
+ *  that ends with a slash is the prefix of the names after it. A rule has the
+ *  standard UTC offset and, optionally, the daylight saving offset with its
+ *  start and end. Those are written as month.week.weekday/hour, where week 5 is
+ *  the last and the hour is in the local time before the change. */
 export const ZONES = `
 = -12:00
 Etc/ GMT+12

@@ -1,7 +1,7 @@
-// Runs a component only while it holds a Lease, and ends its process once it
-// has lost it. Upstream: the Run functions of cmd/kube-scheduler and
-// cmd/kube-controller-manager. Different: a scheduler that stands by has no
-// informers yet.
+// Runs a component only while it holds a Lease, and exits its process when it
+// loses the Lease. Upstream: the Run functions of cmd/kube-scheduler and
+// cmd/kube-controller-manager. Here, a standby scheduler does not start its
+// informers.
 
 import type { Process } from '../../kernel/process.ts';
 import type { Work } from '../../kernel/realm.ts';
@@ -11,11 +11,12 @@ import type { Awaiting, Component, ComponentContext }
 import { LeaderElector } from './leader-election.ts';
 import { SAID } from '../contract/replica-names.ts';
 
-/** Means of a replica to tell its machine what it does. */
+/** Lets a replica report its state to the machine that it runs on. */
 export interface OwnProcess {
-  /** Says that it leads from now on, so that its controllers start. */
+  /** Reports that this replica is now the leader, which starts its
+   *  controllers. */
   lead(): void;
-  /** Ends the process at once, with an error's code. */
+  /** Exits the process immediately with a failure code. */
   exit(): void;
 }
 
@@ -24,16 +25,16 @@ export type ReplicaContext = ComponentContext & Awaiting & {
 };
 
 export interface Candidacy {
-  /** 'kube-system/kube-scheduler' */
+  /** The key of the Lease, such as 'kube-system/kube-scheduler'. */
   readonly lease: Key;
-  /** Name in the Lease: the machine's, and a part that each start draws. */
+  /** The holder identity: the machine's name plus a random suffix per start. */
   readonly identity: string;
-  /** True if it gives the Lease back when it is asked to stop. */
+  /** True if the replica releases the Lease on a graceful shutdown. */
   readonly releases: boolean;
   readonly onStartedLeading: () => void;
 }
 
-/** Waits for the Lease, calls `onStartedLeading`, and ends once the Lease is
+/** Acquires the Lease, calls `onStartedLeading`, and returns when the Lease is
  *  lost. */
 export type Elect = (ctx: ComponentContext, candidacy: Candidacy) => Work<void>;
 
@@ -48,9 +49,9 @@ export function* electByLease(
   yield* elector.run();
 }
 
-/** Makes a replica that starts `work` once it leads. Its Lease has the name of
- *  its slot. Of the two components that are elected, only the scheduler gives
- *  its Lease back. */
+/** Creates a replica that starts `work` once it is the leader. The Lease is
+ *  named after the replica's slot. Only the scheduler releases its Lease on
+ *  shutdown. */
 export function elected(
   work: Component,
   elect: Elect = electByLease,

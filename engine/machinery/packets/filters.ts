@@ -1,5 +1,6 @@
-// Filters: what NetworkPolicies mean for one node's Pods, in addresses and
-// numbers. The network plugin's agent writes them, and the kernel applies them.
+// Packet filters: NetworkPolicies compiled to addresses and ports for one
+// node's Pods. The CNI plugin's agent writes them, and the node's kernel
+// enforces them.
 // Upstream: each plugin's own chains and sets, such as Calico's.
 
 import type { Key } from '../api/meta.ts';
@@ -9,32 +10,33 @@ export type Direction = 'ingress' | 'egress';
 
 export interface PortRange {
   readonly protocol: string;
-  /** First and last port, both included. */
+  /** The first and last port, inclusive. */
   readonly from: number;
   readonly to: number;
 }
 
-/** Connections that one rule of a policy lets pass. */
+/** The connections that one rule of a NetworkPolicy allows. */
 export interface Allowance {
-  /** Name of the policy. */
+  /** The name of the NetworkPolicy. */
   readonly policy: string;
-  /** Addresses at the other end; absent for all. */
+  /** The allowed remote addresses. If absent, all are allowed. */
   readonly peers?: {
     readonly pods: readonly string[];
     readonly blocks: readonly IPBlock[];
   };
-  /** Ports at which a connection ends; absent for all. */
+  /** The allowed destination ports. If absent, all are allowed. */
   readonly ports?: readonly PortRange[];
 }
 
-/** Isolation of a Pod in one direction. */
+/** The policies that isolate a Pod in one direction, and what they allow. */
 export interface Guard {
-  /** Names of the policies that select the Pod for this direction. */
+  /** The names of the policies that select the Pod for this direction. */
   readonly policies: readonly string[];
   readonly allowances: readonly Allowance[];
 }
 
-/** Filter of one Pod; a direction without a guard is open. */
+/** One Pod's packet filter. If a direction is absent, all its traffic is
+ *  allowed. */
 export interface PodFilter extends Partial<Readonly<Record<Direction, Guard>>> {
   readonly pod: Key;
   readonly uid: string;

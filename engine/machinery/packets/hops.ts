@@ -1,6 +1,6 @@
-// Hops: what happened to one request on its way, as the journal keeps it.
-// timeline/trace/ tells them in words. Upstream: nothing; there one reads it
-// from `nft monitor trace` and from captures on each machine.
+// Hops: the steps of one request through the network, as the journal records
+// them. timeline/trace/ turns them into text. Upstream: nothing; on a real
+// cluster, this takes `nft monitor trace` and packet captures on each node.
 
 import type { Key, Millis } from '../api/meta.ts';
 import type { Question, Reply } from '../dns/message.ts';
@@ -9,58 +9,61 @@ import type { IngressHop } from './ingress-hop.ts';
 import type { Match } from './rule-table.ts';
 import type { ProxyMode } from './rules.ts';
 
-/** Client opens a connection, or uses one that stands. */
+/** The client opens a connection or reuses an established one. */
 export interface SendsHop {
   readonly hop: 'sends';
-  /** Node whose kernel sees the packet first. */
+  /** The node whose kernel sees the packet first. */
   readonly node: string;
-  /** Pod that sends; absent for a client outside of the cluster. */
+  /** The sending Pod. Absent for a client outside the cluster. */
   readonly pod?: Key;
   readonly ip: string;
   readonly port: number;
-  /** Address of the cloud's load balancer that has chosen the node. */
+  /** The address of the cloud load balancer that chose the node. */
   readonly balancer?: string;
 }
 
-/** Resolver asks for a name. */
+/** The resolver looks up a name. */
 export interface AsksHop {
   readonly hop: 'asks';
   readonly node: string;
   readonly pod: Key;
   readonly name: string;
-  /** Addresses of the name; none if nobody is called so. */
+  /** The resolved addresses. Empty if the name does not exist. */
   readonly addresses: readonly string[];
-  /** Questions in the order in which they were sent; absent in a cluster
-   *  without DNS Pods. */
+  /** The DNS questions in the order in which they were sent. Absent in a
+   *  cluster without DNS Pods. */
   readonly questions?: readonly AskedQuestion[];
-  /** Hops of the packet that carried the last questions. */
+  /** The hops of the packet that carried the last questions. */
   readonly way?: readonly NetworkHop[];
 }
 
-/** Question to a name server, and what came of it. */
+/** A question to a name server, and its result. */
 export interface AskedQuestion extends Question {
   readonly server: string;
-  /** NODATA says that the name exists, and has no record of this type. */
+  /** NODATA means that the name exists but has no record of this type. */
   readonly result: Reply['code'] | 'NODATA' | 'refused' | 'timeout';
 }
 
-/** Kernel applies the rules of a Service to a new connection. */
+/** The node's kernel applies a Service's rules to a new connection. */
 export interface RuleHop extends Match {
   readonly hop: 'rule';
   readonly node: string;
   readonly mode: ProxyMode;
-  /** Addresses of the packet as it came: its sender's, and the Service's. */
+  /** The packet's original source address, and the Service address it
+   *  targeted. */
   readonly source: string;
   readonly aimedAt: string;
-  /** Time at which the kernel was given these rules. */
+  /** When the kernel received these rules. */
   readonly since: Millis;
-  /** Place of the chosen target; absent if there is none, or none was hit. */
+  /** The index of the chosen endpoint. Absent if none was chosen. */
   readonly chosen?: number;
-  /** Connection's luck where chance chose; else what chose instead. */
+  /** The connection's random number if the endpoint was chosen at random.
+   *  Otherwise, 'affinity' for session affinity or 'turn' for round-robin. */
   readonly by?: number | 'affinity' | 'turn';
 }
 
-/** Kernel sends a packet of a standing connection where the first one went. */
+/** Connection tracking sends a packet of an established connection to the same
+ *  endpoint as the first packet. */
 export interface StandsHop {
   readonly hop: 'stands';
   readonly node: string;
@@ -69,65 +72,67 @@ export interface StandsHop {
   readonly pod: Key;
 }
 
-/** Firewall holds a new connection against the filter of an isolated Pod. */
+/** The firewall checks a new connection against an isolated Pod's filter. */
 export interface PolicyHop {
   readonly hop: 'policy';
   readonly node: string;
   readonly pod: Key;
   readonly direction: Direction;
-  /** Address at the other end, as this node sees it. */
+  /** The remote address, as this node sees it. */
   readonly peer: string;
   readonly port: number;
   readonly protocol: string;
-  /** Policies that select the Pod; none if the agent does not know the Pod. */
+  /** The policies that select the Pod. Empty if the agent does not know the
+   *  Pod. */
   readonly policies: readonly string[];
-  /** Name of the policy that allows the connection; absent if none does. */
+  /** The name of the policy that allows the connection. Absent if none does. */
   readonly allowedBy?: string;
 }
 
-/** Packet leaves a node for the machine that has its address. */
+/** The packet leaves a node for the node that owns its destination address. */
 export interface LeavesHop {
   readonly hop: 'leaves';
   readonly node: string;
   readonly ip: string;
-  /** Set if the node has put its own address in the place of the sender's. */
+  /** Set if the node replaced the source address with its own (SNAT). */
   readonly isMasqueraded?: true;
 }
 
-/** Packet comes to the Pod or the node that has its address. */
+/** The packet arrives at the Pod or node that owns its destination address. */
 export interface ArrivesHop {
   readonly hop: 'arrives';
   readonly node: string;
   readonly ip: string;
   readonly port: number;
-  /** Absent for a port of the node itself. */
+  /** The receiving Pod. Absent if the port belongs to the node itself. */
   readonly pod?: Key;
-  /** Container that listens on the port; absent if none does. */
+  /** The container that listens on the port. Absent if none does. */
   readonly container?: string;
-  /** Ports on which a Pod that refuses does listen; absent if on none. */
+  /** If the Pod refused the connection, the ports that it does listen on, if
+   *  any. */
   readonly open?: readonly number[];
   readonly outcome: 'ok' | 'refused' | 'reset' | 'closed';
   readonly status?: number;
 }
 
-/** Packet is lost, and its sender is not told. */
+/** The packet is dropped without notifying the sender. */
 export interface LostHop {
   readonly hop: 'lost';
-  /** Machine that is silent, where the address does not tell which. */
+  /** The unresponsive machine, if the address does not identify it. */
   readonly silent?: string;
-  /** Last node that had it; '' if it came to none. */
+  /** The last node that handled the packet, or '' if it reached none. */
   readonly node: string;
   readonly ip: string;
   readonly port: number;
-  /** Absent for TCP. */
+  /** The protocol. Absent for TCP. */
   readonly protocol?: string;
-  /** 'no route': no machine has the address. 'silent': the machine that has it
-   *  did not answer in time. 'no pod': the address is of this node's range, and
-   *  no Pod has it. */
+  /** 'no route': no machine owns the address. 'silent': the machine that owns
+   *  it did not answer in time. 'no pod': the address is in this node's Pod
+   *  CIDR, but no Pod has it. */
   readonly why: 'no route' | 'silent' | 'no pod';
 }
 
-/** Client does not get as far as a connection, or gives one up. */
+/** The client fails before it can connect, or abandons a connection. */
 export interface GivesUpHop {
   readonly hop: 'gives up';
   readonly why: 'no service' | 'no port' | 'no address' | 'no node'
@@ -135,7 +140,7 @@ export interface GivesUpHop {
     | 'no target' | 'no listener' | 'kept out';
 }
 
-/** Client tries again; the hops after this one are those of the next try. */
+/** The client retries. The following hops belong to the next attempt. */
 export interface RetriesHop {
   readonly hop: 'retries';
 }

@@ -1,37 +1,40 @@
-// Hops of a request within the Ingress controller's router.
-// Upstream: nothing; there one reads nginx.conf and the controller's log.
+// The steps of a request inside the Ingress controller's proxy.
+// Upstream: nothing; on a real cluster, this takes reading nginx.conf and the
+// controller's log.
 
 import type { Key } from '../api/meta.ts';
 
-/** Rule of an Ingress, or its default backend. */
+/** The Ingress rule or default backend that matched a request. */
 export interface IngressMatch {
   readonly ingress: Key;
-  /** Host as the rule has it; '' for all hosts. */
+  /** The rule's host, or '' if it matches all hosts. */
   readonly host: string;
-  /** Absent for a default backend, and so is `pathType`. */
+  /** The rule's path. This and `pathType` are absent for a default backend. */
   readonly path?: string;
-  /** 'regex' where an annotation makes expressions of the host's paths. */
+  /** 'regex' if an annotation turns the host's paths into regular
+   *  expressions. */
   readonly pathType?: 'Exact' | 'Prefix' | 'regex';
   readonly service: Key;
   readonly port: number | string;
 }
 
-/** Reason for which the router shows its own certificate. */
+/** Why the proxy presents its default certificate. */
 export type CertificateProblem =
   | 'not asked for' | 'no secret' | 'no certificate' | 'other name';
 
 export type IngressStep = {
-  /** Router shows a certificate: the Secret's, or with a `problem` its own. */
+  /** The proxy presents a certificate: the Secret's, or its default one if
+   *  there is a `problem`. */
   readonly what: 'certificate';
   readonly host: string;
   readonly secret?: Key;
   readonly problem?: CertificateProblem;
-  /** Names in the Secret's certificate, for the problem 'other name'. */
+  /** The names in the Secret's certificate, if the problem is 'other name'. */
   readonly names?: readonly string[];
-  /** Set if the client ends the connection for it. */
+  /** Set if the client rejects the certificate and closes the connection. */
   readonly isRefused?: true;
 } | {
-  /** Client speaks TLS to the plain port, or plain HTTP to that of TLS. */
+  /** The client sent TLS to the HTTP port, or plain HTTP to the TLS port. */
   readonly what: 'wrong port';
   readonly isTls: boolean;
 } | {
@@ -40,35 +43,36 @@ export type IngressStep = {
 } | {
   readonly what: 'rule';
   readonly match: IngressMatch;
-  /** Path that the backend is asked for, if an annotation has changed it. */
+  /** The path that is sent to the backend, if an annotation rewrote it. */
   readonly rewritten?: string;
 } | {
-  /** Router answers with 404. */
+  /** No rule matches, so the proxy responds with 404. */
   readonly what: 'no rule';
   readonly host: string;
   readonly path: string;
-  /** Paths that were tried, with their types; none if no rule has the host. */
+  /** The paths that were tried, with their types. Empty if no rule matches the
+   *  host. */
   readonly tried: readonly string[];
-  /** Ingress that has a rule for the host, and a class of somebody else. */
+  /** An Ingress that has a rule for the host but belongs to another class. */
   readonly ignored?: Key;
 } | {
-  /** Router answers with 503. */
+  /** The backend has no usable endpoint, so the proxy responds with 503. */
   readonly what: 'no endpoints';
   readonly match: IngressMatch;
   readonly why: 'no service' | 'no port' | 'none ready';
 } | {
-  /** Router chooses the endpoint whose turn it is. */
+  /** The proxy picks the next endpoint in round-robin order. */
   readonly what: 'endpoint';
-  /** Name of the Pod, in the namespace of `service`; else an address. */
+  /** The name of a Pod in the namespace of `service`, or else an IP address. */
   readonly endpoint: string;
   readonly service: Key;
-  /** Number of ready endpoints. */
+  /** The number of ready endpoints. */
   readonly among: number;
-  /** Number of this try, from 1. */
+  /** The number of this attempt, starting at 1. */
   readonly attempt: number;
 } | {
-  /** Router gives the backend up. The status 499 is nginx's for a client that
-   *  has stopped waiting; no client receives it. */
+  /** The proxy gives up on the backend. nginx logs the status 499 when the
+   *  client stopped waiting, so no client ever receives it. */
   readonly what: 'no answer';
   readonly status: 499 | 502 | 504;
 };
@@ -76,6 +80,6 @@ export type IngressStep = {
 export type IngressHop = IngressStep & {
   readonly hop: 'ingress';
   readonly node: string;
-  /** Pod of the controller. */
+  /** The Ingress controller's Pod. */
   readonly pod: Key;
 };

@@ -1,92 +1,95 @@
-// Packets: what machines send each other for their Pods, and what comes back.
-// Upstream: IP, TCP and UDP. Different: one message stands for a connection
-// with its request, and the reply for all that the client learns.
+// The packets that nodes exchange on behalf of their Pods, and the responses.
+// Upstream: IP, TCP and UDP. Here, one message represents a connection with its
+// request, and one reply holds everything that the client learns.
 
 import type { Key, Millis, Protocol } from '../api/meta.ts';
 import type { Message } from '../contract/component.ts';
 import type { NetworkHop } from './hops.ts';
 
 export interface Packet {
-  /** Address of the sender. */
+  /** The sender's IP address. */
   readonly source: string;
   readonly ip: string;
   readonly port: number;
-  /** TCP if absent. */
+  /** Defaults to TCP. */
   readonly protocol?: Protocol;
-  /** Request of HTTP; absent if only the connection is tried. */
+  /** The HTTP request. Absent if the sender only tries to connect. */
   readonly http?: HttpAsk;
-  /** Request of another protocol, such as a question to a name server. */
+  /** The payload of another protocol, such as a DNS query. */
   readonly data?: Message;
-  /** Time for which the sender waits. */
+  /** How long the sender waits for a response. */
   readonly timeoutMs: Millis;
-  /** Number from 0 up to 1 from which rules draw. The sender brings it, so that
-   *  one connection more leaves the ways of all others as they are. */
+  /** A random number in [0, 1) that Service rules use to pick an endpoint. The
+   *  sender supplies it, so that one extra connection does not change how all
+   *  the others are routed. */
   readonly luck: number;
-  /** Time that the program needs for its answer; none if absent. */
+  /** How long the program takes to respond. Defaults to no time. */
   readonly workMs?: Millis;
-  /** Connection that stands already; no rule is asked about it again. */
+  /** The established connection, if any. Rules are not evaluated again for
+   *  it. */
   readonly standing?: Standing;
 }
 
 export interface HttpAsk {
-  /** Path with its query: '/tickets?day=1'. */
+  /** The path and query string, such as '/tickets?day=1'. */
   readonly path: string;
-  /** Header Host, without the port. */
+  /** The Host header, without the port. */
   readonly host?: string;
   readonly isTls?: true;
-  /** Name that the client wants a certificate for; by default `host`. */
+  /** The TLS server name (SNI). Defaults to `host`. */
   readonly serverName?: string;
-  /** Set if the client takes any certificate. */
+  /** Set if the client skips certificate verification. */
   readonly isInsecure?: true;
 }
 
-/** Far end of a connection that was accepted. */
+/** The server end of an accepted connection. */
 export interface Connection {
   readonly ip: string;
   readonly port: number;
-  /** Id of the container that accepted it. */
+  /** The ID of the container that accepted the connection. */
   readonly container: string;
   readonly pod: Key;
 }
 
-/** Connection as its client keeps it. */
+/** An established connection, as its client remembers it. */
 export interface Standing extends Connection {
-  /** Address that the client has connected to, before any rule changed it. */
+  /** The address that the client connected to, before any NAT. */
   readonly asked: string;
 }
 
 export interface Delivery {
-  /** 'timeout' says that nothing will come, and may be known before the
-   *  sender's time is over. 'reset': the program ended before it answered.
-   *  'closed': the standing connection had been closed before the request. */
+  /** 'timeout' means that no response will come, which may be known before the
+   *  sender's timeout expires. 'reset' means that the program exited before it
+   *  responded. 'closed' means that the established connection had already been
+   *  closed. */
   readonly outcome: 'ok' | 'refused' | 'timeout' | 'reset' | 'closed';
   readonly status?: number;
   readonly body?: string;
-  /** Header Location of a redirect. */
+  /** The Location header of a redirect. */
   readonly location?: string;
-  /** Reason for a 'reset' before the request: the client does not trust the
-   *  certificate, or the port speaks no TLS. */
+  /** Why the TLS handshake ended in a 'reset': the client does not trust the
+   *  certificate, or the port does not speak TLS. */
   readonly tlsProblem?: 'untrusted' | 'not spoken';
-  /** Answer to the packet's `data`. */
+  /** The response to the packet's `data`. */
   readonly data?: Message;
   readonly connection?: Connection;
   readonly hops: readonly NetworkHop[];
 }
 
-/** Message to a machine, which answers it with a Delivery. */
+/** Carries a packet to a node, which replies with a Delivery. */
 export interface PacketMessage {
   readonly packet: Packet;
 }
 
-/** Message from a machine to the component that does the work of a container's
- *  program, which answers it with a Delivery. */
+/** Carries a packet from a node to the component that implements a container's
+ *  program, which replies with a Delivery. */
 export interface ServedMessage {
   readonly served: Packet;
-  /** Pod of the container that has accepted the packet. */
+  /** The Pod whose container accepted the packet. */
   readonly pod: Key;
 }
 
-/** Gives the same delivery, with hops that came before its own. */
+/** Returns the delivery with `hops` prepended to its own hops. */
 export function after<T extends Pick<Delivery, 'hops'>>(
   hops: readonly NetworkHop[],
   delivery: T,

@@ -1,20 +1,21 @@
-// Bodies of pods/portforward, on their way from kubectl to a Pod's kubelet.
-// Upstream: a tunnel with two streams for each connection. Different: one
-// request opens it, and each connection is a request of its own.
+// The request bodies of pods/portforward, which travel from kubectl to the
+// Pod's kubelet.
+// Upstream: a tunnel with two streams for each connection. Here, one request
+// opens the tunnel, and each connection is a separate request.
 
 import type { Packet } from './packet.ts';
 
-/** Body of a request. Without `connection` it opens the tunnel, and is answered
- *  by the id of the Pod's sandbox; with one by a Delivery. */
+/** Without `connection`, the request opens the tunnel and returns the ID of the
+ *  Pod's sandbox. With `connection`, it returns a Delivery. */
 export interface PortForwardOptions {
   readonly connection?: {
-    /** Sandbox in which the tunnel ends. */
+    /** The ID of the Pod sandbox at the end of the tunnel. */
     readonly sandbox: string;
     readonly packet: Packet;
   };
 }
 
-/** Says, as containerd does, that the tunnel's sandbox is no more. */
+/** Returns containerd's error message for a sandbox that no longer exists. */
 export function sandboxIsGone(sandbox: string): string {
   return `failed to find sandbox "${sandbox}" in store: not found`;
 }

@@ -1,7 +1,7 @@
-// Table of one node's rules for Services, and which of them a packet meets.
+// Holds one node's Service rules, and finds the rule that matches a packet.
 // Upstream: KUBE-SERVICES, KUBE-NODEPORTS, KUBE-EXT-… and KUBE-FW-… of
-// pkg/proxy/iptables. Same decisions; different: a packet finds its rule in a
-// map in every mode, so that a long table makes no packet slow.
+// pkg/proxy/iptables. The decisions are the same, but every mode looks rules up
+// in a map, so a large table does not slow packets down.
 
 import { isInRange } from './address-range.ts';
 import { isPodAddress } from './addresses.ts';
@@ -9,16 +9,17 @@ import type { Packet } from './packet.ts';
 import { ruleName } from './rules.ts';
 import type { Action, ProxyMode, RuleChange, ServiceRules } from './rules.ts';
 
-/** Address of a Service at which a packet is aimed, in upstream's words. */
+/** The type of Service address that a packet targets, in upstream's terms. */
 export type Via = 'cluster IP' | 'node port' | 'external IP'
   | 'loadbalancer IP';
 
-/** Rule that a packet meets. */
+/** The rule that matches a packet. */
 export interface Match {
   readonly rules: ServiceRules;
   readonly via: Via;
-  /** Part of the rules that decides: the action of a traffic policy, the source
-   *  ranges, or the refusal of a port that the Service has not. */
+  /** What decides the packet's fate: the action for a traffic policy, the
+   *  source ranges ('firewall'), or the rejection of a port that the Service
+   *  lacks. */
   readonly part: 'cluster' | 'local' | 'firewall' | 'other port';
 }
 
@@ -30,9 +31,9 @@ export function actionOf({ rules, part }: Match): Action {
   return rules[part] ?? rules.cluster;
 }
 
-/** Tells whether the packet leaves with the node's address as its source, so
- *  that the answer comes back through this node. Under the external policy
- *  Local only the node's own packets do. */
+/** Whether the packet's source is rewritten to the node's address, so that the
+ *  response returns through this node. With externalTrafficPolicy Local, only
+ *  the node's own packets are rewritten. */
 export function isMasqueraded(
   { rules, via, part }: Match,
   source: string,
@@ -47,11 +48,11 @@ type Door = Pick<Match, 'rules' | 'via'>;
 export class RuleTable {
   mode: ProxyMode = 'iptables';
   readonly #byName = new Map<string, ServiceRules>();
-  /** Rules by the address, protocol and port that lead to them, the oldest
-   *  first: two Services may claim one external address. */
+  /** The rules, indexed by address, protocol and port. Each entry is a list,
+   *  oldest first, because two Services can claim the same external IP. */
   readonly #doors = new Map<string, readonly Door[]>();
 
-  /** Gives all rules, in the order in which they were last written. */
+  /** Returns all rules, in the order in which they were last written. */
   list(): readonly ServiceRules[] {
     return [...this.#byName.values()];
   }
@@ -77,8 +78,8 @@ export class RuleTable {
     }
   }
 
-  /** Finds the rule for a new connection at the node that has the address
-   *  `nodeIP`; undefined if there is none. */
+  /** Returns the rule that matches a new connection on the node with the
+   *  address `nodeIP`, or undefined if none does. */
   match(aim: Aim, nodeIP: string): Match | undefined {
     const { source, ip, port, protocol = 'TCP' } = aim;
     const [door] = this.#doors.get(`${ip} ${protocol} ${port}`)
@@ -87,7 +88,8 @@ export class RuleTable {
     if (door !== undefined) {
       return { ...door, part: partFor(door, this.mode, source, nodeIP) };
     }
-    // iptables lets such a packet pass, and nobody ever answers it.
+    // In iptables mode, a packet for an unknown port passes and is never
+    // answered.
     if (this.mode === 'iptables') return undefined;
     const [owner] = this.#doors.get(ip) ?? [];
     return owner && { ...owner, part: 'other port' };
@@ -125,12 +127,14 @@ function partFor(
   nodeIP: string,
 ): Match['part'] {
   if (via === 'cluster IP') return rules.isInternalLocal ? 'local' : 'cluster';
-  // iptables has no firewall for a Service without endpoints, and refuses all.
+  // In iptables mode, a Service without endpoints has no firewall chain and
+  // rejects every client.
   const isKeptOut = via === 'loadbalancer IP'
     && (mode !== 'iptables' || rules.cluster !== 'reject')
     && rules.sourceRanges?.some((range) => isInRange(range, source)) === false;
   if (isKeptOut) return 'firewall';
-  // Pods and the node itself get what a balancer outside would have given them.
+  // Traffic from Pods and from the node itself can reach any endpoint, as if it
+  // had gone through the external load balancer.
   const isInside = isPodAddress(source) || source === nodeIP;
   return rules.isExternalLocal && !isInside ? 'local' : 'cluster';
 }

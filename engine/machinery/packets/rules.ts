@@ -1,72 +1,74 @@
-// Rules for Services: what kube-proxy writes, a node's kernel applies and the
-// journal keeps.
+// Service rules, which kube-proxy writes, the node's kernel applies and the
+// journal records.
 // Upstream: the chains of pkg/proxy/iptables and the maps of
-// pkg/proxy/nftables. Different: one record for each port of a Service says
-// what all of its chains say.
+// pkg/proxy/nftables. Here, one record for each Service port replaces all of
+// its chains.
 
 import type { Key, Protocol } from '../api/meta.ts';
 
 export const PROXY_MODES = ['iptables', 'nftables', 'ipvs'] as const;
 export type ProxyMode = typeof PROXY_MODES[number];
 
-/** Address to which a rule may send a connection. */
+/** An endpoint that a rule can send a connection to. */
 export interface Target {
   readonly ip: string;
   readonly port: number;
-  /** Share of the connections that come as far as this target and stay with it,
-   *  from 0 to 1. Only the mode iptables heeds it. */
+  /** The probability, from 0 to 1, that this target is chosen if no earlier one
+   *  was. Only iptables mode uses it. */
   readonly chance: number;
-  /** Name of the Pod that the EndpointSlice gives for the address. */
+  /** The name of the Pod with this address, according to the EndpointSlice. */
   readonly pod?: string;
 }
 
-/** Targets in the order in which they are tried; or a refusal that the client
- *  hears at once; or silence. */
+/** What a rule does: try these targets in order, reject the connection at once,
+ *  or drop it silently. */
 export type Action = readonly Target[] | 'reject' | 'drop';
 
-/** Rules for one port of one Service, on one node. */
+/** The rules for one port of one Service, on one node. */
 export interface ServiceRules {
   readonly service: Key;
-  /** Name of the port; '' if the Service's only port has none. */
+  /** The port's name, or '' if the Service's only port is unnamed. */
   readonly portName: string;
   readonly protocol: Protocol;
   readonly clusterIP: string;
   readonly port: number;
-  /** Action under the traffic policy Cluster. */
+  /** The action for the Cluster traffic policy. */
   readonly cluster: Action;
-  /** Action under the traffic policy Local; absent if neither policy is. */
+  /** The action for the Local traffic policy. Absent if neither the internal
+   *  nor the external policy is Local. */
   readonly local?: Action;
   readonly isInternalLocal?: true;
   readonly isExternalLocal?: true;
   readonly nodePort?: number;
   readonly externalIPs?: readonly string[];
   readonly loadBalancerIPs?: readonly string[];
-  /** Ranges of the clients that may use `loadBalancerIPs`; absent for all. */
+  /** The client CIDRs that may use `loadBalancerIPs`. If absent, all may. */
   readonly sourceRanges?: readonly string[];
   readonly healthCheckNodePort?: number;
-  /** Time for which a client's new connections go where its last one went. */
+  /** How long a client's new connections go to the same endpoint as its last
+   *  one. */
   readonly affinitySeconds?: number;
 }
 
-/** Changes that a kernel makes to its rules all at once. */
+/** A set of rule changes that the node's kernel applies atomically. */
 export interface RuleChange {
   readonly mode: ProxyMode;
-  /** True if `put` is the whole table, and all other rules go. */
+  /** True if `put` replaces the whole table. */
   readonly isFull: boolean;
   readonly put: readonly ServiceRules[];
-  /** Names of the rules that go, as `ruleName` gives them. */
+  /** The names of the rules to remove, as `ruleName` returns them. */
   readonly remove: readonly string[];
 }
 
-/** Gives upstream's name of a Service's port: 'default/web:http'. */
+/** Returns upstream's name for a Service port, such as 'default/web:http'. */
 export function ruleName({ service, portName }: ServiceRules): string {
   return portName === '' ? service : `${service}:${portName}`;
 }
 
-/** Gives the numbers that a connection draws at each target's rule, as far as
- *  it comes; it stays with the last one if that number is below its chance. All
- *  are made from the connection's `luck`: the part of it that one rule leaves
- *  over is as even as a new draw. */
+/** Returns the random number that a connection draws at each target, up to the
+ *  first one that is below the target's `chance`. All of them derive from
+ *  `luck`: after a miss, the remainder is rescaled to [0, 1), where it is as
+ *  uniform as a new draw. */
 export function drawsOf(
   targets: readonly Target[],
   luck: number,

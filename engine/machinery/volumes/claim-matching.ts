@@ -1,5 +1,5 @@
-// How claims and volumes find each other. The controller that binds them and
-// the scheduler go by the same rules.
+// Matches PersistentVolumeClaims with PersistentVolumes. The volume binder and
+// the scheduler share these rules.
 // Upstream: component-helpers/storage/volume/{helpers,pv_helpers}.go. Same.
 
 import { matchesNodeSelector } from '../api/node-affinity.ts';
@@ -11,19 +11,19 @@ import { referenceTo } from '../events/event-reference.ts';
 
 export const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
 export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
-/** For which node whoever makes the volume is to make it. */
+/** The annotation that names the node for which to provision the volume. */
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
-/** Annotation that names who is to make the claim's volume. */
+/** The annotation that names the provisioner that should create the volume. */
 export const ASKED_OF = 'volume.kubernetes.io/storage-provisioner';
-/** Annotation that names who has made the volume, and deletes it. */
+/** The annotation that names the provisioner that created the volume and will
+ *  delete it. */
 export const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
-/** Provisioner of the class that a cluster has from the start. */
+/** The provisioner of the cluster's default StorageClass. */
 export const LOCAL_PATH = 'rancher.io/local-path';
-/** What a class is called whose claims get volumes that others have put
- *  there. */
+/** The provisioner name of a class whose volumes are created manually. */
 export const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
 
-/** What keeps them while they are in use, by plural. */
+/** The finalizers that protect volumes and claims in use, by resource name. */
 export const PROTECTION: Readonly<Record<string, string>> = {
   persistentvolumes: 'kubernetes.io/pv-protection',
   persistentvolumeclaims: 'kubernetes.io/pvc-protection',
@@ -34,12 +34,12 @@ export const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';
 
 type Stored = v1.PersistentVolume | v1.PersistentVolumeClaim;
 
-/** '' asks for storage without a class. */
+/** Returns the name of the StorageClass, or '' for storage without a class. */
 export function classNameOf({ metadata, spec }: Stored): string {
   return metadata.annotations?.[BETA_CLASS] ?? spec.storageClassName ?? '';
 }
 
-/** Whether it says itself which class it wants, even none. */
+/** Whether the claim specifies a StorageClass, even an empty one. */
 export function namesClass(
   { metadata, spec }: v1.PersistentVolumeClaim,
 ): boolean {
@@ -51,7 +51,8 @@ export function isDefaultClass({ metadata }: StorageClass): boolean {
   return metadata.annotations?.[DEFAULT_CLASS] === 'true';
 }
 
-/** The youngest, if several say that they are. */
+/** Returns the default StorageClass, or the newest if several are marked
+ *  default. */
 export function defaultClassOf(
   classes: readonly StorageClass[],
 ): StorageClass | undefined {
@@ -65,13 +66,13 @@ function isYounger({ metadata: a }: StorageClass, b: StorageClass): boolean {
   return made === before ? a.name < b.metadata.name : made > before;
 }
 
-/** Whether claims of this class get no volume before the scheduler has chosen
- *  a node for their Pod. */
+/** Whether claims of this class stay unbound until the scheduler has chosen a
+ *  node for their Pod. */
 export function waitsForConsumer(found: StorageClass | undefined): boolean {
   return found?.volumeBindingMode === 'WaitForFirstConsumer';
 }
 
-/** Whether both ends of the binding are written. */
+/** Whether the binding is recorded on both the claim and the volume. */
 export function isFullyBound(
   { metadata, spec }: v1.PersistentVolumeClaim,
 ): boolean {
@@ -79,7 +80,7 @@ export function isFullyBound(
     && metadata.annotations?.[BIND_COMPLETED] !== undefined;
 }
 
-/** Whether the volume is this claim's, or kept for its name. */
+/** Whether the volume is bound to this claim or reserved for its name. */
 export function isFor(
   { spec: { claimRef } }: v1.PersistentVolume,
   { metadata }: v1.PersistentVolumeClaim,
@@ -89,7 +90,8 @@ export function isFor(
     && (!claimRef.uid || claimRef.uid === metadata.uid);
 }
 
-/** The volume as the claim's; the same object if it is that already. */
+/** Returns the volume bound to the claim, or the same object if it already
+ *  is. */
 export function givenTo(
   volume: v1.PersistentVolume,
   claim: v1.PersistentVolumeClaim,
@@ -112,7 +114,7 @@ export function storageOf(list: v1.ResourceList | undefined): string {
   return list?.['storage'] ?? '0';
 }
 
-/** Whether Pods of this node can reach it. */
+/** Whether Pods on this node can access the volume. */
 export function reaches(
   { spec: { nodeAffinity } }: v1.PersistentVolume,
   node: v1.Node,
@@ -121,7 +123,7 @@ export function reaches(
   return required === undefined || matchesNodeSelector(required, node);
 }
 
-/** Why a volume will not do for a claim; undefined if it will. */
+/** Returns why a volume does not satisfy a claim, or undefined if it does. */
 export function mismatch(
   volume: v1.PersistentVolume,
   claim: v1.PersistentVolumeClaim,
@@ -153,9 +155,9 @@ function hasModes(
   return wanted.every((mode) => accessModes.includes(mode));
 }
 
-/** The volume that the claim gets: the one that is kept for it, or else the
- *  smallest free one that suits it. If its Pod's `node` is known, only a volume
- *  that this node can reach. */
+/** Returns the volume that is reserved for the claim, or else the smallest free
+ *  one that satisfies it. If `node` is given, the volume must be accessible
+ *  from that node. */
 export function bestVolume(
   claim: v1.PersistentVolumeClaim,
   volumes: readonly v1.PersistentVolume[],
@@ -182,8 +184,8 @@ export function keptFor(
     && volume.spec.volumeMode === claim.spec.volumeMode);
 }
 
-/** Puts volumes with few access modes first, and of these the small ones, so
- *  that the others stay free for claims that need them. */
+/** Sorts by number of access modes and then by size, so that larger and more
+ *  capable volumes stay free for the claims that need them. */
 function byModesAndSize(
   { spec: a }: v1.PersistentVolume,
   { spec: b }: v1.PersistentVolume,

@@ -1,7 +1,6 @@
-// Runs a sync as soon as it is asked for, but not too often.
-// Upstream: pkg/proxy/runner/bounded_frequency_runner.go. Same: the pause
-// counts from the end of the last sync. Different: no sync comes unasked, where
-// upstream has one each hour.
+// Runs a sync function on request, with a minimum interval between runs.
+// Upstream: pkg/proxy/runner/bounded_frequency_runner.go. As there, the
+// interval starts when a sync ends. Upstream's hourly periodic sync is omitted.
 
 import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../api/meta.ts';
@@ -10,7 +9,7 @@ import { Signal } from '../base/signal.ts';
 
 export class BoundedFrequencyRunner {
   readonly #clock: Clock;
-  /** Time from the end of a sync until the next may begin. */
+  /** The minimum time from the end of one sync to the start of the next. */
   readonly #minMs: Millis;
   readonly #wake = new Signal();
   #isAsked = true;
@@ -20,13 +19,15 @@ export class BoundedFrequencyRunner {
     this.#minMs = minMs;
   }
 
-  /** Asks for a sync. All who ask before it begins share one. */
+  /** Requests a sync. All requests made before it starts share the same
+   *  sync. */
   ask(): void {
     this.#isAsked = true;
     this.#wake.fire();
   }
 
-  /** Syncs at once, and from then on when it is asked and the pause is over. */
+  /** Syncs once right away, and then on request, once the interval has
+   *  passed. */
   *loop(sync: () => Process): Process<never> {
     for (;;) {
       this.#isAsked = false;
@@ -34,7 +35,8 @@ export class BoundedFrequencyRunner {
       const endedAt = this.#clock.now();
       if (!this.#isAsked) yield this.#wake;
       const left = endedAt + this.#minMs - this.#clock.now();
-      // Informers may have more changes at hand, so even 0 ms are waited for.
+      // Sleep even for 0 ms, so that informers can deliver pending changes
+      // first.
       yield* this.#clock.sleep(Math.max(0, left));
     }
   }
