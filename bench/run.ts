@@ -4,8 +4,8 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { compareWith, measureSide } from './against.ts';
-import { amount } from './amount.ts';
+import { compareWith, measureSide } from './compare-commit.ts';
+import { amount } from './format-measurement.ts';
 import { measure } from './row.ts';
 import type { Outcome, Row } from './row.ts';
 

@@ -69,7 +69,7 @@ export {
   machineOfReplica, SAID, withoutMachine,
 } from './machinery/contract/replica-names.ts';
 export { StoredState } from './machinery/contract/stored-state.ts';
-export type { Memory } from './world/programs/disk/memory.ts';
+export type { Memory } from './world/programs/disk/memfs.ts';
 
 // Which filter said what of which node, for a picture of it.
 export { Cache as SchedulerCache } from './control-plane/scheduler/cache.ts';
@@ -85,7 +85,7 @@ export { defaultProfile } from './control-plane/scheduler/profile.ts';
 // Reports of the API server to a host that follows a request to the store.
 export type {
   Followed, Guard, Passage,
-} from './control-plane/apiserver/verbs/guards.ts';
+} from './control-plane/apiserver/verbs/pipeline-stages.ts';
 
 // kube-proxy and a kernel's decisions, for who holds them against a recording.
 export { kubeProxy } from './node/kube-proxy/index.ts';
@@ -98,8 +98,8 @@ export {
 export type { ExplainOptions } from './assembly/explain-pod.ts';
 export type {
   ExplainedNode, PodExplanation, WhichAttempt,
-} from './control-plane/scheduler/recall/explain-pod.ts';
-export type { Way } from './control-plane/scheduler/recall/ways.ts';
+} from './control-plane/scheduler/explain/explain-pod.ts';
+export type { Way } from './control-plane/scheduler/explain/suggestions.ts';
 
 export { schedulerWithPlugins } from './assembly/scheduler-plugins.ts';
 export type {

@@ -15,16 +15,18 @@ import type { MakeQueue } from './machinery/context/custom-queue.ts';
 import { deploymentController, deploymentControllerBy }
   from './control-plane/controller-manager/deployment/deployment.ts';
 import { givenStep }
-  from './control-plane/controller-manager/deployment/given-step.ts';
+  from './control-plane/controller-manager/deployment/custom-rolling-step.ts';
 import type { GivenStep }
-  from './control-plane/controller-manager/deployment/given-step.ts';
-import { schedulerBy } from './control-plane/scheduler/given.ts';
-import type { GivenDecisions } from './control-plane/scheduler/given.ts';
-import { givenEnd, givenSync } from './node/kubelet/given-sync.ts';
-import type { GivenSync } from './node/kubelet/given-sync.ts';
+  from './control-plane/controller-manager/deployment/custom-rolling-step.ts';
+import { schedulerBy } from './control-plane/scheduler/custom-scheduler.ts';
+import type { GivenDecisions }
+  from './control-plane/scheduler/custom-scheduler.ts';
+import { givenEnd, givenSync } from './node/kubelet/custom-sync.ts';
+import type { GivenSync } from './node/kubelet/custom-sync.ts';
 import { kubelet } from './node/kubelet/kubelet.ts';
-import type { KubeletParts, ProbePart } from './node/kubelet/parts.ts';
-import type { PodSteps } from './node/kubelet/pod-steps.ts';
+import type { KubeletParts, ProbePart }
+  from './node/kubelet/extension-points.ts';
+import type { PodSteps } from './node/kubelet/pod-sync-steps.ts';
 import type { GivenContext } from './node/kubelet/context.ts';
 
 export type { FindService } from './addons/dns/answer.ts';
@@ -40,7 +42,7 @@ export type { MvccStore as EtcdStore } from './control-plane/etcd/index.ts';
 export type { SetNow }
   from './control-plane/controller-manager/deployment/rolling.ts';
 export type { GivenDecisions, GivenNode, Victims }
-  from './control-plane/scheduler/given.ts';
+  from './control-plane/scheduler/custom-scheduler.ts';
 export type { Candidacy, Elect }
   from './machinery/leader-election/run-when-leading.ts';
 export { Backoff } from './machinery/base/backoff.ts';
@@ -53,11 +55,12 @@ export type { Action, ServiceRules, Target }
 export { compile as compileRules, kubeProxyBy }
   from './node/kube-proxy/index.ts';
 export type { Compile } from './node/kube-proxy/index.ts';
-export { afterExit } from './node/kubelet/restarts.ts';
-export type { AfterExit, Exit, Restart } from './node/kubelet/restarts.ts';
-export type { ProbeTarget } from './node/kubelet/parts.ts';
+export { afterExit } from './node/kubelet/restart-backoff.ts';
+export type { AfterExit, Exit, Restart }
+  from './node/kubelet/restart-backoff.ts';
+export type { ProbeTarget } from './node/kubelet/extension-points.ts';
 export type { PodContainer, PodNow, PodSteps }
-  from './node/kubelet/pod-steps.ts';
+  from './node/kubelet/pod-sync-steps.ts';
 
 export interface GivenParts extends GivenSync {
   /** Probes, and the end of a Pod, are the kubelet's own unless given here. */

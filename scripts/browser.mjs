@@ -1,6 +1,6 @@
 // Finds a Chromium for Playwright, or gets one.
 import { existsSync } from 'node:fs';
-import { installFromDebian } from './debian.mjs';
+import { installFromDebian } from './apt-install.mjs';
 import { run, say } from './say.mjs';
 
 const INSTALLED = [

@@ -17,8 +17,8 @@ const LIB = 'lib';
 const FOLDERS = ['engine', 'grader', 'cli', 'exercises'];
 /** Extra files that are needed for grading in a browser. */
 const FILES = [
-  'playwright.grade.config.ts', 'scripts/browser.mjs', 'scripts/debian.mjs',
-  'scripts/say.mjs', 'scripts/serve.mjs',
+  'playwright.grade.config.ts', 'scripts/apt-install.mjs',
+  'scripts/browser.mjs', 'scripts/say.mjs', 'scripts/serve.mjs',
 ];
 /** The public entry points, which need type declarations. */
 const DOORS = [

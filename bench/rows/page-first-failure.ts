@@ -2,7 +2,7 @@
 // explanation: the 95th percentile over the starter code and the known wrong
 // answers of all exercises.
 
-import { exercises, shown } from '../page.ts';
+import { exercises, shown } from '../exercise-page.ts';
 import type { Row } from '../row.ts';
 
 const BUDGET_MS = 1_000;

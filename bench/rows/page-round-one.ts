@@ -1,7 +1,7 @@
 // Measures the time from clicking Run on a correct solution to the provisional
 // verdict, when each scenario has run once. Reports the slowest exercise.
 
-import { exercises, shown } from '../page.ts';
+import { exercises, shown } from '../exercise-page.ts';
 import type { Row } from '../row.ts';
 
 const BUDGET_MS = 3_000;

@@ -2,7 +2,7 @@
 // verdict. The target is 5 s, or 10 s for the largest exercise. Reports the
 // worst exercise, with its time scaled to the 5 s target.
 
-import { exercises, shown } from '../page.ts';
+import { exercises, shown } from '../exercise-page.ts';
 import type { Row } from '../row.ts';
 
 const BUDGET_MS = 5_000;

@@ -3,7 +3,7 @@
 
 import { cpuMs } from '../cpu.ts';
 import type { Row } from '../row.ts';
-import { CHANGE_MS, expectWritten, manyServices } from '../services.ts';
+import { CHANGE_MS, expectWritten, manyServices } from '../proxy-workload.ts';
 
 const AIM_MS = 1;
 const CHANGES = 200;

@@ -4,7 +4,7 @@
 
 import { cpuMs } from '../cpu.ts';
 import type { Row } from '../row.ts';
-import { expectWritten, manyServices } from '../services.ts';
+import { expectWritten, manyServices } from '../proxy-workload.ts';
 
 const AIM_MS = 50;
 

@@ -2,7 +2,7 @@
 // requests per second. The client needs a CPU core of its own.
 
 import type { Row } from '../row.ts';
-import { underLoad } from '../served.ts';
+import { underLoad } from '../server-load.ts';
 
 const AIM_MS = 20;
 

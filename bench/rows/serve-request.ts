@@ -2,7 +2,7 @@
 // At 500 µs per request, one core serves 2,000 requests per second.
 
 import type { Row } from '../row.ts';
-import { underLoad } from '../served.ts';
+import { underLoad } from '../server-load.ts';
 
 const AIM_MICROS = 500;
 

@@ -4,10 +4,10 @@
 
 import {
   explainDecisions as explainAll, explainPod as explainOne,
-} from '../control-plane/scheduler/recall/explain-pod.ts';
+} from '../control-plane/scheduler/explain/explain-pod.ts';
 import type {
   PodExplanation, WhichAttempt,
-} from '../control-plane/scheduler/recall/explain-pod.ts';
+} from '../control-plane/scheduler/explain/explain-pod.ts';
 import { schedulerOptions }
   from '../control-plane/scheduler/config/configured-scheduler.ts';
 import { documentsIn } from '../kubectl/index.ts';
@@ -15,7 +15,7 @@ import type { Key } from '../machinery/api/meta.ts';
 import type { JournalEntry } from '../machinery/contract/journal.ts';
 
 export { annotationsOf as schedulingAnnotations }
-  from '../control-plane/scheduler/recall/annotations.ts';
+  from '../control-plane/scheduler/explain/simulator-annotations.ts';
 
 export interface ExplainOptions {
   /** The scheduling attempt to explain. Defaults to the last one. */

@@ -5,7 +5,7 @@ import { defined } from '../machinery/api/defined.ts';
 import type { Realm } from '../kernel/realm.ts';
 import { storageOver } from '../control-plane/apiserver/store/storage.ts';
 import { CLOUD_LOOPS, cloudOver }
-  from '../control-plane/cloud-controller-manager/cloud.ts';
+  from '../control-plane/cloud-controller-manager/cloud-provider.ts';
 import type { ComponentContext } from '../machinery/contract/component.ts';
 import { createAwaiting, createContext, createRecording }
   from '../machinery/context/context.ts';
@@ -20,7 +20,7 @@ import { productOf } from '../node/container-runtime/index.ts';
 import type { RuntimeChoice } from '../node/container-runtime/index.ts';
 import { netfilterOver } from '../node/kube-proxy/netfilter.ts';
 import { criOver } from '../node/kubelet/cri-client.ts';
-import { hostOver } from '../node/kubelet/host.ts';
+import { hostOver } from '../node/kubelet/host-os-client.ts';
 import { podNetworkOver } from '../node/kubelet/pod-network.ts';
 import { firewallOver } from '../node/network-policy/firewall.ts';
 

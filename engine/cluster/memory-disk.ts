@@ -4,7 +4,7 @@
 // torn.
 
 import type { LocalCapability } from '../kernel/instance.ts';
-import { Pace } from '../kernel/pace.ts';
+import { Pace } from '../kernel/latency.ts';
 import type { Random } from '../kernel/random.ts';
 import { microsOf } from '../kernel/time.ts';
 import type { Micros } from '../kernel/time.ts';

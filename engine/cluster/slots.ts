@@ -2,7 +2,7 @@
 // and what stands there if nobody says otherwise. With contexts.ts, the only
 // place that knows all components.
 
-import { builtInNames } from '../addons/dns/built-in.ts';
+import { builtInNames } from '../addons/dns/fallback-resolver.ts';
 import { kubeadm } from '../addons/dns/index.ts';
 import { metricsServer } from '../addons/metrics-server/index.ts';
 import { apiServer, BUILT_IN_KINDS, podOfManifest }

@@ -8,7 +8,7 @@ import type { Cluster, ClusterOptions } from '../cluster/options.ts';
 import { CONTROLLER_MANAGER, controlPlaneParts } from '../cluster/slots.ts';
 import type { ClusterDependencies } from '../cluster/slots.ts';
 import { managerWithUnownedNote }
-  from '../control-plane/apiserver/managed-fields/unowned-note.ts';
+  from '../control-plane/apiserver/managed-fields/unowned-last-applied.ts';
 import type { TokenSigner } from '../control-plane/apiserver/verbs/registry.ts';
 import type { EtcdContext } from '../control-plane/etcd/index.ts';
 import { VERBS } from '../kubectl/verbs/index.ts';

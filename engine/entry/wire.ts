@@ -3,13 +3,13 @@
 // client's streams. Web pages do not import it, so it adds nothing to their
 // size.
 
-export { logOptionsOf } from '../control-plane/apiserver/doors/log-text.ts';
+export { logOptionsOf } from '../control-plane/apiserver/doors/pod-logs.ts';
 export { rootOf, structOf } from '../control-plane/apiserver/schema/index.ts';
 export type {
   Field, Struct, Type,
 } from '../control-plane/apiserver/schema/index.ts';
 export type { Process } from '../kernel/process.ts';
-export { valuesOf } from '../kubectl/explain/values.ts';
+export { valuesOf } from '../kubectl/explain/enum-values.ts';
 export type {
   ExecOutcome, LogOptions, LogOutcome,
 } from '../machinery/contract/component.ts';

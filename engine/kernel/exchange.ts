@@ -15,8 +15,8 @@ import { inOrder } from './sequence.ts';
 import type { Step } from './sequence.ts';
 import { MICROS_PER_SECOND } from './time.ts';
 import type { Micros } from './time.ts';
-import { addWaiting } from './waiting.ts';
-import type { PendingCalls } from './waiting.ts';
+import { addWaiting } from './pending-calls.ts';
+import type { PendingCalls } from './pending-calls.ts';
 
 /** What the kernel gives its exchange. */
 export interface ExchangeHost {

@@ -3,7 +3,7 @@
 // or the connection breaks, as TCP does.
 
 import type { Agenda, Entry } from './agenda.ts';
-import { Pace } from './pace.ts';
+import { Pace } from './latency.ts';
 import type { Random } from './random.ts';
 import { MICROS_PER_SECOND } from './time.ts';
 import type { Micros } from './time.ts';

@@ -17,8 +17,8 @@ import type { Arguments } from './arguments.ts';
 import { UsageError } from './errors.ts';
 import { repeated, wholeNumber } from './flag-values.ts';
 import { LOG_LEVEL, RequestLog } from './request-log.ts';
-import { SERVER } from './settings.ts';
-import type { Settings } from './settings.ts';
+import { SERVER } from './kubeconfig.ts';
+import type { Settings } from './kubeconfig.ts';
 
 export interface Connection {
   readonly client: Client;

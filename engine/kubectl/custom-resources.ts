@@ -8,7 +8,7 @@ import { apiVersionOf, resourceOfKind } from '../machinery/api/resource.ts';
 import type { CustomResource } from './arguments.ts';
 import { UnknownType } from './errors.ts';
 import type { Invocation } from './invocation.ts';
-import { refusalIn } from './objects.ts';
+import { refusalIn } from './read-objects.ts';
 
 const ACCEPT =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';

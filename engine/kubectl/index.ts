@@ -6,5 +6,5 @@ export { readObjects } from './manifests.ts';
 export { documentsIn } from './manifests/documents.ts';
 export { plainPath } from './manifests/sources.ts';
 export { kubectlRunner } from './runner.ts';
-export { VERBS_AT_HAND } from './verbs/at-hand.ts';
-export { yamlText } from './yaml-text.ts';
+export { VERBS_AT_HAND } from './verbs/preloaded.ts';
+export { yamlText } from './yaml-serializer.ts';

@@ -6,8 +6,8 @@ import type { Client, Clock, Network }
 import type { Arguments } from './arguments.ts';
 import type { LocalPorts } from './local-ports.ts';
 import type { Files } from './manifests/sources.ts';
-import type { Schema } from './schema.ts';
-import type { Settings } from './settings.ts';
+import type { Schema } from './patch-schema.ts';
+import type { Settings } from './kubeconfig.ts';
 
 export interface Invocation {
   readonly client: Client;

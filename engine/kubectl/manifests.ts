@@ -13,7 +13,7 @@ import { kustomized } from './kustomize/build.ts';
 import { documentsIn } from './manifests/documents.ts';
 import { requireFiles, sourcesOf } from './manifests/sources.ts';
 import type { Source } from './manifests/sources.ts';
-import { notServedKind } from './not-served.ts';
+import { notServedKind } from './unsupported-kinds.ts';
 import { isMap, without } from './patches/json.ts';
 import type { Json } from './patches/json.ts';
 

@@ -3,8 +3,8 @@
 
 import type { ApiObject } from '../machinery/api/meta.ts';
 import { UsageError } from './errors.ts';
-import { goJson } from './go-text.ts';
-import { yamlText } from './yaml-text.ts';
+import { goJson } from './go-format.ts';
+import { yamlText } from './yaml-serializer.ts';
 
 const FORMATS = ['json', 'name', 'yaml'];
 

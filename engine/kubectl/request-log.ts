@@ -7,7 +7,7 @@ import { isApiError } from '../machinery/api/errors.ts';
 import type { Clock, HttpResponse } from '../machinery/contract/component.ts';
 import type { ApiMessage, ApiRequest, Verb }
   from '../machinery/contract/request.ts';
-import { SERVER } from './settings.ts';
+import { SERVER } from './kubeconfig.ts';
 
 /** The lowest -v level at which requests are logged. */
 export const LOG_LEVEL = 6;

@@ -16,11 +16,11 @@ import { Interruptible } from './interrupt.ts';
 import type { Invocation, Outcome, Verb, Verbs } from './invocation.ts';
 import { LocalPorts } from './local-ports.ts';
 import type { Files } from './manifests/sources.ts';
-import { warningsOfOld } from './old-flags.ts';
-import type { Schema } from './schema.ts';
-import { Settings } from './settings.ts';
+import { warningsOfOld } from './deprecated-flags.ts';
+import type { Schema } from './patch-schema.ts';
+import { Settings } from './kubeconfig.ts';
 import { didYouMean } from './suggestions.ts';
-import type { Hear, LineRunner, TypedLine } from './typed-line.ts';
+import type { Hear, LineRunner, TypedLine } from './shell-line.ts';
 
 interface CommandLine {
   readonly args: readonly string[];

@@ -10,7 +10,7 @@ import type { Arguments, Known } from './arguments.ts';
 import { flagOf, isOn } from './arguments.ts';
 import { UnknownType, UsageError } from './errors.ts';
 import type { Invocation } from './invocation.ts';
-import { notServedWord } from './not-served.ts';
+import { notServedWord } from './unsupported-kinds.ts';
 
 export interface Target {
   readonly resource: Resource;

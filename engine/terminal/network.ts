@@ -12,10 +12,11 @@ import { isAddress, isInRange } from '../machinery/packets/address-range.ts';
 import { BRIDGE_CIDR, isPodAddress } from '../machinery/packets/addresses.ts';
 import type { Delivery, Packet, PacketMessage }
   from '../machinery/packets/packet.ts';
-import { LOOPBACK } from '../world/programs/network/reach.ts';
-import type { Reached, ReachRequest } from '../world/programs/network/reach.ts';
+import { LOOPBACK } from '../world/programs/network/connect.ts';
+import type { Reached, ReachRequest }
+  from '../world/programs/network/connect.ts';
 import { FRONT } from '../world/traffic/index.ts';
-import type { DoorResult } from '../world/traffic/front.ts';
+import type { DoorResult } from '../world/traffic/load-balancer.ts';
 
 /** The terminal's IP address, from a range that is reserved for
  *  documentation. */

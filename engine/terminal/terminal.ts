@@ -10,7 +10,7 @@ import type { Outcome } from '../kubectl/invocation.ts';
 import type { LocalPorts } from '../kubectl/local-ports.ts';
 import type {
   LineRunner, TypedKubectl, TypedLine,
-} from '../kubectl/typed-line.ts';
+} from '../kubectl/shell-line.ts';
 import type { TaskSpec } from '../node/container-runtime/shim.ts';
 import { reachFromTerminal } from './network.ts';
 import { Container } from '../world/programs/container.ts';

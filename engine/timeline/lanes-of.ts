@@ -6,7 +6,7 @@ import { withoutMachine } from '../machinery/contract/replica-names.ts';
 import type { Millis } from '../kernel/time.ts';
 import { barsOf } from './bars.ts';
 import { columnsOf } from './describe.ts';
-import { standingAfter } from './downtime.ts';
+import { standingAfter } from './fault-effects.ts';
 import type { Fold, Lane, LaneEvent, LanesData } from './lanes.ts';
 import { shownEntries } from './text.ts';
 

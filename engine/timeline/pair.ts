@@ -3,7 +3,7 @@
 // about the same time.
 
 import type { JournalEntry } from '../machinery/contract/journal.ts';
-import { contentsOf } from './contents.ts';
+import { contentsOf } from './write-diff.ts';
 import { columnsOf, describeEntry } from './describe.ts';
 import { topicsOf } from './text.ts';
 

@@ -4,7 +4,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureBrowser } from '../browser.mjs';
 import { isBuilt, recordBuild, sourcesDigest } from '../build-record.mjs';
-import { ensureOtherBrowsers } from '../other-browsers.mjs';
+import { ensureOtherBrowsers } from '../firefox-and-webkit.mjs';
 import { ROOT } from '../say.mjs';
 import { execute, LONG_TIER, reportPath } from './context.ts';
 import type { Context } from './context.ts';

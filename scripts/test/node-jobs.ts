@@ -1,7 +1,7 @@
 // Jobs that run in Node: a suite of test files, or the proofs of the exercises
 // in one part of the course.
 import { posix } from 'node:path';
-import { ensureKubectl } from '../kubectl.mjs';
+import { ensureKubectl } from '../ensure-kubectl.mjs';
 import { execute, LONG_TIER, NODE_FLAGS, reportPath } from './context.ts';
 import type { Context } from './context.ts';
 import { References } from './files.ts';

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
 
-const MEMORY = /\/programs\/disk\/memory\.ts$/;
+const MEMORY = /\/programs\/disk\/memfs\.ts$/;
 /** memfs reaches Node's modules only through this package. */
 const BUILTINS = /\/fs-node-builtins\//;
 
@@ -27,7 +27,7 @@ export function memoryAtOnce(): Plugin {
   };
 }
 
-/** For browsers: replaces memory.ts by later.ts, which loads memfs on first
+/** For browsers: replaces memfs.ts by later.ts, which loads memfs on first
  *  use. Pages are also rendered in Node, where the original file stays. */
 export function memoryLater(): Plugin {
   return {
@@ -39,7 +39,7 @@ export function memoryLater(): Plugin {
       if (BUILTINS.test(importer) && Object.hasOwn(INSTEAD, source)) {
         return this.resolve(INSTEAD[source]!, importer, options);
       }
-      if (!source.endsWith('/memory.ts')) return null;
+      if (!source.endsWith('/memfs.ts')) return null;
       const found = await this.resolve(source, importer, {
         ...options, skipSelf: true,
       });

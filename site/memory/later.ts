@@ -1,6 +1,6 @@
 // What machines' disks are made of, in the page: most runs look at no file, so
 // memfs is loaded when the first machine asks for it. Stands in the place of
-// engine/world/programs/disk/memory.ts.
+// engine/world/programs/disk/memfs.ts.
 import type { Memory } from '../../engine/index.ts';
 
 let make: (() => Memory) | undefined;

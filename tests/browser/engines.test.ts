@@ -1,5 +1,5 @@
 // The same verdicts in every browser's engine, run after run in one page.
-import { otherBrowser } from '../../scripts/other-browsers.mjs';
+import { otherBrowser } from '../../scripts/firefox-and-webkit.mjs';
 import { FirefoxPage } from '../harness/firefox.ts';
 import { WebKitPage } from '../harness/webkit.ts';
 import { judgedInNode } from './judged-in-node.ts';

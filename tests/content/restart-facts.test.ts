@@ -3,8 +3,8 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import type { v1 } from '@clusterwright/engine';
-import { afterExit } from '../../engine/node/kubelet/restarts.ts';
-import type { Exit } from '../../engine/node/kubelet/restarts.ts';
+import { afterExit } from '../../engine/node/kubelet/restart-backoff.ts';
+import type { Exit } from '../../engine/node/kubelet/restart-backoff.ts';
 import { SCENARIOS, lessonRun, play, writes } from './runs.ts';
 import type { Run } from './runs.ts';
 

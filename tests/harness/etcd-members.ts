@@ -3,7 +3,7 @@
 
 import { MemoryDisk } from '../../engine/cluster/memory-disk.ts';
 import { storageOverMembers } from
-  '../../engine/control-plane/apiserver/store/members.ts';
+  '../../engine/control-plane/apiserver/store/etcd-failover-client.ts';
 import { storageOver } from
   '../../engine/control-plane/apiserver/store/storage.ts';
 import type { Storage } from

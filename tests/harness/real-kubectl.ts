@@ -12,7 +12,7 @@ import type { TestContext } from 'node:test';
 import { startServer } from '../../cli/cluster/server.ts';
 import type { RunningServer, ServerOptions } from '../../cli/cluster/server.ts';
 import type { KubectlResult } from '../../engine/index.ts';
-import { ensureKubectl } from '../../scripts/kubectl.mjs';
+import { ensureKubectl } from '../../scripts/ensure-kubectl.mjs';
 
 const { path: KUBECTL = '', sentence } = await ensureKubectl();
 

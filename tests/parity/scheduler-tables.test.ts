@@ -19,7 +19,7 @@ import { podInfoOf } from '../../engine/control-plane/scheduler/pod-info.ts';
 import type { PreemptionHost }
   from '../../engine/control-plane/scheduler/preemption/default-preemption.ts';
 import { OWN_PLUGINS }
-  from '../../engine/control-plane/scheduler/config/plugins.ts';
+  from '../../engine/control-plane/scheduler/config/plugin-registry.ts';
 import { optionsOf }
   from '../../engine/control-plane/scheduler/config/profiles.ts';
 import { readConfiguration }

@@ -8,7 +8,7 @@ import type { Arbitrary } from 'fast-check';
 import type { Cluster, v1 } from '@clusterwright/engine';
 import type { Happening } from '@clusterwright/grader';
 import { situationsIn }
-  from '../../engine/control-plane/scheduler/recall/explanations.ts';
+  from '../../engine/control-plane/scheduler/explain/explanations.ts';
 import { schedulerOptions }
   from '../../engine/control-plane/scheduler/config/configured-scheduler.ts';
 import { documentsIn } from '../../engine/kubectl/index.ts';

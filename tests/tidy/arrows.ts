@@ -10,23 +10,23 @@ const BELOW_COMPONENTS = ['engine/machinery/', 'engine/kernel/'];
 
 /** The consumer owns the interface, and whoever fits it may see it. */
 export const FITS: Readonly<Record<string, readonly string[]>> = {
-  'engine/addons/dns/': ['engine/world/programs/network/names.ts'],
+  'engine/addons/dns/': ['engine/world/programs/network/dns-lookup-request.ts'],
   'engine/control-plane/etcd/': [
     'engine/control-plane/apiserver/store/storage.ts',
   ],
   'engine/node/container-runtime/': ['engine/node/kubelet/cri.ts'],
   'engine/world/programs/': [
     'engine/node/container-runtime/shim.ts',
-    'engine/node/kubelet/host.ts',
+    'engine/node/kubelet/host-os-client.ts',
     'engine/node/kubelet/pod-network.ts',
   ],
   'engine/world/traffic/': [
-    'engine/world/programs/network/names.ts',
-    'engine/world/programs/network/reach.ts',
+    'engine/world/programs/network/dns-lookup-request.ts',
+    'engine/world/programs/network/connect.ts',
   ],
-  'engine/addons/ingress/': ['engine/world/programs/network/reach.ts'],
+  'engine/addons/ingress/': ['engine/world/programs/network/connect.ts'],
   'engine/world/cloud/': [
-    'engine/control-plane/cloud-controller-manager/cloud.ts',
+    'engine/control-plane/cloud-controller-manager/cloud-provider.ts',
   ],
   'engine/world/registry/': ['engine/node/container-runtime/registry.ts'],
 };

@@ -12,7 +12,7 @@ import { rootOf, structOf }
 import type { Struct, Type }
   from '../../engine/control-plane/apiserver/schema/index.ts';
 import { WITHOUT_EFFECT }
-  from '../../engine/control-plane/apiserver/verbs/without-effect.ts';
+  from '../../engine/control-plane/apiserver/verbs/unsimulated-fields.ts';
 import { fieldsRead } from './field-reads.ts';
 import { ROOT, wholeTree } from './tree.ts';
 
@@ -37,7 +37,7 @@ const NOBODY_HAS_TO_ACT: readonly (readonly [why: string, fields: string])[] = [
     'ReplicationControllerSpec.*'],
   ['kinds/pod-affinity.ts makes demands of labelSelector of them',
     'PodAffinityTerm.matchLabelKeys PodAffinityTerm.mismatchLabelKeys'],
-  ['kinds/custom.ts serves what a definition says',
+  ['kinds/custom-resource.ts serves what a definition says',
     'CustomResourceDefinition.spec'],
   ['it is read as a field of a type that several have in common', `
     SecretVolumeSource.items SecretVolumeSource.optional KeyToPath.key
@@ -107,10 +107,10 @@ test('each field of a manifest has an effect, or stands on a list', () => {
     || exempt.has(field.replace(/\..*/, '.*'));
   assert.deepEqual(fields.filter((field) => !read.has(field)
     && !WITHOUT_EFFECT.has(field) && !isExempt(field)), [],
-  'serve these, or put them on the list in without-effect.ts');
+  'serve these, or put them on the list in unsimulated-fields.ts');
   assert.deepEqual([...WITHOUT_EFFECT.keys()].filter((field) =>
     !HALF.includes(field) && read.has(field)), [],
-  'these are served now: take them off the list in without-effect.ts');
+  'these are served now: take them off the list in unsimulated-fields.ts');
   assert.deepEqual([...WITHOUT_EFFECT.keys()].filter((field) =>
     !fields.includes(field)), [], 'no manifest has these');
 });
@@ -128,5 +128,5 @@ test('docs/manifests.md has the list of fields without effect', () => {
     .map((row) => /^\| (.+) \| .+ \|$/.exec(row)?.[1]);
   assert.deepEqual(listed,
     [...byReason.values()].map((fields) => fields.join(', ')),
-    'the page needs one row for each reason in without-effect.ts');
+    'the page needs one row for each reason in unsimulated-fields.ts');
 });

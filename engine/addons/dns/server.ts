@@ -18,13 +18,13 @@ import type { Query, Question, Reply, Response }
   from '../../machinery/dns/message.ts';
 import type { Delivery, PacketMessage, ServedMessage }
   from '../../machinery/packets/packet.ts';
-import { followed } from './aliases.ts';
+import { followed } from './cname.ts';
 import { answer } from './answer.ts';
 import type { FindService } from './answer.ts';
 import { ReplyCache } from './cache.ts';
 import { COREFILE, readCorefile } from './corefile.ts';
 import type { Config } from './corefile.ts';
-import { WatchedZone } from './watched-zone.ts';
+import { WatchedZone } from './zone-informers.ts';
 
 /** How long the `forward` plugin waits for a reply. */
 const FORWARD_MS: Millis = 2_000;

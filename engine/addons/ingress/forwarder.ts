@@ -13,9 +13,9 @@ import type { NetworkHop } from '../../machinery/packets/hops.ts';
 import { after } from '../../machinery/packets/packet.ts';
 import type { Delivery, Packet } from '../../machinery/packets/packet.ts';
 import type { PodRequest, Reached }
-  from '../../world/programs/network/reach.ts';
-import { hopAt, ownAnswer } from './answers.ts';
-import type { RouterPod } from './answers.ts';
+  from '../../world/programs/network/connect.ts';
+import { hopAt, ownAnswer } from './error-pages.ts';
+import type { RouterPod } from './error-pages.ts';
 import { annotationOf } from './options.ts';
 import type { Route } from './routes.ts';
 import type { Upstream } from './upstreams.ts';

@@ -14,8 +14,8 @@ import type { IngressHop, IngressStep }
 import { after } from '../../machinery/packets/packet.ts';
 import type { Delivery, HttpAsk, Packet }
   from '../../machinery/packets/packet.ts';
-import { hopAt, ownAnswer } from './answers.ts';
-import type { RouterPod } from './answers.ts';
+import { hopAt, ownAnswer } from './error-pages.ts';
+import type { RouterPod } from './error-pages.ts';
 import type { Certificates } from './certificates.ts';
 import type { Forwarder } from './forwarder.ts';
 import { annotationOf } from './options.ts';

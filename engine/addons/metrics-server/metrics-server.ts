@@ -17,8 +17,8 @@ import type { Message, ServerContext }
 import { CPU_WINDOW_MS } from '../../machinery/contract/container-stats.ts';
 import type { ContainerStats }
   from '../../machinery/contract/container-stats.ts';
-import { chosenUsage, measuredUsage, nodeMetrics } from './figures.ts';
-import type { Metrics, WindowEnd } from './figures.ts';
+import { chosenUsage, measuredUsage, nodeMetrics } from './metrics.ts';
+import type { Metrics, WindowEnd } from './metrics.ts';
 
 /** A metrics request proxied by the API server. */
 interface MetricsRequest {

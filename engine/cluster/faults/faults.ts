@@ -2,7 +2,7 @@
 // 'pods/status.patch', '*'; or 'cri.pullImage' of a runtime.
 
 import { CLOUD_METHODS }
-  from '../../control-plane/cloud-controller-manager/cloud.ts';
+  from '../../control-plane/cloud-controller-manager/cloud-provider.ts';
 import type { HostCall } from '../../kernel/host-call.ts';
 import { RESOURCES } from '../../machinery/api/resource.ts';
 import type { CallFault } from '../options.ts';

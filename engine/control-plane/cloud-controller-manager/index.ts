@@ -1,4 +1,4 @@
 // The entry point of the cloud-controller-manager, whose controllers call a
 // cloud provider.
 
-export { cloudLoops } from './loops.ts';
+export { cloudLoops } from './controllers.ts';

@@ -11,8 +11,8 @@ import { nodes } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { SHUTDOWN } from '../../machinery/api/well-known.ts';
 import { durationOf } from '../../machinery/contract/flags.ts';
-import { attempt } from './attempt.ts';
-import type { CloudContext } from './cloud.ts';
+import { attempt } from './log-errors.ts';
+import type { CloudContext } from './cloud-provider.ts';
 
 export function cloudNodeLifecycleController(ctx: CloudContext): void {
   const periodMs = durationOf(ctx.flags, 'node-monitor-period');

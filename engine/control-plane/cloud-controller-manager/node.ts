@@ -11,8 +11,8 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import { REGION, UNINITIALIZED, ZONE }
   from '../../machinery/api/well-known.ts';
 import type { Informer } from '../../machinery/cache/informer.ts';
-import { attempt } from './attempt.ts';
-import type { CloudContext, InstanceMetadata } from './cloud.ts';
+import { attempt } from './log-errors.ts';
+import type { CloudContext, InstanceMetadata } from './cloud-provider.ts';
 
 /** Default of upstream's --concurrent-node-syncs. */
 const WORKERS = 1;

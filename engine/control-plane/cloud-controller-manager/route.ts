@@ -13,8 +13,8 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import { durationOf } from '../../machinery/contract/flags.ts';
 import type { Lister } from '../../machinery/cache/informer.ts';
 import { parallelize } from '../../machinery/workqueue/parallelize.ts';
-import { attempt } from './attempt.ts';
-import type { CloudContext, Route } from './cloud.ts';
+import { attempt } from './log-errors.ts';
+import type { CloudContext, Route } from './cloud-provider.ts';
 
 const OPERATIONS_MAX = 200;
 const CONDITION = 'NetworkUnavailable';

@@ -18,11 +18,11 @@ import { doubled } from '../../machinery/base/backoff.ts';
 import type { ReconcileResult } from '../../machinery/contract/component.ts';
 import type { Informer } from '../../machinery/cache/informer.ts';
 import type { Workqueue } from '../../machinery/workqueue/workqueue.ts';
-import type { CloudContext } from './cloud.ts';
+import type { CloudContext } from './cloud-provider.ts';
 import {
   FINALIZER, hasFinalizer, isIncluded, isTarget, needsCleanup, needsUpdate,
   wantsLoadBalancer,
-} from './service-changes.ts';
+} from './service-predicates.ts';
 
 /** The default of upstream's --concurrent-service-syncs: one load balancer at a
  *  time. */

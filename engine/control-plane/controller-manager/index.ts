@@ -1,4 +1,4 @@
 // The controllers of kube-controller-manager, each in a slot of its own.
 
 export { controllers, lazyControllers } from './controllers.ts';
-export { checkChoice, isChosen } from './choice.ts';
+export { checkChoice, isChosen } from './controllers-flag.ts';

@@ -13,7 +13,7 @@ import type { ServerStream } from '../../machinery/contract/component.ts';
 import type {
   LeaseId, StorageAnswer, WatchRequest,
 } from '../apiserver/store/storage.ts';
-import { WaitList } from './awaited.ts';
+import { WaitList } from './wait-list.ts';
 import type {
   Entry, Index, MemberId, Membership, Read, Snapshot, Status,
 } from './raft/index.ts';

@@ -8,7 +8,7 @@ import type { Disk } from '../../machinery/contract/disk.ts';
 import type {
   HardState, Entry, Index, Membership, Ready, Snapshot, Stored,
 } from './raft/index.ts';
-import { readRecords, seal } from './records.ts';
+import { readRecords, seal } from './wal-records.ts';
 
 export type RaftRecord =
   | { readonly snapshot: Snapshot } | { readonly ballot: HardState }

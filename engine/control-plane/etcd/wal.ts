@@ -6,7 +6,7 @@
 import type { Call } from '../../kernel/call.ts';
 import type { Process } from '../../kernel/process.ts';
 import type { Disk } from '../../machinery/contract/disk.ts';
-import { readRecords, seal } from './records.ts';
+import { readRecords, seal } from './wal-records.ts';
 import type { Proposal, ReplicaSnapshot } from './replica.ts';
 
 interface Snapshot extends ReplicaSnapshot {

@@ -16,7 +16,7 @@ import type { PluginFailure } from './plugin-failure.ts';
 import { DefaultBinder } from './plugins/default-binder.ts';
 import type { PodInfo } from './pod-info.ts';
 import type { QueuedPod } from './queue.ts';
-import type { Report } from './reports.ts';
+import type { Report } from './report-failure.ts';
 import { WaitingPod } from './waiting-pods.ts';
 
 /** Why a Pod was not bound. `refusedBy` names the rejecting plugins, and is

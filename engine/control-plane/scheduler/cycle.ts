@@ -14,7 +14,7 @@ import type { NodeInfo } from './node-info.ts';
 import type { PodInfo } from './pod-info.ts';
 import { Scores, totals } from './score.ts';
 import type { PluginScores } from './score.ts';
-import { withExpected } from './with-node.ts';
+import { withExpected } from './what-if-snapshot.ts';
 
 export type Decision = Placed | Refused;
 export interface Placed {

@@ -20,15 +20,15 @@ import { Cache } from './cache.ts';
 import type { Change } from './changes.ts';
 import { SchedulingCycle } from './cycle.ts';
 import type { PluginHost, Profile } from './framework.ts';
-import { knowledgeOf, NOTHING_KNOWN } from './knowledge.ts';
+import { knowledgeOf, NOTHING_KNOWN } from './plugin-listers.ts';
 import { Evictions } from './preemption/evictions.ts';
 import { orFailure } from './plugin-failure.ts';
 import type { Knowledge } from './profile.ts';
 import { SchedulingQueue } from './queue.ts';
 import type { QueuedPod, QueueOptions } from './queue.ts';
-import { noteFailure, report } from './reports.ts';
+import { noteFailure, report } from './report-failure.ts';
 import { WaitingPods } from './waiting-pods.ts';
-import { isAssigned, watchNodes, watchPods } from './watches.ts';
+import { isAssigned, watchNodes, watchPods } from './event-handlers.ts';
 
 /** Makes the profiles of a scheduler, each under a name of its own. */
 export type ProfilesOf =

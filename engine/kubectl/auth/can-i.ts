@@ -11,8 +11,8 @@ import { UnknownType, UsageError } from '../errors.ts';
 import { ALL_NAMESPACES } from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
 import { alignedTable } from '../table.ts';
-import { ask } from './ask.ts';
-import { rightsTable } from './rights-table.ts';
+import { ask } from './review-request.ts';
+import { rightsTable } from './permissions-table.ts';
 
 const VERBS = new Set([
   'get', 'list', 'watch', 'create', 'update', 'patch', 'delete',

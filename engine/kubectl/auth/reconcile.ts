@@ -19,8 +19,8 @@ import type { Invocation, Verb } from '../invocation.ts';
 import { readManifests } from '../manifests.ts';
 import type { Manifest } from '../manifests.ts';
 import { placeOf, send } from '../requests.ts';
-import { createObject, findObject } from '../writes.ts';
-import { uncovered } from './rules.ts';
+import { createObject, findObject } from '../write-objects.ts';
+import { uncovered } from './policy-comparator.ts';
 
 const ROLES = ['ClusterRole', 'Role'];
 const BINDINGS = ['ClusterRoleBinding', 'RoleBinding'];

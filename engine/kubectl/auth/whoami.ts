@@ -7,7 +7,7 @@ import { OUTPUT } from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
 import { printed, refuseUnknownFormat } from '../printing.ts';
 import { alignedTable } from '../table.ts';
-import { ask } from './ask.ts';
+import { ask } from './review-request.ts';
 
 export const whoami: Verb = {
   about: 'Says who one is to the API server.',

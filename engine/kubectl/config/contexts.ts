@@ -7,7 +7,7 @@ import { UsageError } from '../errors.ts';
 import { OUTPUT } from '../flags.ts';
 import type { Invocation, Verbs } from '../invocation.ts';
 import { alignedTable } from '../table.ts';
-import { entryIn, exactly, member } from './member.ts';
+import { entryIn, exactly, member } from './subcommand.ts';
 
 export const CONTEXTS: Verbs = {
   'current-context': member('Prints the context in use.', '',

@@ -4,8 +4,8 @@
 
 import { UsageError } from '../errors.ts';
 import type { Invocation, Verbs } from '../invocation.ts';
-import type { Entry, Settings } from '../settings.ts';
-import { exactly, member } from './member.ts';
+import type { Entry, Settings } from '../kubeconfig.ts';
+import { exactly, member } from './subcommand.ts';
 
 const FIELDS = {
   clusters: [

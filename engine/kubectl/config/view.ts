@@ -5,9 +5,9 @@ import { flagOf, isOn } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
 import { OUTPUT } from '../flags.ts';
 import type { Invocation } from '../invocation.ts';
-import type { Entry } from '../settings.ts';
+import type { Entry } from '../kubeconfig.ts';
 import { outputOf } from '../templates/index.ts';
-import { entryIn, member } from './member.ts';
+import { entryIn, member } from './subcommand.ts';
 
 export const view = member(
   'Prints all settings.', '[--minify] [-o json]', print, {

@@ -3,8 +3,8 @@
 
 import type * as autoscalingv2 from '../../machinery/api/autoscalingv2.ts';
 import type { Describer } from './describer.ts';
-import { longTime, UNSET, writeLabels, writeName } from './phrases.ts';
-import type { TabWriter } from './sheet.ts';
+import { longTime, UNSET, writeLabels, writeName } from './format-values.ts';
+import type { TabWriter } from './tab-writer.ts';
 
 type Value = autoscalingv2.MetricValueStatus;
 

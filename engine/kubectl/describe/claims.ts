@@ -3,8 +3,8 @@
 // Upstream: pkg/describe printPersistentVolumeClaim. Same output.
 
 import type * as v1 from '../../machinery/api/v1.ts';
-import { annotationLines, bracketed, pairs } from './phrases.ts';
-import type { TabWriter } from './sheet.ts';
+import { annotationLines, bracketed, pairs } from './format-values.ts';
+import type { TabWriter } from './tab-writer.ts';
 
 type Claim = Pick<v1.PersistentVolumeClaim, 'spec'> & {
   readonly metadata?: Partial<v1.PersistentVolumeClaim['metadata']>;

@@ -6,8 +6,8 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import { milliValue } from '../../machinery/api/quantity.ts';
 import {
   bracketed, longTime, NONE, pairs, writeAmounts, yesNo,
-} from './phrases.ts';
-import type { TabWriter } from './sheet.ts';
+} from './format-values.ts';
+import type { TabWriter } from './tab-writer.ts';
 
 export interface PodContext {
   /** Absent for the containers of a template. */

@@ -3,7 +3,7 @@
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
 import type { Client } from '../../machinery/contract/component.ts';
-import type { TabWriter } from './sheet.ts';
+import type { TabWriter } from './tab-writer.ts';
 
 /** What a describer can use in addition to the object itself. */
 export interface DescribeContext {

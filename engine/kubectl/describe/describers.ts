@@ -12,13 +12,13 @@ import { limitRange, namespace, resourceQuota } from './namespaces.ts';
 import { networkPolicy } from './network-policy.ts';
 import { node } from './nodes.ts';
 import { pod } from './pods.ts';
-import { role, roleBinding } from './rights.ts';
+import { role, roleBinding } from './rbac.ts';
 import {
   endpoints, endpointSlice, ingress, ingressClass, service,
 } from './services.ts';
 import {
   configMap, podDisruptionBudget, priorityClass, secret, serviceAccount,
-} from './settings.ts';
+} from './config-and-policy.ts';
 import {
   persistentVolume, persistentVolumeClaim, storageClass,
 } from './storage.ts';

@@ -8,8 +8,8 @@ import type { ApiObject } from '../../machinery/api/meta.ts';
 import { events } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { DescribeContext } from './describer.ts';
-import { since } from './phrases.ts';
-import type { TabWriter } from './sheet.ts';
+import { since } from './format-values.ts';
+import type { TabWriter } from './tab-writer.ts';
 
 export function* writeEvents(
   sheet: TabWriter,

@@ -4,8 +4,8 @@
 import { apiVersionOf } from '../../machinery/api/resource.ts';
 import type { Resource } from '../../machinery/api/resource.ts';
 import type { Describer } from './describer.ts';
-import { writeLabels, writeName } from './phrases.ts';
-import type { TabWriter } from './sheet.ts';
+import { writeLabels, writeName } from './format-values.ts';
+import type { TabWriter } from './tab-writer.ts';
 
 const SHOWN_ABOVE = ['managedFields', 'name', 'namespace', 'labels',
   'annotations'];

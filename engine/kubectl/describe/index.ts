@@ -3,5 +3,5 @@
 export type { DescribeContext } from './describer.ts';
 export { describerFor } from './describers.ts';
 export { eventAge, writeEvents } from './events.ts';
-export { longTime, since } from './phrases.ts';
-export { TabWriter } from './sheet.ts';
+export { longTime, since } from './format-values.ts';
+export { TabWriter } from './tab-writer.ts';

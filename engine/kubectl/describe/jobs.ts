@@ -8,9 +8,9 @@ import { parseTime } from '../../machinery/api/time.ts';
 import type { Describer } from './describer.ts';
 import {
   longTime, NONE, UNSET, writeController, writeLabels, writeName, yesNo,
-} from './phrases.ts';
+} from './format-values.ts';
 import { writeTemplate } from './pods.ts';
-import type { TabWriter } from './sheet.ts';
+import type { TabWriter } from './tab-writer.ts';
 
 const INDEXES_LENGTH = 50;
 

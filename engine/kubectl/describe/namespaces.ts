@@ -4,8 +4,8 @@
 import { limitranges, resourcequotas } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { Describer } from './describer.ts';
-import { longTime, writeLabels, writeName } from './phrases.ts';
-import type { TabWriter } from './sheet.ts';
+import { longTime, writeLabels, writeName } from './format-values.ts';
+import type { TabWriter } from './tab-writer.ts';
 
 const SCOPES: Readonly<Record<string, string>> = {
   Terminating: 'Matches all pods that have an active deadline. These pods have '

@@ -4,8 +4,8 @@
 import type * as networkingv1 from '../../machinery/api/networkingv1.ts';
 import { selectorText } from '../../machinery/api/selectors.ts';
 import type { Describer } from './describer.ts';
-import { NONE, writeLabels, writeName } from './phrases.ts';
-import type { TabWriter } from './sheet.ts';
+import { NONE, writeLabels, writeName } from './format-values.ts';
+import type { TabWriter } from './tab-writer.ts';
 
 interface Direction {
   readonly type: 'Ingress' | 'Egress';

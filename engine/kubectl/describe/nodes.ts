@@ -13,8 +13,8 @@ import type { Client } from '../../machinery/contract/component.ts';
 import type { Describer } from './describer.ts';
 import {
   longTime, NONE, since, UNSET, writeAmounts, writeLabels,
-} from './phrases.ts';
-import type { TabWriter } from './sheet.ts';
+} from './format-values.ts';
+import type { TabWriter } from './tab-writer.ts';
 
 const ROLE = 'node-role.kubernetes.io/';
 const PLAIN = ['cpu', 'memory', 'ephemeral-storage'];

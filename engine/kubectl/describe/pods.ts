@@ -10,8 +10,8 @@ import type { Describer } from './describer.ts';
 import {
   annotationLines, longTime, NONE, pairs, since, writeController, writeLabels,
   writeName,
-} from './phrases.ts';
-import type { TabWriter } from './sheet.ts';
+} from './format-values.ts';
+import type { TabWriter } from './tab-writer.ts';
 import { writeVolumes } from './volumes.ts';
 
 export const pod: Describer<v1.Pod> = {

@@ -14,8 +14,8 @@ import type { Client } from '../../machinery/contract/component.ts';
 import type { Describer } from './describer.ts';
 import {
   annotationLines, NONE, pairs, pairsText, UNSET, writeLabels, writeName,
-} from './phrases.ts';
-import type { TabWriter } from './sheet.ts';
+} from './format-values.ts';
+import type { TabWriter } from './tab-writer.ts';
 
 export const service: Describer<v1.Service> = {
   *write(sheet, object, { client }) {

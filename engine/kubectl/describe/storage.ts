@@ -9,8 +9,8 @@ import { modesText, writeClaim } from './claims.ts';
 import type { Describer } from './describer.ts';
 import {
   bracketed, longTime, NONE, pairsText, since, writeLabels, writeName, yesNo,
-} from './phrases.ts';
-import type { TabWriter } from './sheet.ts';
+} from './format-values.ts';
+import type { TabWriter } from './tab-writer.ts';
 import { writeSource } from './volumes.ts';
 
 export const persistentVolumeClaim: Describer<v1.PersistentVolumeClaim> = {

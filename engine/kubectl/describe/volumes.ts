@@ -5,8 +5,8 @@
 import type * as v1 from '../../machinery/api/v1.ts';
 import { milliValue } from '../../machinery/api/quantity.ts';
 import { writeClaim } from './claims.ts';
-import { NONE, pairs, UNSET } from './phrases.ts';
-import type { TabWriter } from './sheet.ts';
+import { NONE, pairs, UNSET } from './format-values.ts';
+import type { TabWriter } from './tab-writer.ts';
 
 /** A volume source's type, followed by the fields to print for it. */
 type SourceRows = readonly [

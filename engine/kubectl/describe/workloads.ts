@@ -18,9 +18,9 @@ import type { Describer } from './describer.ts';
 import {
   annotationLines, bracketed, longTime, NONE, pairs, pairsText,
   writeController, writeLabels, writeName,
-} from './phrases.ts';
+} from './format-values.ts';
 import { writeTemplate } from './pods.ts';
-import type { TabWriter } from './sheet.ts';
+import type { TabWriter } from './tab-writer.ts';
 
 export const deployment: Describer<appsv1.Deployment> = {
   *write(sheet, object, { client }) {

@@ -1,10 +1,10 @@
 // Reads the server's OpenAPI schemas for `kubectl explain`.
 // Upstream: kube-openapi and kubectl/pkg/explain/v2.
 
-import { FIELD_WORDS_FROM_N } from './field-words-from-n.ts';
-import { FIELD_WORDS_TO_M } from './field-words-to-m.ts';
-import { WORDS_FROM_N } from './words-from-n.ts';
-import { WORDS_TO_M } from './words-to-m.ts';
+import { FIELD_WORDS_FROM_N } from './field-descriptions-n-z.ts';
+import { FIELD_WORDS_TO_M } from './field-descriptions-a-m.ts';
+import { WORDS_FROM_N } from './type-descriptions-n-z.ts';
+import { WORDS_TO_M } from './type-descriptions-a-m.ts';
 
 export interface Schema {
   readonly $ref?: string;

@@ -5,7 +5,7 @@
 import { configMapKey } from '../../machinery/api/names.ts';
 import { configmaps } from '../../machinery/api/resource.ts';
 import { UsageError } from '../errors.ts';
-import { DATA_FLAGS, pairsGiven } from './data.ts';
+import { DATA_FLAGS, pairsGiven } from './data-sources.ts';
 import { generator } from './generator.ts';
 
 export const configMap = generator({

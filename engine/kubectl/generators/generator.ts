@@ -12,7 +12,7 @@ import { Report } from '../dry-run.ts';
 import { misuse, UsageError } from '../errors.ts';
 import { DRY_RUN, OUTPUT, SAVE_CONFIG, VALIDATE } from '../flags.ts';
 import type { Flags, Invocation, Verb } from '../invocation.ts';
-import { createMade, writeQuery } from '../writes.ts';
+import { createMade, writeQuery } from '../write-objects.ts';
 
 /** An object's fields, without its apiVersion, kind, name and namespace. */
 export type ObjectFields = Readonly<Record<string, unknown>>;

@@ -1,3 +1,3 @@
 // The entry point for the `kubectl create` subcommands.
 
-export { GENERATORS } from './table.ts';
+export { GENERATORS } from './subcommands.ts';

@@ -7,9 +7,9 @@ import { configMapKey } from '../../machinery/api/names.ts';
 import { secrets } from '../../machinery/api/resource.ts';
 import { flagOf } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
-import { family } from '../family.ts';
+import { family } from '../parent-command.ts';
 import type { Invocation } from '../invocation.ts';
-import { contentOf, DATA_FLAGS, pairsGiven } from './data.ts';
+import { contentOf, DATA_FLAGS, pairsGiven } from './data-sources.ts';
 import { generator } from './generator.ts';
 import type { ObjectFields } from './generator.ts';
 

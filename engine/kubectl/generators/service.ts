@@ -7,7 +7,7 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import { flagOf } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
-import { family } from '../family.ts';
+import { family } from '../parent-command.ts';
 import { intOrString, listOf, required, wholeNumber } from '../flag-values.ts';
 import type { Flags, Verb } from '../invocation.ts';
 import { generator } from './generator.ts';

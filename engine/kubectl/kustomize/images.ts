@@ -2,7 +2,7 @@
 // Upstream: kustomize api/filters/imagetag. Same resulting image names.
 
 import type { Json } from '../patches/json.ts';
-import { changedMaps, textAt } from './item.ts';
+import { changedMaps, textAt } from './build-item.ts';
 
 const LISTS = ['containers', 'initContainers', 'ephemeralContainers'];
 

@@ -4,8 +4,8 @@
 
 import { isMap } from '../patches/json.ts';
 import type { Json } from '../patches/json.ts';
-import { changedAt, kindOf } from './item.ts';
-import type { BuildItem } from './item.ts';
+import { changedAt, kindOf } from './build-item.ts';
+import type { BuildItem } from './build-item.ts';
 
 type LabelTarget = 'object' | 'template' | 'selector';
 

@@ -8,12 +8,12 @@ import { UsageError } from '../errors.ts';
 import { documentsIn } from '../manifests/documents.ts';
 import { isMap } from '../patches/json.ts';
 import type { Json } from '../patches/json.ts';
-import type { Schema } from '../schema.ts';
-import { kindOf, textAt } from './item.ts';
-import type { BuildItem } from './item.ts';
+import type { Schema } from '../patch-schema.ts';
+import { kindOf, textAt } from './build-item.ts';
+import type { BuildItem } from './build-item.ts';
 import { listAt } from './kustomization.ts';
 import type { Kustomization } from './kustomization.ts';
-import { changedByAll } from './operations.ts';
+import { changedByAll } from './json-patch.ts';
 
 export function patchedItems(
   place: Kustomization,

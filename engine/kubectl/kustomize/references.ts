@@ -4,8 +4,8 @@
 // appears, rather than by a full path per kind.
 
 import type { Json } from '../patches/json.ts';
-import { changedMaps, kindOf, textAt } from './item.ts';
-import type { BuildItem } from './item.ts';
+import { changedMaps, kindOf, textAt } from './build-item.ts';
+import type { BuildItem } from './build-item.ts';
 
 /** Maps each reference field to the kind that it refers to. 'configMap.name'
  *  means the `name` field of any map under a `configMap` key. */

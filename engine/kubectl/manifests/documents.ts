@@ -8,9 +8,9 @@ import { deepFreeze } from '../../kernel/freeze.ts';
 import { remembering } from '../../machinery/base/memo.ts';
 import { wellFormed } from '../../machinery/base/well-formed-string.ts';
 import { splitJson } from './json-stream.ts';
-import { tokensOf } from './quoted-lines.ts';
+import { tokensOf } from './yaml-lexer.ts';
 import { YamlProblem, YamlReader } from './yaml-reader.ts';
-import { yamlSentence } from './yaml-words.ts';
+import { yamlSentence } from './yaml-errors.ts';
 
 const LENGTH_MAX = 1_000_000;
 /** The nesting limit. The deepest API types, schemas, need a few dozen

@@ -4,10 +4,10 @@
 // Upstream: apimachinery/pkg/util/strategicpatch CreateThreeWayMergePatch, and
 // util/jsonmergepatch for kinds without a known schema. Same patches.
 
-import { innerOf } from '../schema.ts';
-import type { Schema, Struct } from '../schema.ts';
-import { Difference } from './difference.ts';
-import type { Patch } from './difference.ts';
+import { innerOf } from '../patch-schema.ts';
+import type { Schema, Struct } from '../patch-schema.ts';
+import { Difference } from './two-way-diff.ts';
+import type { Patch } from './two-way-diff.ts';
 import { isMap } from './json.ts';
 import type { Json } from './json.ts';
 import { keyOf } from './merge-key.ts';

@@ -4,7 +4,7 @@
 import type { Process } from '../../kernel/process.ts';
 import { flagOf } from '../arguments.ts';
 import { writeTemplate } from '../describe/pods.ts';
-import { TabWriter } from '../describe/sheet.ts';
+import { TabWriter } from '../describe/tab-writer.ts';
 import { Report } from '../dry-run.ts';
 import { UsageError } from '../errors.ts';
 import { wholeNumber } from '../flag-values.ts';

@@ -11,8 +11,8 @@ import { controllerrevisions, replicasets }
 import type * as v1 from '../../machinery/api/v1.ts';
 import { HASH_LABEL, REVISION } from '../../machinery/api/well-known.ts';
 import type { Invocation } from '../invocation.ts';
-import { foundIn } from '../objects.ts';
-import type { FoundObject } from '../objects.ts';
+import { foundIn } from '../read-objects.ts';
+import type { FoundObject } from '../read-objects.ts';
 
 export interface Revision {
   readonly number: number;

@@ -9,15 +9,15 @@ import {
   DESIRED_REPLICAS, LAST_APPLIED, MAX_REPLICAS, REVISION, REVISION_HISTORY,
 } from '../../machinery/api/well-known.ts';
 import { writeTemplate } from '../describe/pods.ts';
-import { TabWriter } from '../describe/sheet.ts';
+import { TabWriter } from '../describe/tab-writer.ts';
 import { dryRunIn, Report } from '../dry-run.ts';
 import { UsageError } from '../errors.ts';
 import { wholeNumber } from '../flag-values.ts';
 import { DRY_RUN, OUTPUT } from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
 import type { Target } from '../targets.ts';
-import { changeQuery, patchObject } from '../writes.ts';
-import type { PatchRequest } from '../writes.ts';
+import { changeQuery, patchObject } from '../write-objects.ts';
+import type { PatchRequest } from '../write-objects.ts';
 import { ownersTemplate, revisionsOf } from './revisions.ts';
 import type { Revision } from './revisions.ts';
 import { COMMON, eachWorkload } from './workloads.ts';

@@ -10,16 +10,16 @@ import { isApiError } from '../../machinery/api/errors.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
 import { groupResource } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { choose, objectOf } from '../chosen.ts';
-import type { ChosenTarget } from '../chosen.ts';
+import { choose, objectOf } from '../select-objects.ts';
+import type { ChosenTarget } from '../select-objects.ts';
 import { Report } from '../dry-run.ts';
 import { sentencesOf, UsageError } from '../errors.ts';
 import {
   ALL, DRY_RUN, FIELD_MANAGER, FILES, LOCAL, OUTPUT, SELECTOR,
 } from '../flags.ts';
 import type { Flags, Invocation } from '../invocation.ts';
-import { RECORD, recorded } from '../record.ts';
-import { changeQuery, patchObject } from '../writes.ts';
+import { RECORD, recorded } from '../record-flag.ts';
+import { changeQuery, patchObject } from '../write-objects.ts';
 
 /** Flags of all `set` subcommands. `env` and `subject` have no --record. */
 export const COMMON: Flags = {

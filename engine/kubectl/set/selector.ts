@@ -5,14 +5,14 @@
 import type { Process } from '../../kernel/process.ts';
 import { services } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { choose, objectOf } from '../chosen.ts';
+import { choose, objectOf } from '../select-objects.ts';
 import { Report } from '../dry-run.ts';
 import { sentencesOf, UsageError } from '../errors.ts';
 import { without } from '../patches/json.ts';
 import type { Invocation, Verb } from '../invocation.ts';
 import { labelSelectorOf } from '../label-selector.ts';
-import { recorded } from '../record.ts';
-import { changeQuery, patchObject } from '../writes.ts';
+import { recorded } from '../record-flag.ts';
+import { changeQuery, patchObject } from '../write-objects.ts';
 import { RECORDING } from './pod-template.ts';
 
 export const selector: Verb = {

@@ -6,12 +6,12 @@ import { isEqual } from '../../machinery/api/equal.ts';
 import type { RoleBinding } from '../../machinery/api/rbacv1.ts';
 import { clusterrolebindings, rolebindings }
   from '../../machinery/api/resource.ts';
-import { choose, objectOf } from '../chosen.ts';
+import { choose, objectOf } from '../select-objects.ts';
 import { Report } from '../dry-run.ts';
 import { sentencesOf, UsageError } from '../errors.ts';
-import { SUBJECT_FLAGS, subjectsNamed } from '../generators/binding.ts';
+import { SUBJECT_FLAGS, subjectsNamed } from '../generators/role-binding.ts';
 import type { Invocation, Verb } from '../invocation.ts';
-import { changeQuery, patchObject } from '../writes.ts';
+import { changeQuery, patchObject } from '../write-objects.ts';
 import { COMMON } from './pod-template.ts';
 
 export const subject: Verb = {

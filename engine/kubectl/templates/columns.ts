@@ -8,7 +8,7 @@ import { findAll } from '../../machinery/formats/json-path-values.ts';
 import { parseTemplate } from '../../machinery/formats/json-path.ts';
 import type { Part } from '../../machinery/formats/json-path.ts';
 import { UsageError } from '../errors.ts';
-import { goText } from '../go-text.ts';
+import { goText } from '../go-format.ts';
 
 interface Column {
   readonly header: string;

@@ -5,7 +5,7 @@
 
 import { fromBase64, toBase64 } from '../../machinery/api/base64.ts';
 import { UsageError } from '../errors.ts';
-import { goText } from '../go-text.ts';
+import { goText } from '../go-format.ts';
 
 type Fields = Readonly<Record<string | number, unknown>>;
 

@@ -8,11 +8,11 @@ import { parseTemplate } from '../../machinery/formats/json-path.ts';
 import { flagOf, isOn } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
-import { goJson, goText } from '../go-text.ts';
+import { goJson, goText } from '../go-format.ts';
 import { alignedTable } from '../table.ts';
-import { yamlText } from '../yaml-text.ts';
+import { yamlText } from '../yaml-serializer.ts';
 import { cellsOf, columnsOf } from './columns.ts';
-import { fill } from './fill.ts';
+import { fill } from './execute-template.ts';
 import { parseGoTemplate } from './go-template.ts';
 import { kyaml } from './kyaml.ts';
 

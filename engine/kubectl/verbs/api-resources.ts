@@ -7,7 +7,7 @@ import type { Arguments } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
 import { OUTPUT } from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
-import { refusalIn } from '../objects.ts';
+import { refusalIn } from '../read-objects.ts';
 import { alignedTable } from '../table.ts';
 
 interface ApiResource {

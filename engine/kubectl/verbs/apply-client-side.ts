@@ -11,7 +11,7 @@ import { LAST_APPLIED } from '../../machinery/api/well-known.ts';
 import { isOn } from '../arguments.ts';
 import { dryRunIn } from '../dry-run.ts';
 import { inFile, UsageError } from '../errors.ts';
-import { goJson } from '../go-text.ts';
+import { goJson } from '../go-format.ts';
 import type { Invocation } from '../invocation.ts';
 import { lastAppliedTo, withLastApplied } from '../last-applied.ts';
 import type { Manifest } from '../manifests.ts';
@@ -20,7 +20,7 @@ import { threeWayPatch } from '../patches/three-way.ts';
 import { sorted } from '../sorted.ts';
 import {
   createObject, findObject, patchObject, readObject, writeQuery,
-} from '../writes.ts';
+} from '../write-objects.ts';
 import { replaceByForce } from './replace-by-force.ts';
 
 export interface Applied {

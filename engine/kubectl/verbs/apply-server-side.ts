@@ -9,8 +9,8 @@ import { UsageError } from '../errors.ts';
 import type { Invocation } from '../invocation.ts';
 import type { Manifest } from '../manifests.ts';
 import { placeOf, send } from '../requests.ts';
-import { writeQuery } from '../writes.ts';
-import type { Query } from '../writes.ts';
+import { writeQuery } from '../write-objects.ts';
+import type { Query } from '../write-objects.ts';
 import type { Applied } from './apply-client-side.ts';
 
 const WAYS_OUT = `

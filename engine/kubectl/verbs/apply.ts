@@ -14,8 +14,8 @@ import {
 } from '../flags.ts';
 import type { Flags, Invocation, Verb } from '../invocation.ts';
 import { readManifests } from '../manifests.ts';
-import { RECORD, recorded } from '../record.ts';
-import { writeQuery } from '../writes.ts';
+import { RECORD, recorded } from '../record-flag.ts';
+import { writeQuery } from '../write-objects.ts';
 import { applyClientSide } from './apply-client-side.ts';
 import { applyServerSide } from './apply-server-side.ts';
 import { setLastApplied, viewLastApplied } from './last-applied.ts';

@@ -3,7 +3,7 @@
 import { canI } from '../auth/can-i.ts';
 import { reconcile } from '../auth/reconcile.ts';
 import { whoami } from '../auth/whoami.ts';
-import { family } from '../family.ts';
+import { family } from '../parent-command.ts';
 
 export const auth = family('auth', 'Says who may do what.', {
   'can-i': canI, reconcile, whoami,

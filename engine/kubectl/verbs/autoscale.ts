@@ -10,15 +10,15 @@ import { apiVersionOf, horizontalpodautoscalers }
 import type { Resource } from '../../machinery/api/resource.ts';
 import { flagOf } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';
-import { choose, objectOf } from '../chosen.ts';
+import { choose, objectOf } from '../select-objects.ts';
 import { dryRunIn, Report } from '../dry-run.ts';
 import { sentencesOf, UsageError } from '../errors.ts';
 import { required, wholeNumber } from '../flag-values.ts';
 import { DRY_RUN, FIELD_MANAGER, FILES, OUTPUT, SAVE_CONFIG }
   from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
-import { RECORD } from '../record.ts';
-import { changeQuery, createMade } from '../writes.ts';
+import { RECORD } from '../record-flag.ts';
+import { changeQuery, createMade } from '../write-objects.ts';
 
 export const autoscale: Verb = {
   about: 'Lets a workload have as many Pods as its work needs.',

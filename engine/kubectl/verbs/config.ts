@@ -4,10 +4,10 @@
 // memory for the cluster's lifetime instead of in a file.
 
 import { CONTEXTS } from '../config/contexts.ts';
-import { ENTRIES } from '../config/entries.ts';
+import { ENTRIES } from '../config/clusters-and-users.ts';
 import { PROPERTIES } from '../config/properties.ts';
 import { view } from '../config/view.ts';
-import { family } from '../family.ts';
+import { family } from '../parent-command.ts';
 
 export const config = family(
   'config', 'Says which cluster and namespace commands mean, and who asks.',

@@ -8,7 +8,7 @@ import { dryRunIn, SUFFIXES } from '../dry-run.ts';
 import { misuse } from '../errors.ts';
 import { DRY_RUN, SELECTOR } from '../flags.ts';
 import type { Flags, Invocation, Verb } from '../invocation.ts';
-import { changeQuery, patchObject } from '../writes.ts';
+import { changeQuery, patchObject } from '../write-objects.ts';
 
 /** Flags by which `drain` chooses nodes, too. */
 export const NODE_FLAGS: Flags = {

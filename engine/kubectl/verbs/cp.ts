@@ -9,7 +9,7 @@ import { flagOf } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
 import type { Invocation, Verb } from '../invocation.ts';
 import { fileNamed } from '../manifests/sources.ts';
-import { chosenPod, usualContainer } from '../pods-of.ts';
+import { chosenPod, usualContainer } from '../select-pod.ts';
 import { runIn } from './exec.ts';
 
 export const cp: Verb = {

@@ -15,10 +15,10 @@ import { manifestsIn, readManifests } from '../manifests.ts';
 import type { ReadManifests } from '../manifests.ts';
 import { documentsIn } from '../manifests/documents.ts';
 import { sourcesOf } from '../manifests/sources.ts';
-import { refusalIn } from '../objects.ts';
+import { refusalIn } from '../read-objects.ts';
 import { isSame } from '../patches/json.ts';
-import { RECORD, recorded } from '../record.ts';
-import { createObject, writeQuery } from '../writes.ts';
+import { RECORD, recorded } from '../record-flag.ts';
+import { createObject, writeQuery } from '../write-objects.ts';
 
 export const create: Verb = {
   about: 'Makes an object from a file, or a simple one by name.',

@@ -9,7 +9,7 @@ import { nodes, pods } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { flagOf, isOn } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';
-import { attachTo } from '../debug/attached.ts';
+import { attachTo } from '../debug/attach.ts';
 import { DEBUG_FLAGS, refuseWrong } from '../debug/flags.ts';
 import { copied, onHost, PROFILES, secured } from '../debug/profiles.ts';
 import type { DebugMode, Profile } from '../debug/profiles.ts';

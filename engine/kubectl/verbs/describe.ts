@@ -10,8 +10,8 @@ import { describerFor, TabWriter, writeEvents } from '../describe/index.ts';
 import { serverSentence, UsageError } from '../errors.ts';
 import { ALL_NAMESPACES, FILENAME, SELECTOR } from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
-import { findObjects, wantedObjects } from '../objects.ts';
-import type { FoundObject } from '../objects.ts';
+import { findObjects, wantedObjects } from '../read-objects.ts';
+import type { FoundObject } from '../read-objects.ts';
 
 export const describe: Verb = {
   about: 'Tells all about objects, and what happened to them.',

@@ -16,7 +16,7 @@ import { readManifests } from '../manifests.ts';
 import type { Manifest } from '../manifests.ts';
 import { without } from '../patches/json.ts';
 import { printed } from '../printing.ts';
-import { changeQuery, createObject, findObject } from '../writes.ts';
+import { changeQuery, createObject, findObject } from '../write-objects.ts';
 import { MANAGER, patchFor, sendPatch } from './apply-client-side.ts';
 import { sendConfiguration } from './apply-server-side.ts';
 import { maskSecrets } from './diff-secrets.ts';

@@ -12,10 +12,10 @@ import { manifestsIn } from '../manifests.ts';
 import type { Manifest } from '../manifests.ts';
 import type { Json } from '../patches/json.ts';
 import { threeWayPatch } from '../patches/three-way.ts';
-import { RECORD, recorded } from '../record.ts';
+import { RECORD, recorded } from '../record-flag.ts';
 import { chosenTargets } from '../targets.ts';
 import type { Target } from '../targets.ts';
-import { readObject, writeQuery } from '../writes.ts';
+import { readObject, writeQuery } from '../write-objects.ts';
 import { sendPatch } from './apply-client-side.ts';
 
 export const edit: Verb = {

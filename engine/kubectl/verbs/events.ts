@@ -12,12 +12,12 @@ import { eventAge } from '../describe/index.ts';
 import { UsageError } from '../errors.ts';
 import { ALL_NAMESPACES, OUTPUT } from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
-import { findObjects, pathOf } from '../objects.ts';
+import { findObjects, pathOf } from '../read-objects.ts';
 import { listOf } from '../printing.ts';
 import { Columns } from '../table.ts';
 import { label, typeAndName } from '../targets.ts';
 import { outputOf } from '../templates/index.ts';
-import { changesFrom } from '../watching.ts';
+import { changesFrom } from '../watch-stream.ts';
 
 const HEAD = ['LAST SEEN', 'TYPE', 'REASON', 'OBJECT', 'MESSAGE'];
 

@@ -10,7 +10,7 @@ import type { ExecOutcome } from '../../machinery/contract/component.ts';
 import { flagOf, isOn } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
 import type { Invocation, Verb } from '../invocation.ts';
-import { chosenPod, usualContainer } from '../pods-of.ts';
+import { chosenPod, usualContainer } from '../select-pod.ts';
 
 export const exec: Verb = {
   about: 'Runs a command in a container.',

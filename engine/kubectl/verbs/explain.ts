@@ -12,9 +12,9 @@ import {
   innermost, nameOf, sentenceOf, typeText,
 } from '../explain/schema.ts';
 import type { Schema, Schemas } from '../explain/schema.ts';
-import { valuesOf } from '../explain/values.ts';
+import { valuesOf } from '../explain/enum-values.ts';
 import type { Invocation, Verb } from '../invocation.ts';
-import { refusalIn } from '../objects.ts';
+import { refusalIn } from '../read-objects.ts';
 import { resourceNamed } from '../targets.ts';
 
 const WIDTH = 76;

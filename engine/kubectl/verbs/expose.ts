@@ -1,20 +1,20 @@
 // kubectl expose: a Service for what selects Pods, or is one.
 // Upstream: kubectl/pkg/cmd/expose. Same objects and words; the Service itself
-// is made in run/exposed.ts.
+// is made in run/expose-service.ts.
 
 import type { Process } from '../../kernel/process.ts';
 import { services } from '../../machinery/api/resource.ts';
-import { choose, objectOf } from '../chosen.ts';
+import { choose, objectOf } from '../select-objects.ts';
 import { Report } from '../dry-run.ts';
 import { sentencesOf } from '../errors.ts';
 import { DRY_RUN, FIELD_MANAGER, FILES, OUTPUT, SAVE_CONFIG }
   from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
 import { overridden, OVERRIDES } from '../overrides.ts';
-import { RECORD } from '../record.ts';
-import { serviceFor } from '../run/exposed.ts';
-import type { Exposable } from '../run/exposed.ts';
-import { changeQuery, createMade } from '../writes.ts';
+import { RECORD } from '../record-flag.ts';
+import { serviceFor } from '../run/expose-service.ts';
+import type { Exposable } from '../run/expose-service.ts';
+import { changeQuery, createMade } from '../write-objects.ts';
 
 export const expose: Verb = {
   about: 'Makes a Service for what has Pods, or is one.',

@@ -8,13 +8,13 @@ import { isNotFound } from '../../machinery/api/errors.ts';
 import { flagOf, isOn } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
 import type { Invocation } from '../invocation.ts';
-import { pathOf, read } from '../objects.ts';
-import type { ObjectQuery } from '../objects.ts';
+import { pathOf, read } from '../read-objects.ts';
+import type { ObjectQuery } from '../read-objects.ts';
 import { Columns } from '../table.ts';
 import { label } from '../targets.ts';
 import type { Output } from '../templates/index.ts';
-import { changesFrom } from '../watching.ts';
-import type { StreamEvent } from '../watching.ts';
+import { changesFrom } from '../watch-stream.ts';
+import type { StreamEvent } from '../watch-stream.ts';
 import { Rows, TABLE } from './get-table.ts';
 
 export function* watchObjects(

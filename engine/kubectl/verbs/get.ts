@@ -14,8 +14,8 @@ import {
 import type { Flags, Invocation, Verb } from '../invocation.ts';
 import {
   foundIn, nothingFound, read, refusalIn, wantedObjects,
-} from '../objects.ts';
-import type { FoundObject, ObjectQuery } from '../objects.ts';
+} from '../read-objects.ts';
+import type { FoundObject, ObjectQuery } from '../read-objects.ts';
 import { listOf } from '../printing.ts';
 import { label } from '../targets.ts';
 import { outputOf, sortedBy } from '../templates/index.ts';

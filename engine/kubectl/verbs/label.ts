@@ -4,8 +4,8 @@
 import type { Process } from '../../kernel/process.ts';
 import { labelValue } from '../../machinery/api/names.ts';
 import { flagOf, isOn } from '../arguments.ts';
-import { choose, objectOf } from '../chosen.ts';
-import type { ChosenTarget } from '../chosen.ts';
+import { choose, objectOf } from '../select-objects.ts';
+import type { ChosenTarget } from '../select-objects.ts';
 import { dryRunIn, Report } from '../dry-run.ts';
 import { sentencesOf, UsageError } from '../errors.ts';
 import {
@@ -13,9 +13,9 @@ import {
   OUTPUT, SELECTOR,
 } from '../flags.ts';
 import type { Flags, Invocation, Verb } from '../invocation.ts';
-import { CHANGE_CAUSE, RECORD, recorded } from '../record.ts';
+import { CHANGE_CAUSE, RECORD, recorded } from '../record-flag.ts';
 import { NAMES_NOTHING, split } from '../set/pod-template.ts';
-import { changeQuery, patchObject } from '../writes.ts';
+import { changeQuery, patchObject } from '../write-objects.ts';
 
 type Field = 'labels' | 'annotations';
 

@@ -18,7 +18,7 @@ import { printed } from '../printing.ts';
 import { placeOf, send } from '../requests.ts';
 import { sorted } from '../sorted.ts';
 import { chosenTargets } from '../targets.ts';
-import { readObject } from '../writes.ts';
+import { readObject } from '../write-objects.ts';
 
 export const viewLastApplied: Verb = {
   about: 'Prints what was applied last.',

@@ -19,7 +19,7 @@ import type { Arguments } from '../arguments.ts';
 import { misuse, UsageError } from '../errors.ts';
 import { SELECTOR } from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
-import { containerNames, podsOf, usualContainer } from '../pods-of.ts';
+import { containerNames, podsOf, usualContainer } from '../select-pod.ts';
 
 export const logs: Verb = {
   about: 'Prints what a container has written.',

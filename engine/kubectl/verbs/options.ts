@@ -1,7 +1,7 @@
 // kubectl options: lists the global flags.
 // Upstream: kubectl/pkg/cmd/options. Same format, with fewer flags.
 
-import { atOnce } from '../at-once.ts';
+import { atOnce } from '../synchronous-command.ts';
 import { GLOBAL } from '../flags.ts';
 import { optionLines } from '../help.ts';
 import type { Verb } from '../invocation.ts';

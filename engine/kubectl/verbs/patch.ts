@@ -6,8 +6,8 @@ import { isApiError } from '../../machinery/api/errors.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
 import { apiVersionOf } from '../../machinery/api/resource.ts';
 import { flagOf } from '../arguments.ts';
-import { choose } from '../chosen.ts';
-import type { ChosenTarget } from '../chosen.ts';
+import { choose } from '../select-objects.ts';
+import type { ChosenTarget } from '../select-objects.ts';
 import { Report } from '../dry-run.ts';
 import { sentencesOf, UsageError } from '../errors.ts';
 import { DRY_RUN, FIELD_MANAGER, FILES, LOCAL, OUTPUT } from '../flags.ts';
@@ -16,12 +16,12 @@ import type { Manifest } from '../manifests.ts';
 import { documentsIn } from '../manifests/documents.ts';
 import { fileNamed } from '../manifests/sources.ts';
 import { isSame } from '../patches/json.ts';
-import { RECORD } from '../record.ts';
+import { RECORD } from '../record-flag.ts';
 import { send } from '../requests.ts';
 import {
   changeQuery, noteCause, patchObject, PATCH_TYPES,
-} from '../writes.ts';
-import type { PatchRequest } from '../writes.ts';
+} from '../write-objects.ts';
+import type { PatchRequest } from '../write-objects.ts';
 
 export const patch: Verb = {
   about: 'Changes some fields of objects.',

@@ -22,7 +22,7 @@ import { UsageError, misuse } from '../errors.ts';
 import { forwardedPort } from '../forwarded-ports.ts';
 import type { ForwardedPort } from '../forwarded-ports.ts';
 import type { Invocation, Verb } from '../invocation.ts';
-import { chosenPod } from '../pods-of.ts';
+import { chosenPod } from '../select-pod.ts';
 import { typeAndName } from '../targets.ts';
 
 export const portForward: Verb = {

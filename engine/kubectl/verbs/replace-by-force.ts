@@ -12,7 +12,7 @@ import { durationIn } from '../flag-values.ts';
 import type { Invocation } from '../invocation.ts';
 import type { Manifest } from '../manifests.ts';
 import { placeOf } from '../requests.ts';
-import { createObject, readObject } from '../writes.ts';
+import { createObject, readObject } from '../write-objects.ts';
 
 const LOOK_MS = 1000;
 

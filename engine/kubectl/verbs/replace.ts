@@ -16,10 +16,10 @@ import type { Invocation, Verb } from '../invocation.ts';
 import { withLastApplied } from '../last-applied.ts';
 import { readManifests } from '../manifests.ts';
 import type { Manifest } from '../manifests.ts';
-import { RECORD, recorded } from '../record.ts';
+import { RECORD, recorded } from '../record-flag.ts';
 import { placeOf, send } from '../requests.ts';
 import { label } from '../targets.ts';
-import { createObject, findObject, writeQuery } from '../writes.ts';
+import { createObject, findObject, writeQuery } from '../write-objects.ts';
 import { deleteWhole } from './replace-by-force.ts';
 
 export const replace: Verb = {

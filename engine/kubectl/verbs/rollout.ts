@@ -1,7 +1,7 @@
 // kubectl rollout, by its members in rollout/.
 // Upstream: kubectl/pkg/cmd/rollout.
 
-import { family } from '../family.ts';
+import { family } from '../parent-command.ts';
 import { history } from '../rollout/history.ts';
 import { pause, restart, resume } from '../rollout/pause.ts';
 import { status } from '../rollout/status.ts';

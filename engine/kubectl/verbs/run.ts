@@ -9,10 +9,10 @@ import { Report } from '../dry-run.ts';
 import { DRY_RUN, FIELD_MANAGER, OUTPUT, SAVE_CONFIG } from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
 import { overridden, OVERRIDES } from '../overrides.ts';
-import { RECORD } from '../record.ts';
-import { followToEnd } from '../run/attached.ts';
+import { RECORD } from '../record-flag.ts';
+import { followToEnd } from '../run/attach.ts';
 import { checkRun, isAttached, podFor, serviceFor } from '../run/pod.ts';
-import { changeQuery, createMade } from '../writes.ts';
+import { changeQuery, createMade } from '../write-objects.ts';
 
 export const run: Verb = {
   about: 'Runs an image in a Pod of its own.',

@@ -6,16 +6,16 @@ import { isConflict } from '../../machinery/api/errors.ts';
 import type { ApiObject, Millis } from '../../machinery/api/meta.ts';
 import { flagOf } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';
-import { choose, objectOf } from '../chosen.ts';
+import { choose, objectOf } from '../select-objects.ts';
 import { dryRunIn, Report } from '../dry-run.ts';
 import { sentencesOf, UsageError } from '../errors.ts';
 import { durationIn, required, wholeNumber } from '../flag-values.ts';
 import { ALL, DRY_RUN, FILES, OUTPUT, SELECTOR, TIMEOUT } from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
-import { RECORD } from '../record.ts';
+import { RECORD } from '../record-flag.ts';
 import { placeOf, send } from '../requests.ts';
 import type { RequestTarget } from '../requests.ts';
-import { changeQuery, noteCause } from '../writes.ts';
+import { changeQuery, noteCause } from '../write-objects.ts';
 
 export const scale: Verb = {
   about: 'Sets how many Pods a workload has.',

@@ -1,6 +1,6 @@
 // kubectl set, by its members in set/. Upstream: kubectl/pkg/cmd/set.
 
-import { family } from '../family.ts';
+import { family } from '../parent-command.ts';
 import { env } from '../set/env.ts';
 import { image } from '../set/image.ts';
 import { resources } from '../set/resources.ts';

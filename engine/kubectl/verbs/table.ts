@@ -1,9 +1,9 @@
 // Every verb there is, one row each. A page loads this file when somebody
-// types a verb that at-hand.ts lacks.
+// types a verb that preloaded.ts lacks.
 
 import type { Verbs } from '../invocation.ts';
 import { apiResources, apiVersions } from './api-resources.ts';
-import { VERBS_AT_HAND } from './at-hand.ts';
+import { VERBS_AT_HAND } from './preloaded.ts';
 import { auth } from './auth.ts';
 import { autoscale } from './autoscale.ts';
 import { config } from './config.ts';
@@ -13,7 +13,7 @@ import { describe } from './describe.ts';
 import { diff } from './diff.ts';
 import { drain } from './drain.ts';
 import { edit } from './edit.ts';
-import { ELSEWHERE } from './elsewhere.ts';
+import { ELSEWHERE } from './unsupported.ts';
 import { events } from './events.ts';
 import { exec } from './exec.ts';
 import { explain } from './explain.ts';

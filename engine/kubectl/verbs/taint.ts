@@ -12,7 +12,7 @@ import { ALL, DRY_RUN, FIELD_MANAGER, OUTPUT, SELECTOR } from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
 import { split } from '../set/pod-template.ts';
 import { chosenTargets } from '../targets.ts';
-import { changeQuery, patchObject } from '../writes.ts';
+import { changeQuery, patchObject } from '../write-objects.ts';
 
 const EFFECTS = new Set(['NoSchedule', 'PreferNoSchedule', 'NoExecute']);
 

@@ -1,7 +1,7 @@
 // kubectl top. Its subcommands are in top/.
 // Upstream: kubectl/pkg/cmd/top.
 
-import { family } from '../family.ts';
+import { family } from '../parent-command.ts';
 import { topNodes } from '../top/nodes.ts';
 import { topPods } from '../top/pods.ts';
 

@@ -7,9 +7,9 @@ import { flagOf, isOn } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
 import { OUTPUT } from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
-import { refusalIn } from '../objects.ts';
+import { refusalIn } from '../read-objects.ts';
 import { printed } from '../printing.ts';
-import { SERVER } from '../settings.ts';
+import { SERVER } from '../kubeconfig.ts';
 
 const KUSTOMIZE = 'v5.8.1';
 /** Version fields that only the server reports. */

@@ -3,7 +3,7 @@
 
 import type { ApiObject } from '../../machinery/api/meta.ts';
 import { UsageError } from '../errors.ts';
-import { goText } from '../go-text.ts';
+import { goText } from '../go-format.ts';
 import { findAll, relaxedPath } from '../templates/index.ts';
 
 export interface Condition {

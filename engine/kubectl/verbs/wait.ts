@@ -12,10 +12,10 @@ import { serverSentence, UsageError } from '../errors.ts';
 import { ALL, ALL_NAMESPACES, FIELD_SELECTOR, FILENAME, SELECTOR }
   from '../flags.ts';
 import type { Invocation, Verb } from '../invocation.ts';
-import { findObjects, pathOf, read, wantedObjects } from '../objects.ts';
-import type { FoundObject, ObjectQuery } from '../objects.ts';
+import { findObjects, pathOf, read, wantedObjects } from '../read-objects.ts';
+import type { FoundObject, ObjectQuery } from '../read-objects.ts';
 import { label } from '../targets.ts';
-import { changesFrom } from '../watching.ts';
+import { changesFrom } from '../watch-stream.ts';
 import { conditionsOf } from './wait-conditions.ts';
 import type { Condition } from './wait-conditions.ts';
 

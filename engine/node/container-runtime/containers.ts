@@ -16,7 +16,7 @@ import type {
 import { newId } from './identity.ts';
 import { shownName } from './image-store.ts';
 import { ShimClient } from './shim-client.ts';
-import type { RuntimeProfile } from './products/index.ts';
+import type { RuntimeProfile } from './profiles/index.ts';
 import type {
   ExecResult as TaskResult, RunRequest, TaskExit, TaskList, TaskSpec,
 } from './shim.ts';

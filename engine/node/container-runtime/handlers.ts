@@ -6,7 +6,7 @@
 // same programs in the same way, and differ in the cost of a sandbox.
 
 import type { RuntimeHandler } from '../kubelet/cri.ts';
-import type { Range } from './products/index.ts';
+import type { Range } from './profiles/index.ts';
 
 export interface Handler {
   readonly features: RuntimeHandler['features'];

@@ -14,7 +14,7 @@ import { HANDLERS } from './handlers.ts';
 import type { Handler } from './handlers.ts';
 import { newId } from './identity.ts';
 import type { NetworkPlugin } from './network.ts';
-import type { RuntimeProfile } from './products/index.ts';
+import type { RuntimeProfile } from './profiles/index.ts';
 import type { RuntimeState } from './state.ts';
 
 /** What the recorded runtime took for namespaces, pause and network. */

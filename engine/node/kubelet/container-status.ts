@@ -7,8 +7,8 @@ import { defined } from '../../machinery/api/defined.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { ContainerStatus } from './cri.ts';
 import type { FreshStatuses } from './probes.ts';
-import { isRestartingAll, REMOVED } from './restart-all.ts';
-import { userOf } from './run-as.ts';
+import { isRestartingAll, REMOVED } from './restart-all-containers.ts';
+import { userOf } from './run-as-user.ts';
 import { idWithRuntime, isToRun, named, newestOf } from './runtime-pod.ts';
 import type { RuntimePod } from './runtime-pod.ts';
 

@@ -6,7 +6,7 @@ import type { Awaiting, Recording, ServerContext }
 import type { Disk } from '../../machinery/contract/disk.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { Cri, RuntimeVersion } from './cri.ts';
-import type { Host } from './host.ts';
+import type { Host } from './host-os-client.ts';
 import type { PodNetwork } from './pod-network.ts';
 
 /** What the kubelet's parts are given, once the runtime has told its

@@ -7,9 +7,9 @@ import type { Process } from '../../kernel/process.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { fieldValue, resourceValue } from './downward.ts';
 import type { NodeFacts } from './downward.ts';
-import { hostnameOf } from './name-files.ts';
+import { hostnameOf } from './pod-dns.ts';
 import { MissingObject } from './object-cache.ts';
-import type { ServiceVariables } from './service-variables.ts';
+import type { ServiceVariables } from './service-env-vars.ts';
 import type { Volumes } from './volumes.ts';
 
 type Variables = Record<string, string>;

@@ -6,8 +6,8 @@ import { podRequests } from '../../machinery/api/pods.ts';
 import { bytesText, canonicalQuantity, wholeValue }
   from '../../machinery/api/quantity.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { SIGNALS } from './pressure.ts';
-import type { Observations, Threshold } from './pressure.ts';
+import { SIGNALS } from './eviction-thresholds.ts';
+import type { Observations, Threshold } from './eviction-thresholds.ts';
 
 /** A Pod's usage of the resource that the node is low on. */
 export interface PodUsage {

@@ -9,14 +9,14 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import { durationOf, textOf } from '../../machinery/contract/flags.ts';
 import type { Rejection } from './admission.ts';
 import type { KubeletContext } from './context.ts';
-import type { Termination } from './endings.ts';
+import type { Termination } from './termination-reasons.ts';
 import { evictionMessage, isCritical, ranked } from './eviction-ranking.ts';
 import type { PodUsage } from './eviction-ranking.ts';
-import type { Amount, Usage } from './host.ts';
+import type { Amount, Usage } from './host-os-client.ts';
 import { nodeReference } from './node-status.ts';
-import { SIGNALS, thresholdsMet, thresholdsOf } from './pressure.ts';
+import { SIGNALS, thresholdsMet, thresholdsOf } from './eviction-thresholds.ts';
 import type { Observation, Observations, Pressure, Threshold }
-  from './pressure.ts';
+  from './eviction-thresholds.ts';
 
 const LOOK_MS: Millis = 10_000;
 /** How long to wait for an evicted Pod to terminate before checking again. */

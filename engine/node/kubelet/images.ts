@@ -14,7 +14,7 @@ import { Backoffs } from './backoff.ts';
 import type { StartFailure } from './container-status.ts';
 import type { KubeletContext } from './context.ts';
 import { containerEvent } from './events.ts';
-import { ImageGc } from './image-stock.ts';
+import { ImageGc } from './image-gc.ts';
 
 // #region policy
 /** Always if the tag is 'latest' or absent; the server writes it down. */

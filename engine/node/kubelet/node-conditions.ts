@@ -2,7 +2,7 @@
 // Upstream: pkg/kubelet/nodestatus/setters.go. Same order, reasons, texts.
 
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { Pressure } from './pressure.ts';
+import type { Pressure } from './eviction-thresholds.ts';
 
 /** Why the node is not ready; undefined if it is. */
 export type NotReady = string | undefined;

@@ -19,7 +19,7 @@ import type { NotReady } from './node-conditions.ts';
 import { imagesOf, nodeObject, resourcesOf }
   from './node-object.ts';
 import type { NodeIdentity } from './node-object.ts';
-import type { Pressure } from './pressure.ts';
+import type { Pressure } from './eviction-thresholds.ts';
 import type { RuntimeHealth } from './runtime-health.ts';
 
 const JITTER = 0.04;

@@ -3,7 +3,7 @@
 
 import { isSidecar } from '../../machinery/api/pods.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import { wasRemoved } from './restart-all.ts';
+import { wasRemoved } from './restart-all-containers.ts';
 import { restartsAfter } from './restart-policy.ts';
 import { named } from './runtime-pod.ts';
 

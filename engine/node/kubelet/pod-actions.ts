@@ -4,7 +4,7 @@
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { ContainerStatus } from './cri.ts';
-import { initActions } from './init-actions.ts';
+import { initActions } from './init-container-actions.ts';
 import { restartsWhenKilled } from './restart-policy.ts';
 import { isRunning, isToRun, newestOf, readySandbox }
   from './runtime-pod.ts';

@@ -10,12 +10,12 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import { containerStatuses } from './container-status.ts';
 import type { StartFailures } from './container-status.ts';
 import { phaseOf } from './phase.ts';
-import type { Termination } from './endings.ts';
+import type { Termination } from './termination-reasons.ts';
 import { PASSING_CONDITIONS, podConditions } from './pod-conditions.ts';
 import type { Verdict } from './pod-conditions.ts';
-import type { ReportedStatus } from './parts.ts';
+import type { ReportedStatus } from './extension-points.ts';
 import type { FreshStatuses } from './probes.ts';
-import { restartCondition } from './restart-all.ts';
+import { restartCondition } from './restart-all-containers.ts';
 import { podAddress, readySandbox } from './runtime-pod.ts';
 import type { RuntimePod } from './runtime-pod.ts';
 

@@ -14,7 +14,7 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import type { Timer } from '../../machinery/contract/component.ts';
 import { jitter } from './backoff.ts';
 import type { StartFailure } from './container-status.ts';
-import { msToDeadline } from './endings.ts';
+import { msToDeadline } from './termination-reasons.ts';
 import { rpcText } from './images.ts';
 import type { PodServices } from './pod-services.ts';
 import { finalStatus, generateStatus } from './pod-services.ts';

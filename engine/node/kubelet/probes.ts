@@ -7,8 +7,8 @@ import type { Millis } from '../../machinery/api/meta.ts';
 import { isSidecar } from '../../machinery/api/pods.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { KubeletContext } from './context.ts';
-import { CustomProber } from './given-prober.ts';
-import type { ProbePart } from './parts.ts';
+import { CustomProber } from './custom-prober.ts';
+import type { ProbePart } from './extension-points.ts';
 import { Prober, wasSo } from './prober.ts';
 import type { ProbeKind, ProberHost, ProbeResult, ProbeWorker }
   from './prober.ts';

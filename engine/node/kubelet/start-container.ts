@@ -16,10 +16,10 @@ import { environment, expanded } from './environment.ts';
 import { containerEvent } from './events.ts';
 import type { Images } from './images.ts';
 import { runHook } from './hooks.ts';
-import { nameMounts } from './name-files.ts';
+import { nameMounts } from './pod-dns.ts';
 import { MissingObject } from './object-cache.ts';
-import { rootProblem } from './run-as.ts';
-import type { ServiceVariables } from './service-variables.ts';
+import { rootProblem } from './run-as-user.ts';
+import type { ServiceVariables } from './service-env-vars.ts';
 import type { Volumes } from './volumes.ts';
 
 export interface Starter {

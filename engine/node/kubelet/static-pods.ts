@@ -13,7 +13,7 @@ import { keyOf } from '../../machinery/api/key.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { KubeletContext } from './context.ts';
-import type { Files } from './host.ts';
+import type { Files } from './host-os-client.ts';
 
 export const MANIFESTS = '/etc/kubernetes/manifests';
 const HASH = 'kubernetes.io/config.hash';

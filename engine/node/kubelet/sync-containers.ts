@@ -13,13 +13,13 @@ import type { ContainerStatus, Sandbox } from './cri.ts';
 import type { StartFailure } from './container-status.ts';
 import { containerEvent, formatPod } from './events.ts';
 import { rpcText } from './images.ts';
-import { sandboxConfig } from './name-files.ts';
+import { sandboxConfig } from './pod-dns.ts';
 import { podActions } from './pod-actions.ts';
 import type { PodActions } from './pod-actions.ts';
 import type { PodServices } from './pod-services.ts';
 import { generateStatus } from './pod-services.ts';
 import { resizeContainers } from './resize-containers.ts';
-import { removeAll, restartsAll } from './restart-all.ts';
+import { removeAll, restartsAll } from './restart-all-containers.ts';
 import { findHandler } from './runtime-class.ts';
 import { idWithRuntime, newestOf, readySandbox, statusNamed }
   from './runtime-pod.ts';

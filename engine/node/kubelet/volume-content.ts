@@ -7,7 +7,7 @@ import type { Process } from '../../kernel/process.ts';
 import { remembering } from '../../machinery/base/memo.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { fieldValue, resourceValue } from './downward.ts';
-import type { Files } from './host.ts';
+import type { Files } from './host-os-client.ts';
 import { MissingObject } from './object-cache.ts';
 import type { Data } from './object-cache.ts';
 

@@ -2,7 +2,7 @@
 import type { ObjectBar } from '../lanes.ts';
 import { html } from './html.ts';
 import type { Html } from './html.ts';
-import { nameText } from './names.ts';
+import { nameText } from './truncate-names.ts';
 import type { Scale } from './scale.ts';
 
 export const BAR_PITCH = 28;

@@ -3,10 +3,10 @@
 // Upstream: a cloud project with a single private network.
 
 import type { Route }
-  from '../../control-plane/cloud-controller-manager/cloud.ts';
+  from '../../control-plane/cloud-controller-manager/cloud-provider.ts';
 import { badRequest } from '../../machinery/api/errors.ts';
 import type { NodeName } from '../../machinery/api/meta.ts';
-import { Balancers } from './balancers.ts';
+import { Balancers } from './load-balancers.ts';
 import { Instances } from './instances.ts';
 import type { Provider } from './provider.ts';
 

@@ -5,7 +5,7 @@
 // provider.
 
 import type { Cloud, CloudRequest }
-  from '../../control-plane/cloud-controller-manager/cloud.ts';
+  from '../../control-plane/cloud-controller-manager/cloud-provider.ts';
 import type { Call } from '../../kernel/call.ts';
 import type { Process } from '../../kernel/process.ts';
 import { microsOf } from '../../kernel/time.ts';

@@ -7,7 +7,7 @@
 import type { Millis, NodeName } from '../../machinery/api/meta.ts';
 import type { ComponentContext, Recording }
   from '../../machinery/contract/component.ts';
-import type { Balancer, Balancers, Health } from './balancers.ts';
+import type { Balancer, Balancers, Health } from './load-balancers.ts';
 
 const CHECK_MS: Millis = 5_000;
 /** The number of consecutive checks needed to change a node's health state. */

@@ -2,8 +2,8 @@
 
 export { Account } from './account.ts';
 export { cloudApi } from './api.ts';
-export { nodesInUse } from './balancers.ts';
-export type { Balancer } from './balancers.ts';
+export { nodesInUse } from './load-balancers.ts';
+export type { Balancer } from './load-balancers.ts';
 export { healthChecks } from './health-checks.ts';
 export { PROVIDERS } from './providers.ts';
 export type { ProviderName } from './providers.ts';

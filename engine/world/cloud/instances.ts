@@ -3,7 +3,7 @@
 // Upstream: a provider's compute service.
 
 import type { InstanceMetadata }
-  from '../../control-plane/cloud-controller-manager/cloud.ts';
+  from '../../control-plane/cloud-controller-manager/cloud-provider.ts';
 import type { Provider } from './provider.ts';
 
 export interface InstanceSpec {

@@ -9,16 +9,16 @@ import type { Clock } from '../../machinery/contract/component.ts';
 import type { Packet } from '../../machinery/packets/packet.ts';
 import { Signal } from '../../machinery/base/signal.ts';
 import type { TaskSpec } from '../../node/container-runtime/shim.ts';
-import { CpuMeter } from './cpu.ts';
+import { CpuMeter } from './cpu-usage.ts';
 import type { FileTree } from './files.ts';
-import { Log } from './log.ts';
-import type { ReachRequest, Reached } from './network/reach.ts';
+import { Log } from './container-log.ts';
+import type { ReachRequest, Reached } from './network/connect.ts';
 import type { Exchange, DnsLookup } from './network/resolver.ts';
-import { processFile } from './proc.ts';
+import { processFile } from './procfs.ts';
 import type { Command } from './program.ts';
 import { Task } from './task.ts';
 import type { AskedBy, TaskHost } from './task.ts';
-import { isMountedWithin } from './web.ts';
+import { isMountedWithin } from './static-file-server.ts';
 
 /** Even the shortest program needs this long from its start to its end. */
 const SHORTEST_RUN_MS = 8;

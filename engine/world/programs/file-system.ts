@@ -16,8 +16,8 @@ import { MachineDisk } from './disk/disk.ts';
 import { isWithin, normal, parentOf } from './disk/paths.ts';
 import { FileProblem, FileTree } from './files.ts';
 import type { Mount } from './files.ts';
-import { Folders } from './folders.ts';
-import type { Files } from './folders.ts';
+import { Folders } from './kubelet-directories.ts';
+import type { Files } from './kubelet-directories.ts';
 import { contentOf } from './images.ts';
 import type { ImageContent } from './images.ts';
 

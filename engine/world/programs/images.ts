@@ -12,7 +12,7 @@ import type { ServedBy } from './container.ts';
 import { responseFrom } from './network/coredns.ts';
 import {
   mariadbProblem, mysqlProblem, postgresProblem,
-} from './passwords.ts';
+} from './database-password-checks.ts';
 
 export interface ImageContent {
   /** The command line when the container gives none. */

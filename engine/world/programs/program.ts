@@ -7,10 +7,10 @@ import type { TaskSpec } from '../../node/container-runtime/shim.ts';
 import type { Container } from './container.ts';
 import { contentOf } from './images.ts';
 import type { ImageContent } from './images.ts';
-import { runOwnProgram } from './own-program.ts';
+import { runOwnProgram } from './image-programs.ts';
 import { Pipe } from './pipe.ts';
-import { mayBeScript } from './scripts.ts';
-import { runService } from './service.ts';
+import { mayBeScript } from './mounted-scripts.ts';
+import { runService } from './server-process.ts';
 import type { Task } from './task.ts';
 
 /** Where a command reads from and writes to. */

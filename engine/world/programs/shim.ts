@@ -19,17 +19,17 @@ import { ENDLESS_MS } from '../../machinery/base/timeouts.ts';
 import type {
   ExecResult, LogPart, LogQuery, ShimRequest, TaskExit, TaskList, TaskSpec,
 } from '../../node/container-runtime/shim.ts';
-import type { HostRequest } from '../../node/kubelet/host.ts';
+import type { HostRequest } from '../../node/kubelet/host-os-client.ts';
 import type { ConnectMessage } from '../../node/kubelet/pod-network.ts';
 import { Container } from './container.ts';
 import { matchesName, ProbeFaults } from './faults.ts';
 import type { FaultRequest } from './faults.ts';
 import { FileSystem } from './file-system.ts';
-import { Folders } from './folders.ts';
-import type { Files } from './folders.ts';
-import { lastWords } from './last-words.ts';
-import { reach } from './network/reach.ts';
-import type { PodRequest, Reached } from './network/reach.ts';
+import { Folders } from './kubelet-directories.ts';
+import type { Files } from './kubelet-directories.ts';
+import { lastWords } from './termination-message.ts';
+import { reach } from './network/connect.ts';
+import type { PodRequest, Reached } from './network/connect.ts';
 import { lookUp } from './network/resolver.ts';
 import type { Machine } from './network/resolver.ts';
 import { NetworkStack } from './network/stack.ts';
@@ -38,7 +38,7 @@ import { Pipe } from './pipe.ts';
 import { execute, programOf } from './program.ts';
 import type { Commands } from './program.ts';
 import { signalOf } from './task.ts';
-import { statsOf, UsageMeter } from './usage.ts';
+import { statsOf, UsageMeter } from './resource-usage.ts';
 
 export type ShimContext = StackContext & {
   readonly disk: Disk;

@@ -5,7 +5,7 @@
 import type { Process } from '../../kernel/process.ts';
 import type { Message } from '../../machinery/contract/component.ts';
 import type { LookUpRequest, LookUpResult }
-  from '../programs/network/names.ts';
+  from '../programs/network/dns-lookup-request.ts';
 import type { TrafficRequest } from './request.ts';
 import { User } from './user.ts';
 import type { TrafficContext } from './user.ts';

@@ -15,8 +15,8 @@ import { after } from '../../machinery/packets/packet.ts';
 import type { PacketMessage, Standing }
   from '../../machinery/packets/packet.ts';
 import { actionOf } from '../../machinery/packets/rule-table.ts';
-import type { PodRequest, Reached } from '../programs/network/reach.ts';
-import type { EntryPoint, DoorResult, FrontRequest } from './front.ts';
+import type { PodRequest, Reached } from '../programs/network/connect.ts';
+import type { EntryPoint, DoorResult, FrontRequest } from './load-balancer.ts';
 import type { TrafficRequest } from './request.ts';
 
 export type TrafficContext = ServerContext & Recording;

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fill } from '../../../engine/kubectl/templates/fill.ts';
+import { fill } from '../../../engine/kubectl/templates/execute-template.ts';
 import { parseGoTemplate }
   from '../../../engine/kubectl/templates/go-template.ts';
 

@@ -1,7 +1,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { isBetter, isNewer } from '../../../cli/pinned-node.mjs';
-import { successorOf } from '../../../scripts/pins.mjs';
+import { successorOf } from '../../../scripts/check-node-pins.mjs';
 
 test('versions are compared by their numbers', () => {
   assert.equal(isNewer('24.9.0', '24.10.0'), false);

@@ -7,7 +7,7 @@ import { ApiError, forbidden } from '../../../machinery/api/errors.ts';
 import type { HttpRequest } from '../../../machinery/contract/component.ts';
 import type { ApiRequest } from '../../../machinery/contract/request.ts';
 import { readHttp } from '../doors/request-info.ts';
-import type { Action } from '../kinds/access.ts';
+import type { Action } from '../kinds/authorizer-interface.ts';
 
 export function actionOf(request: ApiRequest): Action {
   const { verb, group, resource, subresource = '', name = '' } = request;

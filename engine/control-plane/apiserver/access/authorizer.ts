@@ -15,8 +15,9 @@ import { clusterrolebindings, clusterroles, groupResource, rolebindings, roles }
   from '../../../machinery/api/resource.ts';
 import { matches } from '../../../machinery/api/selectors.ts';
 import type { AdmissionReads } from '../admission/index.ts';
-import type { Action, Decision, Rights } from '../kinds/access.ts';
-import { allows } from './rules.ts';
+import type { Action, Decision, Rights }
+  from '../kinds/authorizer-interface.ts';
+import { allows } from './rbac-rules.ts';
 
 /** The group whose members bypass RBAC and may do everything. */
 export const MASTERS = 'system:masters';

@@ -11,7 +11,7 @@ import { namespaces, pods, secrets, serviceaccounts }
   from '../../../machinery/api/resource.ts';
 import type { Resource } from '../../../machinery/api/resource.ts';
 import type { AdmissionReads } from '../admission/index.ts';
-import type { TokenResult } from '../kinds/access.ts';
+import type { TokenResult } from '../kinds/authorizer-interface.ts';
 import type { Registry, TokenSigner } from '../verbs/registry.ts';
 import { accountUser } from './users.ts';
 

@@ -6,8 +6,9 @@
 import type * as v1 from '../../../machinery/api/v1.ts';
 import {
   breaking, containersOf, named, plural, quoted, setters, sorted,
-} from './pod-security-finding.ts';
-import type { Check, Finding, PodLike, Rule } from './pod-security-finding.ts';
+} from './pod-security-violation.ts';
+import type { Check, Finding, PodLike, Rule }
+  from './pod-security-violation.ts';
 
 const CAPABILITIES = [
   'AUDIT_WRITE', 'CHOWN', 'DAC_OVERRIDE', 'FOWNER', 'FSETID', 'KILL', 'MKNOD',

@@ -9,8 +9,9 @@ import {
 } from './pod-security-baseline.ts';
 import {
   breaking, containersOf, named, plural, quoted, setters, sorted,
-} from './pod-security-finding.ts';
-import type { Check, Finding, PodLike, Rule } from './pod-security-finding.ts';
+} from './pod-security-violation.ts';
+import type { Check, Finding, PodLike, Rule }
+  from './pod-security-violation.ts';
 
 const VOLUMES = [
   'configMap', 'csi', 'downwardAPI', 'emptyDir', 'ephemeral', 'image',

@@ -12,7 +12,7 @@ import type * as v1 from '../../../machinery/api/v1.ts';
 import { invalid } from '../refusals.ts';
 import { Place } from '../validation/place.ts';
 import { BASELINE } from './pod-security-baseline.ts';
-import type { Check, Finding, PodLike } from './pod-security-finding.ts';
+import type { Check, Finding, PodLike } from './pod-security-violation.ts';
 import {
   checkPolicy, demandText, isStricter, minorOf, policyOf,
 } from './pod-security-policy.ts';

@@ -11,7 +11,7 @@ import { create } from '../verbs/create.ts';
 import { deleteMany, deleteOne } from '../verbs/delete.ts';
 import { evict } from '../verbs/eviction.ts';
 import { exec } from '../verbs/exec.ts';
-import { forward } from '../verbs/forwarding.ts';
+import { forward } from '../verbs/aggregator-proxy.ts';
 import type { Kind } from '../kinds/kind.ts';
 import { readLog } from '../verbs/log.ts';
 import { checkPatchOptions, checkWriteOptions } from '../verbs/options.ts';

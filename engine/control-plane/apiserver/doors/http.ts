@@ -17,7 +17,7 @@ import { discover } from './discovery.ts';
 import { dispatch } from './dispatch.ts';
 import { JsonError, readJson } from './json-text.ts';
 import type { Kind } from '../kinds/kind.ts';
-import { answerLog } from './log-text.ts';
+import { answerLog } from './pod-logs.ts';
 import { checkBodyType, JSON_TYPE, patchTypeOf, viewFor } from './media.ts';
 import type { Asker, Registry } from '../verbs/registry.ts';
 import { checkListQuery, parseUrl, requestInfo } from './request-info.ts';

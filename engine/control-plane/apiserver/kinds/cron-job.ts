@@ -11,11 +11,11 @@ import {
 } from '../printing/index.ts';
 import { notNegative, struct } from '../validation/checks.ts';
 import type { Place } from '../validation/place.ts';
-import { checkJobSpec } from './job-checks.ts';
+import { checkJobSpec } from './job-validation.ts';
 import { defineKind } from './kind.ts';
 import {
   countSpec, firstGeneration, keepSpec, keepStatus,
-} from './prepare.ts';
+} from './update-strategy.ts';
 
 /** A Job's name is limited to 63 characters, and the controller appends up to
  *  11 to the CronJob's name. */

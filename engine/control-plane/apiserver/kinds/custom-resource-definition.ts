@@ -1,5 +1,5 @@
 // The CustomResourceDefinition kind, which adds new kinds to a cluster. See
-// verbs/definitions.ts for how the API server starts serving them.
+// verbs/crd-controller.ts for how the API server starts serving them.
 // Upstream: apiextensions-apiserver/pkg/registry/customresourcedefinition and
 // pkg/apis/apiextensions/{v1,validation}. Same for the modeled fields. A schema
 // in additionalProperties is stored exactly as sent.
@@ -9,10 +9,10 @@ import type * as apiextensionsv1
 import { customresourcedefinitions } from '../../../machinery/api/resource.ts';
 import { change, fill } from '../defaulting/index.ts';
 import { columns } from '../printing/index.ts';
-import { hasRules } from '../json-schema/rules.ts';
-import { checkDefinition, checkDefinitionUpdate } from './definition-checks.ts';
+import { hasRules } from '../json-schema/cel-rules.ts';
+import { checkDefinition, checkDefinitionUpdate } from './crd-validation.ts';
 import { defineKind } from './kind.ts';
-import { countSpec, firstGeneration, keepSpec } from './prepare.ts';
+import { countSpec, firstGeneration, keepSpec } from './update-strategy.ts';
 
 type Definition = apiextensionsv1.CustomResourceDefinition;
 type Condition = apiextensionsv1.CustomResourceDefinitionCondition;

@@ -19,7 +19,7 @@ import { checkSelectorAndTemplate, checkSelectorKept }
 import { defineKind } from './kind.ts';
 import {
   countSpec, firstGeneration, keepSpec, keepStatus,
-} from './prepare.ts';
+} from './update-strategy.ts';
 
 /** The annotation that counts changes to the Pod template. */
 const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation';

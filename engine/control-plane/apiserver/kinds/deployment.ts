@@ -18,7 +18,7 @@ import {
 import { defineKind } from './kind.ts';
 import {
   count, firstGeneration, keepMeta, keepSpec, keepStatus,
-} from './prepare.ts';
+} from './update-strategy.ts';
 
 export const deployment = defineKind<appsv1.Deployment>({
   resource: deployments,

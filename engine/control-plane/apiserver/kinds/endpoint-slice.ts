@@ -12,7 +12,7 @@ import { checkAddress, checkPortNumber } from '../validation/address.ts';
 import { given, immutable, named, oneOf } from '../validation/checks.ts';
 import type { Place } from '../validation/place.ts';
 import { defineKind } from './kind.ts';
-import { count, firstGeneration } from './prepare.ts';
+import { count, firstGeneration } from './update-strategy.ts';
 
 const ENDPOINTS_MAX = 1000;
 const UNSET = '<unset>';

@@ -10,12 +10,12 @@ import { horizontalpodautoscalers } from '../../../machinery/api/resource.ts';
 import type { Resource } from '../../../machinery/api/resource.ts';
 import { rootOf } from '../schema/index.ts';
 import { assemble } from '../validation/decode.ts';
-import { checkAutoscaler } from './autoscaler-checks.ts';
+import { checkAutoscaler } from './hpa-validation.ts';
 import { horizontalPodAutoscaler } from './horizontal-pod-autoscaler.ts';
 import { defineKind } from './kind.ts';
-import { keepSpec, keepStatus } from './prepare.ts';
-import { newMetric, oldMetric } from './old-metrics.ts';
-import type { RawMetric } from './old-metrics.ts';
+import { keepSpec, keepStatus } from './update-strategy.ts';
+import { newMetric, oldMetric } from './hpa-metric-conversion.ts';
+import type { RawMetric } from './hpa-metric-conversion.ts';
 
 type Autoscaler = autoscalingv2.HorizontalPodAutoscaler;
 

@@ -10,9 +10,9 @@ import { change, fill } from '../defaulting/index.ts';
 import { age, columns } from '../printing/index.ts';
 import { notNegative } from '../validation/checks.ts';
 import type { Place } from '../validation/place.ts';
-import { checkAutoscaler } from './autoscaler-checks.ts';
+import { checkAutoscaler } from './hpa-validation.ts';
 import { defineKind } from './kind.ts';
-import { keepSpec, keepStatus } from './prepare.ts';
+import { keepSpec, keepStatus } from './update-strategy.ts';
 
 type Autoscaler = autoscalingv2.HorizontalPodAutoscaler;
 type Rules = autoscalingv2.HPAScalingRules;

@@ -10,7 +10,7 @@ export { deployment } from './deployment.ts';
 export { endpointSlice } from './endpoint-slice.ts';
 export { endpoints } from './endpoints.ts';
 export { event } from './event.ts';
-export { eventsEvent } from './events-event.ts';
+export { eventsEvent } from './events-k8s-io-event.ts';
 export { horizontalPodAutoscaler } from './horizontal-pod-autoscaler.ts';
 export { oldAutoscaler } from './horizontal-pod-autoscaler-v1.ts';
 export { ingress } from './ingress.ts';

@@ -8,7 +8,7 @@ import { ingressclasses } from '../../../machinery/api/resource.ts';
 import { age, columns, NONE } from '../printing/index.ts';
 import { immutable } from '../validation/checks.ts';
 import { defineKind } from './kind.ts';
-import { countSpec, firstGeneration } from './prepare.ts';
+import { countSpec, firstGeneration } from './update-strategy.ts';
 
 export const ingressClass = defineKind<IngressClass>({
   resource: ingressclasses,

@@ -15,7 +15,7 @@ import type { Place } from '../validation/place.ts';
 import { defineKind } from './kind.ts';
 import {
   countSpec, firstGeneration, keepSpec, keepStatus,
-} from './prepare.ts';
+} from './update-strategy.ts';
 
 const PATH_TYPES = ['Exact', 'ImplementationSpecific', 'Prefix'];
 

@@ -12,11 +12,11 @@ import { change, fill } from '../defaulting/index.ts';
 import {
   age, columns, templateCells, TEMPLATE_COLUMNS,
 } from '../printing/index.ts';
-import { checkJobSpec, checkKept } from './job-checks.ts';
+import { checkJobSpec, checkKept } from './job-validation.ts';
 import { defineKind } from './kind.ts';
 import {
   countSpec, firstGeneration, keepSpec, keepStatus,
-} from './prepare.ts';
+} from './update-strategy.ts';
 
 const PREFIX = 'batch.kubernetes.io/';
 /** The default backoffLimit when backoffLimitPerIndex is set, which is

@@ -12,7 +12,7 @@ import type { Printer } from '../printing/index.ts';
 import { addKind } from '../schema/index.ts';
 import type { EtcdKey } from '../store/storage.ts';
 import type { Validation } from '../validation/index.ts';
-import type { Access } from './access.ts';
+import type { Access } from './authorizer-interface.ts';
 
 export type Subresource =
   | 'status' | 'binding' | 'ephemeralcontainers' | 'eviction' | 'exec'

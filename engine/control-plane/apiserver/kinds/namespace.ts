@@ -9,7 +9,7 @@ import { change } from '../defaulting/index.ts';
 import { age, columns } from '../printing/index.ts';
 import type { Place } from '../validation/place.ts';
 import { defineKind } from './kind.ts';
-import { keepSpec, keepStatus } from './prepare.ts';
+import { keepSpec, keepStatus } from './update-strategy.ts';
 
 const NAME_LABEL = 'kubernetes.io/metadata.name';
 

@@ -18,7 +18,7 @@ import { checkSelector } from '../validation/meta.ts';
 import { portName } from '../validation/names.ts';
 import type { Place } from '../validation/place.ts';
 import { defineKind } from './kind.ts';
-import { countSpec, firstGeneration } from './prepare.ts';
+import { countSpec, firstGeneration } from './update-strategy.ts';
 
 export const networkPolicy = defineKind<NetworkPolicy>({
   resource: networkpolicies,

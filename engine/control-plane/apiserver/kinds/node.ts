@@ -15,7 +15,7 @@ import type { Place } from '../validation/place.ts';
 import { checkTaints } from '../validation/placement.ts';
 import { checkQuantity } from '../validation/resources.ts';
 import { defineKind } from './kind.ts';
-import { keepSpec, keepStatus } from './prepare.ts';
+import { keepSpec, keepStatus } from './update-strategy.ts';
 
 const ROLE_PREFIX = 'node-role.kubernetes.io/';
 const ROLE_LABEL = 'kubernetes.io/role';

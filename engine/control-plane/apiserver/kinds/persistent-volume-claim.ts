@@ -18,7 +18,7 @@ import {
   phaseText, UNSET,
 } from '../validation/storage.ts';
 import { defineKind } from './kind.ts';
-import { keepSpec, keepStatus } from './prepare.ts';
+import { keepSpec, keepStatus } from './update-strategy.ts';
 
 export const persistentVolumeClaim = defineKind<v1.PersistentVolumeClaim>({
   resource: persistentvolumeclaims,

@@ -16,7 +16,7 @@ import {
   phaseText, UNSET,
 } from '../validation/storage.ts';
 import { defineKind } from './kind.ts';
-import { keepSpec, keepStatus } from './prepare.ts';
+import { keepSpec, keepStatus } from './update-strategy.ts';
 
 const POLICIES = ['Delete', 'Recycle', 'Retain'];
 /** The spec fields that are not volume sources. */

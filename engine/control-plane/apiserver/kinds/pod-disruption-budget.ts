@@ -14,7 +14,7 @@ import type { Place } from '../validation/place.ts';
 import { defineKind } from './kind.ts';
 import {
   countSpec, firstGeneration, keepSpec, keepStatus,
-} from './prepare.ts';
+} from './update-strategy.ts';
 
 const UNSET = 'N/A';
 const POLICIES = ['AlwaysAllow', 'IfHealthyBudget'];

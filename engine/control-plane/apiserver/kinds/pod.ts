@@ -9,14 +9,15 @@ import { pods } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import { podPrinter } from '../printing/index.ts';
 import type { Place } from '../validation/place.ts';
-import { checkEphemeral, checkResize } from '../validation/pod-parts.ts';
+import { checkEphemeral, checkResize } from '../validation/pod-subresources.ts';
 import { checkPodStatus, checkPodUpdate } from '../validation/pod-update.ts';
 import { checkNewPod, checkPod } from '../validation/pod.ts';
 import { defineKind } from './kind.ts';
 import { withLabelKeys } from './pod-affinity.ts';
-import { withEphemeral, withResources } from './pod-parts.ts';
+import { withEphemeral, withResources } from './pod-subresources.ts';
 import { podQosClass } from './pod-qos.ts';
-import { countSpec, firstGeneration, keepMeta, keepSpec } from './prepare.ts';
+import { countSpec, firstGeneration, keepMeta, keepSpec }
+  from './update-strategy.ts';
 
 export const pod = defineKind<v1.Pod>({
   resource: pods,

@@ -9,7 +9,7 @@ import { immutable } from '../validation/checks.ts';
 import type { Place } from '../validation/place.ts';
 import { checkPreemptionPolicy } from '../validation/pod.ts';
 import { defineKind } from './kind.ts';
-import { firstGeneration } from './prepare.ts';
+import { firstGeneration } from './update-strategy.ts';
 
 const USER_PRIORITY_MAX = 1_000_000_000;
 const SYSTEM_PREFIX = 'system-';

@@ -15,7 +15,7 @@ import {
 import { defineKind } from './kind.ts';
 import {
   countSpec, firstGeneration, keepSpec, keepStatus,
-} from './prepare.ts';
+} from './update-strategy.ts';
 
 export const replicaSet = defineKind<appsv1.ReplicaSet>({
   resource: replicasets,

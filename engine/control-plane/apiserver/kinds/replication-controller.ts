@@ -13,7 +13,7 @@ import { checkReplicaTemplate } from '../validation/workload.ts';
 import { defineKind } from './kind.ts';
 import {
   countSpec, firstGeneration, keepSpec, keepStatus,
-} from './prepare.ts';
+} from './update-strategy.ts';
 import { replicaSet } from './replica-set.ts';
 
 const { printer, validation } = replicaSet;

@@ -9,7 +9,7 @@ import { age, columns } from '../printing/index.ts';
 import { immutable } from '../validation/checks.ts';
 import { checkAmounts } from '../validation/resources.ts';
 import { defineKind } from './kind.ts';
-import { keepSpec, keepStatus } from './prepare.ts';
+import { keepSpec, keepStatus } from './update-strategy.ts';
 
 export const resourceQuota = defineKind<v1.ResourceQuota>({
   resource: resourcequotas,

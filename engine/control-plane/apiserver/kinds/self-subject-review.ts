@@ -5,7 +5,7 @@
 import type { SelfSubjectReview }
   from '../../../machinery/api/authenticationv1.ts';
 import { selfsubjectreviews } from '../../../machinery/api/resource.ts';
-import { NOT_STORED } from './access.ts';
+import { NOT_STORED } from './authorizer-interface.ts';
 import { defineKind } from './kind.ts';
 
 export const selfSubjectReview = defineKind<SelfSubjectReview>({

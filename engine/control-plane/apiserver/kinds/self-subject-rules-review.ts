@@ -6,8 +6,8 @@ import type { SelfSubjectRulesReview, SubjectRulesReviewStatus }
   from '../../../machinery/api/authorizationv1.ts';
 import { selfsubjectrulesreviews } from '../../../machinery/api/resource.ts';
 import { badRequest } from '../refusals.ts';
-import { NOT_STORED } from './access.ts';
-import type { Access } from './access.ts';
+import { NOT_STORED } from './authorizer-interface.ts';
+import type { Access } from './authorizer-interface.ts';
 import { defineKind } from './kind.ts';
 
 export const selfSubjectRulesReview = defineKind<SelfSubjectRulesReview>({

@@ -11,9 +11,9 @@ import type * as v1 from '../../../machinery/api/v1.ts';
 import { change } from '../defaulting/index.ts';
 import { age, columns, NONE } from '../printing/index.ts';
 import { checkAddressKept, checkService } from '../validation/service.ts';
-import { checkServiceStatus } from '../validation/service-access.ts';
+import { checkServiceStatus } from '../validation/service-external-access.ts';
 import { defineKind } from './kind.ts';
-import { keepSpec, keepStatus } from './prepare.ts';
+import { keepSpec, keepStatus } from './update-strategy.ts';
 
 const CLIENT_IP_SECONDS = 10_800;
 

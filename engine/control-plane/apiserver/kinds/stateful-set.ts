@@ -15,7 +15,7 @@ import { checkSelectorAndTemplate } from '../validation/workload.ts';
 import { defineKind } from './kind.ts';
 import {
   countSpec, firstGeneration, keepSpec, keepStatus,
-} from './prepare.ts';
+} from './update-strategy.ts';
 
 /** A field declaration that is too long to fit on one line in `structs`. */
 const RETENTION = 'persistentVolumeClaimRetentionPolicy '

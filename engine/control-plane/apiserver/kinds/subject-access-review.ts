@@ -15,8 +15,8 @@ import {
   localsubjectaccessreviews, selfsubjectaccessreviews, subjectaccessreviews,
 } from '../../../machinery/api/resource.ts';
 import type { Place } from '../validation/place.ts';
-import { NOT_STORED } from './access.ts';
-import type { Access, Action } from './access.ts';
+import { NOT_STORED } from './authorizer-interface.ts';
+import type { Access, Action } from './authorizer-interface.ts';
 import { defineKind } from './kind.ts';
 
 export const selfSubjectAccessReview = defineKind<SelfSubjectAccessReview>({

@@ -5,8 +5,8 @@ import type { TokenReview, TokenReviewStatus }
   from '../../../machinery/api/authenticationv1.ts';
 import { tokenreviews } from '../../../machinery/api/resource.ts';
 import { badRequest } from '../refusals.ts';
-import { NOT_STORED } from './access.ts';
-import type { Access } from './access.ts';
+import { NOT_STORED } from './authorizer-interface.ts';
+import type { Access } from './authorizer-interface.ts';
 import { defineKind } from './kind.ts';
 
 export const tokenReview = defineKind<TokenReview>({

@@ -6,8 +6,8 @@ import { isEqual } from '../../../machinery/api/equal.ts';
 import { isRecord } from '../validation/decode.ts';
 import { insert } from './field-set.ts';
 import type { FieldSet, Step } from './field-set.ts';
-import { isOne, isPlain, shapeBelow, stepTo } from './shape.ts';
-import type { Shape } from './shape.ts';
+import { isOne, isPlain, shapeBelow, stepTo } from './merge-schema.ts';
+import type { Shape } from './merge-schema.ts';
 
 /** The difference between two versions of an object. The two sets are
  *  disjoint. */

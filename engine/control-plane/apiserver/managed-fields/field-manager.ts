@@ -10,7 +10,7 @@ import { apiVersionOf } from '../../../machinery/api/resource.ts';
 import { mapOf } from '../patch/apply-patch.ts';
 import { ordered } from '../schema/index.ts';
 import { changesBetween } from './compare.ts';
-import { objectOf, setOf } from './configuration.ts';
+import { objectOf, setOf } from './apply-configuration.ts';
 import { refuseConflicts } from './conflicts.ts';
 import { difference, isEmptySet, union, unionOf } from './field-set.ts';
 import type { FieldSet } from './field-set.ts';
@@ -18,9 +18,9 @@ import { adopted, noted } from './last-applied.ts';
 import { merge, remove } from './merge.ts';
 import { idOf, readOwners, writtenOwners } from './owners.ts';
 import type { Owners } from './owners.ts';
-import { shapeOfRoot, withNamed } from './shape.ts';
-import { ownable, ownerOf, ownersOf } from './writer.ts';
-import type { Writer } from './writer.ts';
+import { shapeOfRoot, withNamed } from './merge-schema.ts';
+import { ownable, ownerOf, ownersOf } from './ownable-fields.ts';
+import type { Writer } from './ownable-fields.ts';
 
 export interface FieldManager {
   /** Merges `config` into `live`, which is undefined for a new object. The

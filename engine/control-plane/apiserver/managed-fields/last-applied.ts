@@ -9,9 +9,9 @@ import { isRecord } from '../validation/decode.ts';
 import { changesBetween } from './compare.ts';
 import { difference, isEmptySet, union } from './field-set.ts';
 import type { FieldSet } from './field-set.ts';
-import { fieldsOf } from './fields-of.ts';
+import { fieldsOf } from './to-field-set.ts';
 import type { Owners } from './owners.ts';
-import type { Shape } from './shape.ts';
+import type { Shape } from './merge-schema.ts';
 
 const KUBECTL = 'kubectl';
 /** The manager names under which a client-side apply may have been recorded. */

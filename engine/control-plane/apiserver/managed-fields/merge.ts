@@ -8,8 +8,8 @@ import { put } from '../patch/merge-patch.ts';
 import { isRecord } from '../validation/decode.ts';
 import type { FieldSet, Step } from './field-set.ts';
 import { isEmptySet, isSelfIn } from './field-set.ts';
-import { isOne, isPlain, shapeBelow, stepTo } from './shape.ts';
-import type { Shape } from './shape.ts';
+import { isOne, isPlain, shapeBelow, stepTo } from './merge-schema.ts';
+import type { Shape } from './merge-schema.ts';
 
 /** Returns `live` with `sent` merged into it. Both must conform to `shape`. */
 export function merge(live: unknown, sent: unknown, shape: Shape): unknown {

@@ -5,9 +5,9 @@ import type { ServerContext } from '../../../machinery/contract/component.ts';
 import { SAID } from '../../../machinery/contract/replica-names.ts';
 import type { Storage } from '../store/storage.ts';
 import type { Replica } from '../verbs/registry.ts';
-import { FencedStore } from './fenced-store.ts';
-import { announceForever, withdraw } from './own-endpoints.ts';
-import { StoreHealth } from './store-health.ts';
+import { FencedStore } from './service-allocation-fence.ts';
+import { announceForever, withdraw } from './endpoint-reconciler.ts';
+import { StoreHealth } from './etcd-health.ts';
 
 /** Creates the duties of one API server replica. `ip` is the address of its
  *  machine. */

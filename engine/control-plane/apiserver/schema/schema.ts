@@ -16,7 +16,7 @@
 
 import type { Resource } from '../../../machinery/api/resource.ts';
 import { CONTAINER_TYPES } from './container.ts';
-import { REFERENCE_TYPES } from './reference.ts';
+import { REFERENCE_TYPES } from './object-reference.ts';
 import { META_TYPES } from './meta.ts';
 import { POD_TYPES } from './pod.ts';
 import { POD_STATUS_TYPES } from './pod-status.ts';

@@ -14,7 +14,7 @@ import { checkProtocol } from './container.ts';
 import { checkLabels } from './meta.ts';
 import type { Place } from './place.ts';
 import { checkPort } from './probe.ts';
-import { checkAccess, checkBalancerKept } from './service-access.ts';
+import { checkAccess, checkBalancerKept } from './service-external-access.ts';
 
 const AFFINITY_SECONDS_MAX = 86_400;
 

@@ -5,7 +5,7 @@
 import type { Process } from '../../../kernel/process.ts';
 import { isAlreadyExists, isNotFound } from '../../../machinery/api/errors.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';
-import { applied } from './ownership.ts';
+import { applied } from './field-ownership.ts';
 import { conflict } from '../refusals.ts';
 import type { Registry, Target } from './registry.ts';
 import { checkName, createNamed, patch } from './update.ts';

@@ -17,7 +17,7 @@ import type { AdmissionRequest } from '../admission/index.ts';
 import { applyDefaults } from '../defaulting/index.ts';
 import { readsFor } from './admission-reads.ts';
 import { chargeQuotas } from './quotas.ts';
-import { tellWarnings } from './warned.ts';
+import { tellWarnings } from './send-warnings.ts';
 import type { CustomKindInfo, Kind } from '../kinds/kind.ts';
 import {
   decodeOptions, isDryRun, outcome, put, readLatest,

@@ -8,7 +8,7 @@ import type { Status } from '../../../machinery/api/meta.ts';
 import { setCondition } from '../../../machinery/api/conditions.ts';
 import { isTerminating } from '../../../machinery/api/pods.ts';
 import type { RequestOptions } from '../../../machinery/contract/request.ts';
-import { askBudget } from './budgets.ts';
+import { askBudget } from './eviction-pdb-check.ts';
 import { deleteOne } from './delete.ts';
 import { isDryRun, readLatest } from './registry.ts';
 import type { Registry, Target } from './registry.ts';

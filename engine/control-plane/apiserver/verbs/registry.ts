@@ -14,8 +14,8 @@ import { groupResource } from '../../../machinery/api/resource.ts';
 import type { ApiRequest, RequestOptions }
   from '../../../machinery/contract/request.ts';
 import type { AdmissionReads } from '../admission/index.ts';
-import type { RandomSources } from './births.ts';
-import type { Follower } from './guards.ts';
+import type { RandomSources } from './uid-and-name-random.ts';
+import type { Follower } from './pipeline-stages.ts';
 import type { Bookmarks } from '../cache/bookmarks.ts';
 import type { Caches } from '../cache/caches.ts';
 import type { EventLeases } from '../store/event-leases.ts';

@@ -8,7 +8,7 @@ import type { ApiObject, ObjectMeta } from '../../../machinery/api/meta.ts';
 import { podSelectorOf, selectorText }
   from '../../../machinery/api/selectors.ts';
 import type { PatchType } from '../../../machinery/contract/request.ts';
-import { applied, recorded } from './ownership.ts';
+import { applied, recorded } from './field-ownership.ts';
 import { get } from './read.ts';
 import type { Registry, Target } from './registry.ts';
 import { mergePatch } from '../patch/merge-patch.ts';

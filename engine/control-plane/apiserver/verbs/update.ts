@@ -14,13 +14,13 @@ import { admissionOf, create, inNamespace, withAddresses } from './create.ts';
 import { applyDefaults } from '../defaulting/index.ts';
 import type { Kind } from '../kinds/kind.ts';
 import { namespace as namespaceKind } from '../kinds/namespace.ts';
-import { applied, hasRecord, recorded } from './ownership.ts';
+import { applied, hasRecord, recorded } from './field-ownership.ts';
 import { applyPatch } from '../patch/index.ts';
 import {
   decodeOptions, etcdKeyOf, isDryRun, outcome, put, readLatest, remove,
 } from './registry.ts';
 import type { Registry, Target } from './registry.ts';
-import { tellWarnings } from './warned.ts';
+import { tellWarnings } from './send-warnings.ts';
 import { refuseTooLarge } from './size.ts';
 import { decode } from '../validation/decode.ts';
 import { validateUpdate } from '../validation/index.ts';

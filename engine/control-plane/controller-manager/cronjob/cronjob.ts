@@ -24,9 +24,9 @@ import { parseSchedule } from '../../../machinery/formats/cron.ts';
 import { referenceTo } from '../../../machinery/events/event-reference.ts';
 import { formatLocalTime, timeZoneNamed, UTC }
   from '../../../machinery/formats/time-zone.ts';
-import { outcomeOf } from '../job/verdict.ts';
-import { missedTimes, untilNext } from './missed.ts';
-import type { Timetable } from './missed.ts';
+import { outcomeOf } from '../job/outcome.ts';
+import { missedTimes, untilNext } from './missed-schedules.ts';
+import type { Timetable } from './missed-schedules.ts';
 
 const SCHEDULED = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
 const MINUTE_MS: Millis = 60_000;

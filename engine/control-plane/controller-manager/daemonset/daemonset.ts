@@ -18,11 +18,12 @@ import type { Component, ComponentContext, ReconcileResult }
 import type { Informer } from '../../../machinery/cache/informer.ts';
 import { Expectations } from '../expectations.ts';
 import { PodControl, podFrom } from '../pod-control.ts';
-import { PodsByOwner } from '../pods-of.ts';
+import { PodsByOwner } from '../pods-by-owner.ts';
 import { isAvailable, untilAvailable } from '../replicaset/status.ts';
 import { POD_HASH, Revisions } from '../revisions.ts';
 import { forNode, nodeNameOf, placeOn } from './placement.ts';
-import { allowsSurge, boundsOf, excessOf, renewalPlan } from './renewal.ts';
+import { allowsSurge, boundsOf, excessOf, renewalPlan }
+  from './rolling-update.ts';
 import { statusOf } from './status.ts';
 
 const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation';

@@ -19,7 +19,7 @@ import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext, ReconcileResult }
   from '../../../machinery/contract/component.ts';
 import type { Informer } from '../../../machinery/cache/informer.ts';
-import { goSelector } from '../go-selector.ts';
+import { goSelector } from '../format-selector.ts';
 import { PodScales } from './pod-scales.ts';
 
 /** An evicted Pod that has not been seen terminating after this long counts as

@@ -23,9 +23,9 @@ import type { Component, ComponentContext, ReconcileResult }
   from '../../../machinery/contract/component.ts';
 import type { Informer } from '../../../machinery/cache/informer.ts';
 import { Expectations } from '../expectations.ts';
-import { OwnWrites } from '../own-writes.ts';
+import { OwnWrites } from '../cache-consistency.ts';
 import { PodControl } from '../pod-control.ts';
-import { PodsByOwner } from '../pods-of.ts';
+import { PodsByOwner } from '../pods-by-owner.ts';
 import { backoffAfter, waitAfter } from './backoff.ts';
 import type { Backoff } from './backoff.ts';
 import { indexesText } from './indexes.ts';
@@ -33,10 +33,10 @@ import {
   missingCount, missingIndexes, plainPod, podWithIndex, surplusOf, waitOfIndex,
 } from './pods.ts';
 import { counts, hasFailed, isIndexed, isTracked, tallyOf, TRACKING }
-  from './tally.ts';
-import type { Tally } from './tally.ts';
-import { INTERIM, outcomeOf, verdictOn } from './verdict.ts';
-import type { JobOutcome } from './verdict.ts';
+  from './pod-counts.ts';
+import type { Tally } from './pod-counts.ts';
+import { INTERIM, outcomeOf, verdictOn } from './outcome.ts';
+import type { JobOutcome } from './outcome.ts';
 
 const WORKERS = 5;
 const BURST = 500;

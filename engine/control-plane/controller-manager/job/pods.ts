@@ -13,8 +13,8 @@ import { endOf, waitAfter } from './backoff.ts';
 import { INDEX, indexOf } from './indexes.ts';
 import {
   failureCounts, failuresBefore, isIndexed, TRACKING, waitsForEnd,
-} from './tally.ts';
-import type { Tally } from './tally.ts';
+} from './pod-counts.ts';
+import type { Tally } from './pod-counts.ts';
 
 const INDEX_VARIABLE = 'JOB_COMPLETION_INDEX';
 /** The longest generateName that leaves room for 5 random characters in a

@@ -22,7 +22,7 @@ import { proposalsOf } from './metric-proposals.ts';
 import { readScale, writeScale } from './scale-client.ts';
 import type { ScaleTarget } from './scale-client.ts';
 import { ScaleHistory } from './scale-history.ts';
-import { StatusDraft } from './status-draft.ts';
+import { StatusDraft } from './status-builder.ts';
 
 const WORKERS = 5;
 /** The delay before retrying a scale update that hit a conflict. */

@@ -10,7 +10,7 @@ import { bytesText, formatMilli, milliValue, parseQuantity }
   from '../../../machinery/api/quantity.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Client } from '../../../machinery/contract/component.ts';
-import { goSelector } from '../go-selector.ts';
+import { goSelector } from '../format-selector.ts';
 import { readMetrics } from './metrics-client.ts';
 import { replicasFor } from './replica-calculator.ts';
 import type { Tolerances } from './replica-calculator.ts';

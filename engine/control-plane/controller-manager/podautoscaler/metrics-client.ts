@@ -8,7 +8,7 @@ import { milliValue } from '../../../machinery/api/quantity.ts';
 import { parseTime } from '../../../machinery/api/time.ts';
 import type { Client } from '../../../machinery/contract/component.ts';
 import type { PodMetric, PodMetrics } from './replica-calculator.ts';
-import { send } from './requests.ts';
+import { send } from './rest-client.ts';
 
 interface Item {
   readonly metadata: { readonly name: string };

@@ -6,7 +6,7 @@ import type { Process } from '../../../kernel/process.ts';
 import type * as autoscalingv2 from '../../../machinery/api/autoscalingv2.ts';
 import { RESOURCES } from '../../../machinery/api/resource.ts';
 import type { Client } from '../../../machinery/contract/component.ts';
-import { send } from './requests.ts';
+import { send } from './rest-client.ts';
 
 export interface Scale {
   readonly metadata: { readonly resourceVersion: string };

@@ -21,7 +21,7 @@ import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext, ReconcileResult }
   from '../../../machinery/contract/component.ts';
 import type { Informer } from '../../../machinery/cache/informer.ts';
-import { PodsByOwner } from '../pods-of.ts';
+import { PodsByOwner } from '../pods-by-owner.ts';
 import { isAvailable, untilAvailable } from '../replicaset/status.ts';
 import { POD_HASH, Revisions } from '../revisions.ts';
 import { Claims } from './claims.ts';

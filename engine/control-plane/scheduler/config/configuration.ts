@@ -1,6 +1,6 @@
 // The types of KubeSchedulerConfiguration, the scheduler's configuration file.
 // Upstream: staging/src/k8s.io/kube-scheduler/config/v1. Only the fields that
-// are used here. config/fields.ts lists all accepted fields.
+// are used here. config/schema.ts lists all accepted fields.
 
 import type { NodeAffinity } from '../../../machinery/api/affinity.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';

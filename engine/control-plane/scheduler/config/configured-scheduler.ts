@@ -8,12 +8,12 @@ import { poddisruptionbudgets, WORKLOADS }
   from '../../../machinery/api/resource.ts';
 import { schedulerWith } from '../scheduler.ts';
 import type { SchedulerOptions } from '../scheduler.ts';
-import { OWN_PLUGINS } from './plugins.ts';
+import { OWN_PLUGINS } from './plugin-registry.ts';
 import { optionsOf } from './profiles.ts';
 import { readConfiguration } from './read.ts';
 import type { ReadDocuments } from './read.ts';
 import type { SchedulerPlugin } from './user-plugin.ts';
-import { registered } from './user-plugins.ts';
+import { registered } from './user-plugin-adapter.ts';
 
 /** The kinds that the scheduler watches, whatever its configuration says.
  *  Upstream: DefaultSelector of

@@ -4,7 +4,7 @@
 // fields, and our own for other errors. A wrongly capitalized field also gets a
 // hint.
 
-import type { FieldSchema, FieldType } from './fields.ts';
+import type { FieldSchema, FieldType } from './schema.ts';
 
 /** Returns the value without its null fields, which count as absent. Throws a
  *  readable Error if it is invalid. */

@@ -4,9 +4,10 @@
 
 import type { Profile } from '../framework.ts';
 import type { ProfilesOf, SchedulerOptions } from '../scheduler.ts';
-import { planOf } from './plan.ts';
-import type { PointsByPlugin, Plan } from './plan.ts';
-import type { PluginInputs, PluginHooks, PluginEntry } from './plugins.ts';
+import { planOf } from './resolve-plugins.ts';
+import type { PointsByPlugin, Plan } from './resolve-plugins.ts';
+import type { PluginInputs, PluginHooks, PluginEntry }
+  from './plugin-registry.ts';
 import type {
   ExtensionPoint, SchedulerConfiguration,
 } from './configuration.ts';

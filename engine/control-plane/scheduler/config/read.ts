@@ -2,9 +2,9 @@
 // Upstream: cmd/kube-scheduler/app/options/configfile.go. Same messages. As in
 // 1.36, v1 is the only version. Unlike upstream, extenders are rejected.
 
-import { checkConfiguration } from './check.ts';
+import { checkConfiguration } from './validate.ts';
 import { decoded, sameLetters } from './decode.ts';
-import { ARGS, CONFIGURATION } from './fields.ts';
+import { ARGS, CONFIGURATION } from './schema.ts';
 import type {
   Args, PluginConfig, SchedulerConfiguration,
 } from './configuration.ts';

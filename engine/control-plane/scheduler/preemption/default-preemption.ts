@@ -15,7 +15,7 @@ import type {
 } from '../framework.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { PodInfo } from '../pod-info.ts';
-import { leastHarm } from './least-harm.ts';
+import { leastHarm } from './pick-node.ts';
 import { selectVictims } from './victims.ts';
 import type { Candidate } from './victims.ts';
 

@@ -9,7 +9,7 @@ import { parseTime } from '../../../machinery/api/time.ts';
 import type { FilterCycle, Rejection } from '../framework.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { PodInfo } from '../pod-info.ts';
-import { withNode } from '../with-node.ts';
+import { withNode } from '../what-if-snapshot.ts';
 
 /** A node on which preemption would work, and what it would cost. */
 export interface Candidate {

@@ -2,7 +2,7 @@
 // Upstream: busybox, editors/awk.c. Simpler: no user-defined functions, getline
 // or pipes.
 
-import { unescaped } from './format.ts';
+import { unescaped } from './printf.ts';
 
 export type Expression =
   | { readonly kind: 'text'; readonly text: string }

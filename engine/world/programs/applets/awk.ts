@@ -7,9 +7,9 @@ import type { Streams } from '../program.ts';
 import type { Shell } from '../shell/shell.ts';
 import { AwkParser, AwkProblem } from './awk-parser.ts';
 import type { Expression, Rule, Statement } from './awk-parser.ts';
-import { formatted, unescaped } from './format.ts';
-import { eachLine } from './lines.ts';
-import { optionsOf, valueOf } from './options.ts';
+import { formatted, unescaped } from './printf.ts';
+import { eachLine } from './read-lines.ts';
+import { optionsOf, valueOf } from './getopt.ts';
 import { regexOf } from './regex.ts';
 
 type Value = string | number;

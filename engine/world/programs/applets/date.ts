@@ -6,7 +6,7 @@ import {
   dateOf, formatTime, parseTime,
 } from '../../../machinery/api/time.ts';
 import type { Command } from '../shell/commands.ts';
-import { optionsOf, valueOf } from './options.ts';
+import { optionsOf, valueOf } from './getopt.ts';
 
 const DAYS = [
   'Thursday', 'Friday', 'Saturday', 'Sunday', 'Monday', 'Tuesday', 'Wednesday',

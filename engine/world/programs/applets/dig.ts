@@ -10,8 +10,8 @@ import type { DnsRecord, Question, Reply }
 import type { Exchange } from '../network/resolver.ts';
 import type { Streams } from '../program.ts';
 import type { Shell } from '../shell/shell.ts';
-import { countOf, inquire, typeNamed, UNREACHED } from './lookup.ts';
-import { optionsOf, valueOf } from './options.ts';
+import { countOf, inquire, typeNamed, UNREACHED } from './nslookup.ts';
+import { optionsOf, valueOf } from './getopt.ts';
 
 const PARTS = [
   'cmd', 'comments', 'question', 'answer', 'authority', 'additional', 'stats',

@@ -3,16 +3,16 @@
 // file.
 
 import type { Process } from '../../../kernel/process.ts';
-import { humanBytes } from './amounts.ts';
+import { humanBytes } from './human-bytes.ts';
 import { nameOf, parentOf } from '../disk/paths.ts';
 import { FileProblem } from '../files.ts';
 import type { FileTree } from '../files.ts';
 import type { Streams } from '../program.ts';
 import type { Command } from '../shell/commands.ts';
-import { matchesPattern } from '../shell/pattern.ts';
+import { matchesPattern } from '../shell/glob.ts';
 import type { Shell } from '../shell/shell.ts';
-import { longLine, rights } from './listing.ts';
-import { optionsOf, valueOf } from './options.ts';
+import { longLine, rights } from './ls-format.ts';
+import { optionsOf, valueOf } from './getopt.ts';
 
 /** Runs `act` for each path, and reports file errors through `complain`.
  *  Returns 1 if any path failed. */

@@ -5,9 +5,9 @@
 import type { Process } from '../../../kernel/process.ts';
 import type { Streams } from '../program.ts';
 import type { Shell } from '../shell/shell.ts';
-import { eachLine } from './lines.ts';
-import { optionsOf, valueOf } from './options.ts';
-import type { Options } from './options.ts';
+import { eachLine } from './read-lines.ts';
+import { optionsOf, valueOf } from './getopt.ts';
+import type { Options } from './getopt.ts';
 import { regexOf } from './regex.ts';
 
 export function* grep(

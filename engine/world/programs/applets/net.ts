@@ -8,13 +8,13 @@ import { nameOf } from '../disk/paths.ts';
 import { FileProblem } from '../files.ts';
 import type { Streams } from '../program.ts';
 import type { Task } from '../task.ts';
-import { answerFrom } from '../web.ts';
+import { answerFrom } from '../static-file-server.ts';
 import type { Command } from '../shell/commands.ts';
 import type { Shell } from '../shell/shell.ts';
-import { fetchUrl } from './fetch.ts';
-import type { Fetched } from './fetch.ts';
-import { optionsOf, valueOf } from './options.ts';
-import type { Options } from './options.ts';
+import { fetchUrl } from './http-client.ts';
+import type { Fetched } from './http-client.ts';
+import { optionsOf, valueOf } from './getopt.ts';
+import type { Options } from './getopt.ts';
 
 /** How long a server takes to open its port after it starts, in
  *  milliseconds. */

@@ -3,7 +3,7 @@
 // Upstream: regcomp of the C library. Simpler: it finds the leftmost match,
 // which is not necessarily the longest.
 
-import { CLASSES } from '../shell/pattern.ts';
+import { CLASSES } from '../shell/glob.ts';
 
 /** Thrown for a regular expression that does not parse. */
 export class PatternProblem extends Error {}

@@ -6,8 +6,8 @@ import type { Process } from '../../../kernel/process.ts';
 import { FileProblem } from '../files.ts';
 import type { Streams } from '../program.ts';
 import type { Shell } from '../shell/shell.ts';
-import { eachLine } from './lines.ts';
-import { optionsOf } from './options.ts';
+import { eachLine } from './read-lines.ts';
+import { optionsOf } from './getopt.ts';
 import { regexOf } from './regex.ts';
 
 type Address = number | '$' | RegExp;

@@ -12,13 +12,13 @@ import type { Command } from '../shell/commands.ts';
 import { signalOf } from '../task.ts';
 import type { Signal } from '../task.ts';
 import type { Task } from '../task.ts';
-import { compiled } from '../shell/pattern.ts';
+import { compiled } from '../shell/glob.ts';
 import type { Shell } from '../shell/shell.ts';
 import type { Node } from '../shell/tree.ts';
 import { expr } from './expr.ts';
-import { formatted, unescaped } from './format.ts';
-import { wholeText } from './lines.ts';
-import { optionsOf, valueOf } from './options.ts';
+import { formatted, unescaped } from './printf.ts';
+import { wholeText } from './read-lines.ts';
+import { optionsOf, valueOf } from './getopt.ts';
 
 /** A sleep longer than this marks the script as idle. A shorter one counts as
  *  work in progress. */

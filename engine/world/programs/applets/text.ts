@@ -9,8 +9,8 @@ import type { Streams } from '../program.ts';
 import type { Command } from '../shell/commands.ts';
 import type { Shell } from '../shell/shell.ts';
 import { grep } from './grep.ts';
-import { eachLine, wholeText } from './lines.ts';
-import { optionsOf, valueOf } from './options.ts';
+import { eachLine, wholeText } from './read-lines.ts';
+import { optionsOf, valueOf } from './getopt.ts';
 
 type Run = (
   shell: Shell,

@@ -8,10 +8,10 @@ import type { Clock } from '../../../machinery/contract/component.ts';
 import { wholeValue } from '../../../machinery/api/quantity.ts';
 import { DISK_SIZE } from '../../../machinery/contract/disk.ts';
 import type { Disk } from '../../../machinery/contract/disk.ts';
-import { WriteBackLog, isPassing } from './durable.ts';
-import type { Change } from './durable.ts';
-import { newMemory } from './memory.ts';
-import type { Entry, Memory } from './memory.ts';
+import { WriteBackLog, isPassing } from './write-back.ts';
+import type { Change } from './write-back.ts';
+import { newMemory } from './memfs.ts';
+import type { Entry, Memory } from './memfs.ts';
 import { normal, parentOf } from './paths.ts';
 
 /** A file system error, with the same message as libc's. */

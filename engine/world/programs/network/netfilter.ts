@@ -13,7 +13,7 @@ import type { Packet } from '../../../machinery/packets/packet.ts';
 import { actionOf, RuleTable } from '../../../machinery/packets/rule-table.ts';
 import { drawsOf, ruleName } from '../../../machinery/packets/rules.ts';
 import type { ServiceRules, Target } from '../../../machinery/packets/rules.ts';
-import { isRuleChange } from './rule-change.ts';
+import { isRuleChange } from './validate-proxy-rules.ts';
 
 type Choice = Pick<RuleHop, 'chosen' | 'by'>;
 

@@ -18,8 +18,8 @@ import type { ResolvConf } from '../../../machinery/dns/resolv-conf.ts';
 import type { NetworkHop } from '../../../machinery/packets/hops.ts';
 import type { TaskSpec } from '../../../node/container-runtime/shim.ts';
 import type { Container } from '../container.ts';
-import { NAMES } from './names.ts';
-import type { LookUpRequest, LookUpResult } from './names.ts';
+import { NAMES } from './dns-lookup-request.ts';
+import type { LookUpRequest, LookUpResult } from './dns-lookup-request.ts';
 import type { NetworkStack } from './stack.ts';
 
 export interface Machine {

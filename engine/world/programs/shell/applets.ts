@@ -6,7 +6,7 @@ import { date } from '../applets/date.ts';
 import { dig } from '../applets/dig.ts';
 import { FILES, PATHS } from '../applets/files.ts';
 import { ip } from '../applets/ip.ts';
-import { LOOKUP } from '../applets/lookup.ts';
+import { LOOKUP } from '../applets/nslookup.ts';
 import { NET } from '../applets/net.ts';
 import { sed } from '../applets/sed.ts';
 import { SYSTEM } from '../applets/system.ts';

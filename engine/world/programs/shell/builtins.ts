@@ -8,7 +8,7 @@ import { arithmetic } from './arithmetic.ts';
 import { BASH } from './arrays.ts';
 import { findApplet } from './commands.ts';
 import type { Command } from './commands.ts';
-import { LoopJump, ReturnRequest } from './jumps.ts';
+import { LoopJump, ReturnRequest } from './control-flow.ts';
 import type { Streams } from '../program.ts';
 import type { Shell } from './shell.ts';
 import { parse } from './parser.ts';

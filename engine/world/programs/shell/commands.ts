@@ -2,9 +2,9 @@
 
 import type { Process } from '../../../kernel/process.ts';
 import { APPLETS } from './applets.ts';
-import { CLIENTS } from '../applets/clients.ts';
+import { CLIENTS } from '../applets/database-clients.ts';
 import { FILES } from '../applets/files.ts';
-import { BIND } from '../applets/lookup.ts';
+import { BIND } from '../applets/nslookup.ts';
 import { perl } from '../applets/perl.ts';
 import { PatternProblem } from '../applets/regex.ts';
 import { BUILTINS } from './builtins.ts';

@@ -5,7 +5,7 @@
 import type { Process } from '../../../kernel/process.ts';
 import type { Streams } from '../program.ts';
 import { expandPattern, expandText } from './expand.ts';
-import { matchesPattern } from './pattern.ts';
+import { matchesPattern } from './glob.ts';
 import type { Shell } from './shell.ts';
 import { evaluateTest } from './test.ts';
 import { bareText } from './tree.ts';

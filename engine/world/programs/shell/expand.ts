@@ -9,7 +9,7 @@ import { SyntaxProblem } from './expansion.ts';
 import { parse } from './parser.ts';
 import {
   compiled, filesMatching, isPattern, literal, matchesPattern, patternSource,
-} from './pattern.ts';
+} from './glob.ts';
 import type { Streams } from '../program.ts';
 import type { Shell } from './shell.ts';
 import type { Part, Variable, Word } from './tree.ts';

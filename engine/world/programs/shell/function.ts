@@ -3,7 +3,7 @@
 import type { Process } from '../../../kernel/process.ts';
 import type { Streams } from '../program.ts';
 import { ExitRequest } from '../task.ts';
-import { ReturnRequest } from './jumps.ts';
+import { ReturnRequest } from './control-flow.ts';
 import type { Shell } from './shell.ts';
 import type { Node } from './tree.ts';
 

@@ -10,7 +10,7 @@ import { ExitRequest } from '../task.ts';
 import type { Task } from '../task.ts';
 import { BASH } from './arrays.ts';
 import { SyntaxProblem } from './expansion.ts';
-import { ReturnRequest } from './jumps.ts';
+import { ReturnRequest } from './control-flow.ts';
 import { parse } from './parser.ts';
 import { Shell } from './shell.ts';
 import type { Node } from './tree.ts';

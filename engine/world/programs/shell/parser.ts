@@ -7,7 +7,7 @@ import { Lexer } from './lexer.ts';
 import type { Token } from './lexer.ts';
 import {
   ALL_ARGUMENTS, assignmentOf, calculation, DECLARE, declaration, plain,
-} from './made-nodes.ts';
+} from './ast-builders.ts';
 import { bareText } from './tree.ts';
 import type {
   Assignment, Case, ListItem, Node, Redirect, Simple, Word,

@@ -1,7 +1,7 @@
 // `test` and `[`. Upstream: busybox, coreutils/test.c. Simpler: whoever asks is
 // root, who may read and write everything.
 
-import { compiled } from './pattern.ts';
+import { compiled } from './glob.ts';
 import type { Shell } from './shell.ts';
 
 /** 0 holds, 1 does not, 2 could not be understood. */

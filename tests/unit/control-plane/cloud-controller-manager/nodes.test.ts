@@ -5,7 +5,8 @@ import { test } from 'node:test';
 import { createCluster } from '@clusterwright/engine';
 import type { Cluster } from '@clusterwright/engine';
 import { CLOUD_METHODS, cloudOver }
-  from '../../../../engine/control-plane/cloud-controller-manager/cloud.ts';
+  from
+  '../../../../engine/control-plane/cloud-controller-manager/cloud-provider.ts';
 import { CloudCluster } from '../../../harness/cloud.ts';
 
 const PLAIN = { service: { type: 'ClusterIP' } };

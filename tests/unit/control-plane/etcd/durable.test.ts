@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Storage } from
   '../../../../engine/control-plane/apiserver/store/storage.ts';
-import { checksum } from '../../../../engine/control-plane/etcd/records.ts';
+import { checksum } from '../../../../engine/control-plane/etcd/wal-records.ts';
 import { createCluster } from '../../../../engine/index.ts';
 import type { Cluster } from '../../../../engine/index.ts';
 import { EtcdClient } from './etcd-client.ts';

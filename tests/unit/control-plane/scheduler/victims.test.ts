@@ -12,7 +12,7 @@ import { podInfoOf }
 import type { PodInfo }
   from '../../../../engine/control-plane/scheduler/pod-info.ts';
 import { leastHarm }
-  from '../../../../engine/control-plane/scheduler/preemption/least-harm.ts';
+  from '../../../../engine/control-plane/scheduler/preemption/pick-node.ts';
 import { selectVictims }
   from '../../../../engine/control-plane/scheduler/preemption/victims.ts';
 

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { OWN_PLUGINS }
-  from '../../../../../engine/control-plane/scheduler/config/plugins.ts';
+  from
+  '../../../../../engine/control-plane/scheduler/config/plugin-registry.ts';
 import { optionsOf }
   from '../../../../../engine/control-plane/scheduler/config/profiles.ts';
 import { readConfiguration }

@@ -1,0 +1,92 @@
+// The `kubectl config` subcommands that manage clusters and users.
+// Upstream: kubectl/pkg/cmd/config/{get,set,delete}_*.go. Same messages, but
+// fewer fields are supported, and files named by flags are not read.
+
+import { flagOf } from '../arguments.ts';
+import type { Flags, Invocation, Verb, Verbs } from '../invocation.ts';
+import type { Entry } from '../kubeconfig.ts';
+import { entryIn, exactly, member } from './subcommand.ts';
+
+function getter(section: 'clusters' | 'users', about: string): Verb {
+  return member(about, '', ({ settings, say }) =>
+    ['NAME', ...[...settings[section].keys()].sort()].forEach(say));
+}
+
+/** Builds a delete subcommand. `word` names the entry in messages: 'cluster' or
+ *  'user'. */
+function deleter(section: 'clusters' | 'users', word: string): Verb {
+  return member(`Forgets a ${word}.`, 'NAME', ({ args, settings, say }) => {
+    const [name = ''] = exactly(1, args.words);
+    entryIn(settings[section], name,
+      `cannot delete ${word} ${name}, not in the settings`);
+    settings[section].delete(name);
+    say(`deleted ${word} ${name}`);
+  });
+}
+
+const EMBED_CERTS: Flags = {
+  'embed-certs': { isSwitch: true, help: 'Means nothing here.' },
+};
+
+const CLUSTER_FIELDS: Flags = {
+  'certificate-authority': {
+    byDefault: '', help: 'Who has signed its certificate: a path.',
+  },
+  'insecure-skip-tls-verify': {
+    isSwitch: true, help: 'Whether its certificate may be any.',
+  },
+  server: { short: 's', byDefault: '', help: 'Its address.' },
+};
+
+const USER_FIELDS: Flags = {
+  'client-certificate': { byDefault: '', help: 'Its certificate: a path.' },
+  'client-key': { byDefault: '', help: 'The key of this: a path.' },
+  password: { byDefault: '', help: 'Its password; no server takes one.' },
+  token: { byDefault: '', help: 'The token of a ServiceAccount.' },
+  username: { byDefault: '', help: 'The name for this password.' },
+};
+
+/** Returns the entry, updated with the fields given as flags. */
+function changed(old: Entry, { args }: Invocation, fields: Flags): Entry {
+  const given = Object.keys(fields).flatMap((field) => {
+    const value = flagOf(args, field);
+    return value === undefined ? [] : [[field, value] as const];
+  });
+  return { ...old, ...Object.fromEntries(given) };
+}
+
+function setCluster(invocation: Invocation): void {
+  const { args, settings: { clusters }, say } = invocation;
+  const [name = ''] = exactly(1, args.words);
+  const old = clusters.get(name) ?? {};
+  clusters.set(name, changed(old, invocation, CLUSTER_FIELDS));
+  say(`Cluster "${name}" set.`);
+}
+
+/** Implements set-credentials. Setting a token clears the username and
+ *  password, and setting a username clears the token. */
+function setCredentials(invocation: Invocation): void {
+  const { args, settings: { users }, say } = invocation;
+  const [name = ''] = exactly(1, args.words);
+  const { token, username, password, ...rest } = users.get(name) ?? {};
+  const old = {
+    ...rest, ...(token && !flagOf(args, 'username') && { token }),
+    ...(username && !flagOf(args, 'token') && { username }),
+    ...(password && !flagOf(args, 'token') && { password }),
+  };
+  users.set(name, changed(old, invocation, USER_FIELDS));
+  say(`User "${name}" set.`);
+}
+
+export const ENTRIES: Verbs = {
+  'delete-cluster': deleter('clusters', 'cluster'),
+  'delete-user': deleter('users', 'user'),
+  'get-clusters': getter('clusters', 'Lists the clusters.'),
+  'get-users': getter('users', 'Lists who may ask the clusters.'),
+  'set-cluster': member('Changes a cluster, or adds one.',
+    'NAME [--server=ADDRESS]', setCluster,
+    { ...CLUSTER_FIELDS, ...EMBED_CERTS }),
+  'set-credentials': member('Changes a user, or adds one.',
+    'NAME [--token=TOKEN]', setCredentials,
+    { ...USER_FIELDS, ...EMBED_CERTS }),
+};

@@ -1,0 +1,69 @@
+// The defaults, timing and error messages of containerd with its CRI plugin.
+// Upstream: containerd 2.2, internal/cri (server, config) and
+// core/remotes/docker/resolver.go. The durations are the gaps between Events in
+// a recording of the real runtime.
+
+import { ApiError } from '../../../machinery/api/errors.ts';
+import type { PullRefusal } from '../registry.ts';
+import type { RuntimeProfile } from './runtime-profile.ts';
+
+const NO_NETWORK = 'cni plugin not initialized';
+
+export const containerd: RuntimeProfile = {
+  version: { runtimeName: 'containerd', runtimeVersion: '2.2.9' },
+  socket: '/run/containerd/containerd.sock',
+  handlers: ['runc'],
+  preparesAt: 'start',
+  createMs: [10, 22],
+  startMs: [50, 115],
+  // containerd's stopContainer waits on its caller's context, and returns when
+  // that context is canceled.
+  killsForTheGone: false,
+  wipesAfterReboot: false,
+  objection: () => undefined,
+  words: {
+    noNetwork: NO_NETWORK,
+    cannotAttach: (_pod, id, why) =>
+      `failed to setup network for sandbox "${id}": ${why}`,
+    cannotDetach: (_pod, id) =>
+      `failed to destroy network for sandbox "${id}": ${NO_NETWORK}`,
+    cannotForward: (id, port) => 'failed to execute portforward in network '
+      + `namespace "/var/run/netns/cni-${id.slice(0, 8)}": failed to connect `
+      + `to localhost:${port} inside namespace "${id}", IPv4: dial tcp4 `
+      + `127.0.0.1:${port}: connect: connection refused IPv6 dial tcp6 `
+      + `[::1]:${port}: connect: connection refused `,
+    unknownHandler: (handler, _known, id) => 'unable to get OCI runtime for '
+      + `sandbox "${id}": no runtime for "${handler}" is configured`,
+    cannotFind: (command) =>
+      'failed to create containerd task: failed to create shim task: OCI '
+        + 'runtime create failed: runc create failed: unable to start '
+        + 'container process: error during container init: '
+        + whyMissing(command),
+    cannotExec: (command, id) =>
+      `failed to exec in container: failed to start exec "${id}": OCI runtime `
+        + 'exec failed: exec failed: unable to start container process: '
+        + `${whyMissing(command)}: unknown`,
+    cannotPull: (image, why) => new ApiError(
+      why === 'not-found' ? 'NotFound' : 'Unknown',
+      `failed to pull and unpack image "${image}": failed to resolve image: `
+        + pullProblem(image, why),
+    ),
+  },
+};
+
+function whyMissing(command: string): string {
+  return `exec: "${command}": ${command.includes('/')
+    ? `stat ${command}: no such file or directory`
+    : 'executable file not found in $PATH'}`;
+}
+
+function pullProblem(image: string, why: PullRefusal): string {
+  switch (why) {
+    case 'not-found': return `${image}: not found`;
+    case 'denied': return 'pull access denied, repository does not exist or '
+      + 'may require authorization: server message: insufficient_scope: '
+      + 'authorization failed';
+    case 'unavailable': return 'failed to do request: Head '
+      + `"https://${image.split('/')[0]}/v2/": dial tcp: i/o timeout`;
+  }
+}

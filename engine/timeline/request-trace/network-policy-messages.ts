@@ -1,0 +1,47 @@
+// Generates the request trace messages for NetworkPolicy decisions.
+
+import { keyOf } from '../../machinery/api/key.ts';
+import type { PolicyHop } from '../../machinery/packets/hops.ts';
+import { labelsText } from './misconfigurations.ts';
+import { shortKey as short } from '../describe.ts';
+import type { Snapshot } from './cluster-history.ts';
+
+/** Describes which policy allowed a connection, or why it was dropped. */
+export function policyWords(hop: PolicyHop): string {
+  const { direction, policies, allowedBy, node } = hop;
+  const pod = short(hop.pod);
+  const way = direction === 'ingress' ? `into ${pod}` : `out of ${pod}`;
+  if (allowedBy !== undefined) {
+    return `The NetworkPolicy ${allowedBy} lets it pass ${way}.`;
+  }
+  const drops = `${node} drops it on the way ${way}`;
+  if (policies.length === 0) {
+    return `${drops}: its agent for policies has not seen this Pod.`;
+  }
+  return policies.length === 1
+    ? `${drops}: the NetworkPolicy ${policies[0]} selects the Pod, and does `
+      + 'not allow this.'
+    : `${drops}: the NetworkPolicies ${policies.join(', ')} select the Pod, `
+      + 'and none allows this.';
+}
+
+/** Describes the peer and port that a policy would have needed to allow. */
+export function policyReason({ past, at }: Snapshot, hop: PolicyHop): string {
+  const { direction, peer, port, protocol } = hop;
+  const pod = past.podsByIP.at(peer, at)?.value;
+  const node = past.nodesByIP.at(peer, at)?.value;
+  const labels = labelsText(pod?.metadata.labels);
+  let who = peer;
+  if (node !== undefined) who = `${peer}, the address of ${node}`;
+  else if (pod !== undefined) {
+    who = `${short(keyOf(pod))} (${labels || 'no labels'})`;
+    const { namespace = '' } = pod.metadata;
+    if (!hop.pod.startsWith(`${namespace}/`)) {
+      who += `, whose namespace has the labels ${
+        labelsText(past.namespaces.at(namespace, at)?.value?.metadata.labels)}`;
+    }
+  }
+  return direction === 'ingress'
+    ? `It comes to port ${port}/${protocol} from ${who}.`
+    : `It goes to port ${port}/${protocol} of ${who}.`;
+}
