@@ -2,13 +2,11 @@
 // asked in stories without a cluster; the last two are about a controller that
 // runs on it.
 
-import { fail, pass } from '#kit';
-import type { Check, Run } from '#kit';
-import { isAsked } from '../../../grader/kit/case-transport.ts';
-import { judgeAnswers } from './answers.ts';
-import type { Judged } from './answers.ts';
-import type { RuleId } from './faults.ts';
+import { pass } from '#kit';
+import type { Check } from '#kit';
+import { suite } from './cases.ts';
 import { hasCarried, judgeExpiries, judgeSets } from './journal.ts';
+import type { RuleId } from './model.ts';
 
 const SENTENCES: readonly (readonly [RuleId, string])[] = [
   ['cache-equals-store', 'After each list and each event the cache holds what '
@@ -27,24 +25,9 @@ const SENTENCES: readonly (readonly [RuleId, string])[] = [
     + 'nothing else is.'],
 ];
 
-const known = new WeakMap<Run, Judged>();
-
-function judged(run: Run): Judged {
-  let found = known.get(run);
-  if (found === undefined) known.set(run, found = judgeAnswers(run));
-  return found;
-}
-
 export const checks: readonly Check[] = [
-  ...SENTENCES.map(([id, sentence]): Check => ({
-    id, sentence,
-    run(run) {
-      if (!isAsked(run)) return pass(hasCarried(run));
-      const { failures, proven } = judged(run);
-      const failure = failures.get(id);
-      return failure === undefined ? pass(proven.has(id)) : fail(failure);
-    },
-  })),
+  ...SENTENCES.map(([id, sentence]) =>
+    suite.extend({ id, sentence, run: (run) => pass(hasCarried(run)) })),
   {
     id: 'carries-controller', run: judgeSets,
     sentence: 'The engine\'s ReplicaSet controller keeps its sets whole on '

@@ -3,9 +3,9 @@
 
 import { controllerOf, isActive, isTerminating, keyOf } from '#engine';
 import type { appsv1, v1 } from '#engine';
-import { fail, pass, seconds } from '#kit';
+import { fail, pass, requestsIn, seconds, storedIn } from '#kit';
 import type { Outcome, Run } from '#kit';
-import { HAS_ENDED, WATCH_FAILS } from './source.ts';
+import { HAS_ENDED, WATCH_FAILS } from './harness.ts';
 
 /** Longest back-off of client-go: 30 s, and as much again by chance. */
 const BACKOFF_MS_MAX = 60_000;
@@ -18,8 +18,8 @@ function said(run: Run, words: string) {
 /** Tells whether the controller has made a Pod and has then counted it, which
  *  takes both caches. */
 export function hasCarried(run: Run): boolean {
-  return run.of('stored').some(({ by, resource, after }) => by === run.actor
-    && resource === 'replicasets.apps'
+  return storedIn(run, 'replicasets.apps').some(({ by, after }) =>
+    by === run.actor
     && ((after as appsv1.ReplicaSet | undefined)?.status?.replicas ?? 0) > 0);
 }
 
@@ -59,10 +59,8 @@ export function judgeExpiries(run: Run): Outcome {
     const [kind] = expiry.text.split(/[.:]/);
     const at = expiry.at / 1000;
     if (run.endedAt < at + 1_000 || !isUp(run, at)) continue;
-    const requests = run.of('request').filter((entry) =>
-      entry.actor === run.actor && entry.index > expiry.index
-      && entry.request.resource === kind
-      && ['list', 'watch'].includes(entry.request.verb));
+    const requests = requestsIn(run, kind).filter(({ index, request }) =>
+      index > expiry.index && ['list', 'watch'].includes(request.verb));
     const watch = requests.find(({ request }) => request.verb === 'watch');
     const list = requests.find(({ request, code }) =>
       request.verb === 'list' && code === 200);

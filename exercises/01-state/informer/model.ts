@@ -1,9 +1,9 @@
 // Duties of an informer at each step of a story, and a story in words.
 
 import type { Key, ResourceVersion } from '#engine';
-import { errorOf } from './stage.ts';
-import { isExpiry } from './story.ts';
-import type { State, Step, Story } from './story.ts';
+import type { Deed } from './driver.ts';
+import { isExpiry } from './inputs.ts';
+import type { State, Step, Story } from './inputs.ts';
 
 /** Call of a handler, with the states that it is given. */
 export interface Notice {
@@ -28,6 +28,29 @@ export interface Duty {
   readonly position: ResourceVersion;
   /** Step that gave the position. */
   readonly positionBy: Step | undefined;
+}
+
+export type RuleId = 'cache-equals-store' | 'reports-once' | 'says-when-synced'
+  | 'starts-where-list-ended' | 'resumes-from-last' | 'relists-when-expired'
+  | 'waits-after-failure';
+
+export interface Fault {
+  readonly rule: RuleId;
+  readonly expected: string;
+  readonly happened: string;
+  readonly look: string;
+  /** Method whose call was wrong, or is missing. */
+  readonly call: string;
+  /** True if later steps of the story would only show what follows from it. */
+  readonly endsStory: boolean;
+}
+
+/** One step as it was played. */
+export interface Scene {
+  readonly duty: Duty;
+  readonly deeds: readonly Deed[];
+  /** States of the story by their versions. */
+  readonly states: ReadonlyMap<string, State>;
 }
 
 const START: Duty = {
@@ -91,37 +114,4 @@ function requestAfter(step: Step): Duty['request'] {
   if (isExpiry(step.reason)) return 'list';
   return step.reason === 'ServiceUnavailable'
     || step.reason === 'TooManyRequests' ? 'watch' : 'either';
-}
-
-/** Steps that a message tells at most. */
-const TOLD_MAX = 8;
-
-/** Tells the first `count` steps of a story. */
-export function storyWords(story: Story, count: number): string {
-  if (count === 0) return 'at the start';
-  const from = Math.max(0, count - TOLD_MAX);
-  const told = story.slice(from, count).map(stepWords);
-  return [...from > 0 ? [`${from} steps`] : [], ...told].join('; ');
-}
-
-function stepWords(step: Step): string {
-  if (step.is === 'list') {
-    const items = step.states.map(listedWords).join(', ') || 'nothing';
-    return `list at ${step.version}: ${items}`;
-  }
-  if (step.is === 'end') return 'the watch ends';
-  if (step.is === 'BOOKMARK') return `BOOKMARK at ${step.version}`;
-  if ('state' in step) return `${step.is} ${listedWords(step.state)}`;
-  const error = `${errorOf(step.reason).code} ${step.reason}`;
-  if (step.is === 'failed list') return `the list throws ${error}`;
-  return step.way === 'event' ? `ERROR ${error}` : `the watch throws ${error}`;
-}
-
-function listedWords(state: State): string {
-  return stateWords(state) + (state.isTerminating ? ' (terminating)' : '');
-}
-
-/** Names a state by its key and version: 'default/web@7'. */
-export function stateWords({ key, version }: State): string {
-  return `${key}@${version}`;
 }

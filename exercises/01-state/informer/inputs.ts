@@ -1,9 +1,151 @@
 // Stories that each informer is played: every move alone and every two in a
 // row, then long runs of one failure, then seeded mixtures.
 
-import type { Key } from '#engine';
-import { Author } from './story.ts';
-import type { Edit, Reason, Story, Way } from './story.ts';
+import { ApiError, keyParts } from '#engine';
+import type { ApiObject, Key, ResourceVersion } from '#engine';
+
+/** One state of one object. Its version is its name within a story. */
+export interface State {
+  readonly key: Key;
+  readonly version: ResourceVersion;
+  /** Version at which the object was made; its uid follows from it. */
+  readonly born: ResourceVersion;
+  readonly generation: number;
+  readonly isTerminating: boolean;
+}
+
+export type Reason = 'Expired' | 'Gone' | 'ServiceUnavailable'
+  | 'TooManyRequests' | 'Timeout' | 'InternalError' | 'Forbidden'
+  | 'NotFound';
+
+/** Way in which a watch tells its failure. */
+type Way = 'event' | 'thrown';
+
+export type Step =
+  | {
+    readonly is: 'list';
+    readonly states: readonly State[];
+    readonly version: ResourceVersion;
+  }
+  | { readonly is: 'ADDED' | 'MODIFIED' | 'DELETED'; readonly state: State }
+  | { readonly is: 'BOOKMARK'; readonly version: ResourceVersion }
+  | { readonly is: 'end' }
+  | { readonly is: 'failed list'; readonly reason: Reason }
+  | { readonly is: 'failed watch'; readonly reason: Reason; readonly way: Way };
+
+export type Story = readonly Step[];
+
+/** Change of an object: its spec, its version alone, or a deletion that has
+ *  only begun. */
+type Edit = 'spec' | 'version' | 'terminating';
+
+/** Store that notes what an informer is told of it. */
+class Author {
+  readonly steps: Step[] = [];
+  readonly #states = new Map<Key, State>();
+  #revision: number;
+  /** True while changes become events; they do not before a list. */
+  #isWatched = false;
+
+  constructor(revision: number) {
+    this.#revision = revision;
+  }
+
+  get keys(): readonly Key[] {
+    return [...this.#states.keys()];
+  }
+
+  create(key: Key): void {
+    const version = this.#next();
+    this.#write('ADDED',
+      { key, version, born: version, generation: 1, isTerminating: false });
+  }
+
+  edit(key: Key, edit: Edit = 'version'): void {
+    const state = this.#states.get(key)!;
+    this.#write('MODIFIED', {
+      ...state, version: this.#next(),
+      generation: state.generation + (edit === 'version' ? 0 : 1),
+      isTerminating: state.isTerminating || edit === 'terminating',
+    });
+  }
+
+  delete(key: Key): void {
+    const state = { ...this.#states.get(key)!, version: this.#next() };
+    this.#write('DELETED', state);
+  }
+
+  /** Answers a list, after writes to other kinds have raised the revision. */
+  list(isReversed = false): void {
+    const states = this.keys.toSorted().map((key) => this.#states.get(key)!);
+    if (isReversed) states.reverse();
+    this.steps.push({ is: 'list', states, version: this.#next() });
+    this.#isWatched = true;
+  }
+
+  /** Sends a bookmark. Without writes to other kinds it repeats the version. */
+  bookmark(hasMoved = true): void {
+    const version = hasMoved ? this.#next() : String(this.#revision);
+    this.steps.push({ is: 'BOOKMARK', version });
+  }
+
+  end(): void {
+    this.steps.push({ is: 'end' });
+  }
+
+  failList(reason: Reason): void {
+    this.steps.push({ is: 'failed list', reason });
+  }
+
+  failWatch(reason: Reason, way: Way): void {
+    this.steps.push({ is: 'failed watch', reason, way });
+    if (isExpiry(reason)) this.#isWatched = false;
+  }
+
+  #next(): ResourceVersion {
+    this.#revision += 1;
+    return String(this.#revision);
+  }
+
+  #write(is: 'ADDED' | 'MODIFIED' | 'DELETED', state: State): void {
+    if (is === 'DELETED') this.#states.delete(state.key);
+    else this.#states.set(state.key, state);
+    if (this.#isWatched) this.steps.push({ is, state });
+  }
+}
+
+export function isExpiry(reason: Reason): boolean {
+  return reason === 'Expired' || reason === 'Gone';
+}
+
+export function statesIn(story: Story): readonly State[] {
+  return story.flatMap((step) =>
+    ('states' in step ? step.states : 'state' in step ? [step.state] : []));
+}
+
+/** Makes a new copy of a state: a Pod, or a Node if it has no namespace. */
+export function objectOf(state: State): ApiObject {
+  const { key, version, born, generation, isTerminating } = state;
+  const names = keyParts(key);
+  return {
+    apiVersion: 'v1', kind: names.namespace === undefined ? 'Node' : 'Pod',
+    metadata: {
+      ...names, uid: `uid-${born}`, resourceVersion: version, generation,
+      creationTimestamp: '2026-12-01T00:00:00Z', labels: { app: 'ferry' },
+      annotations: { team: 'harbour' }, managedFields: [{ manager: 'kubectl' }],
+      ...isTerminating && { deletionTimestamp: '2026-12-01T00:00:30Z' },
+    },
+    spec: { priority: generation },
+    status: { phase: isTerminating ? 'Succeeded' : 'Running' },
+  } as ApiObject;
+}
+
+/** Message of the recording watch-expired, with its versions. */
+const TOO_OLD = 'too old resource version: 2 (5014)';
+
+export function errorOf(reason: Reason): ApiError {
+  return new ApiError(reason, reason === 'Expired' ? TOO_OLD : reason);
+}
 
 type Move = (author: Author) => void;
 /** Gives a whole number below its argument. */
@@ -153,4 +295,37 @@ export function stories(): readonly Story[] {
     ...Array.from({ length: MIXTURES }, (_, i) => mixture(i + 1)),
   ].toSorted((a, b) => sizeOf(a) - sizeOf(b))];
   return made;
+}
+
+/** Steps that a message tells at most. */
+const TOLD_MAX = 8;
+
+/** Tells the first `count` steps of a story. */
+export function storyWords(story: Story, count: number): string {
+  if (count === 0) return 'at the start';
+  const from = Math.max(0, count - TOLD_MAX);
+  const told = story.slice(from, count).map(stepWords);
+  return [...from > 0 ? [`${from} steps`] : [], ...told].join('; ');
+}
+
+function stepWords(step: Step): string {
+  if (step.is === 'list') {
+    const items = step.states.map(listedWords).join(', ') || 'nothing';
+    return `list at ${step.version}: ${items}`;
+  }
+  if (step.is === 'end') return 'the watch ends';
+  if (step.is === 'BOOKMARK') return `BOOKMARK at ${step.version}`;
+  if ('state' in step) return `${step.is} ${listedWords(step.state)}`;
+  const error = `${errorOf(step.reason).code} ${step.reason}`;
+  if (step.is === 'failed list') return `the list throws ${error}`;
+  return step.way === 'event' ? `ERROR ${error}` : `the watch throws ${error}`;
+}
+
+function listedWords(state: State): string {
+  return stateWords(state) + (state.isTerminating ? ' (terminating)' : '');
+}
+
+/** Names a state by its key and version: 'default/web@7'. */
+export function stateWords({ key, version }: State): string {
+  return `${key}@${version}`;
 }

@@ -2,36 +2,12 @@
 // for each difference which rule it breaks.
 
 import type { Key } from '#engine';
-import { stateWords } from './model.ts';
-import type { Duty, Held, Notice } from './model.ts';
-import { ENTRY, UNDER } from './stage.ts';
-import type { Deed } from './stage.ts';
-import type { State } from './story.ts';
+import { ENTRY, UNDER } from '../driver.ts';
+import type { Deed } from '../driver.ts';
+import { stateWords } from '../inputs.ts';
+import type { Duty, Fault, Held, Notice, Scene } from '../model.ts';
 
-export type RuleId = 'cache-equals-store' | 'reports-once' | 'says-when-synced'
-  | 'starts-where-list-ended' | 'resumes-from-last' | 'relists-when-expired'
-  | 'waits-after-failure';
-
-export interface Fault {
-  readonly rule: RuleId;
-  readonly expected: string;
-  readonly happened: string;
-  readonly look: string;
-  /** Method whose call was wrong, or is missing. */
-  readonly call: string;
-  /** True if later steps of the story would only show what follows from it. */
-  readonly endsStory: boolean;
-}
-
-/** One step as it was played. */
-export interface Scene {
-  readonly duty: Duty;
-  readonly deeds: readonly Deed[];
-  /** States of the story by their versions. */
-  readonly states: ReadonlyMap<string, State>;
-}
-
-export const HANDLERS: readonly string[] = ['onAdd', 'onUpdate', 'onDelete'];
+const HANDLERS: readonly string[] = ['onAdd', 'onUpdate', 'onDelete'];
 
 /** Finds a cache that is unlike the server's state while the informer rests. */
 export function cacheFault(scene: Scene): Fault | undefined {

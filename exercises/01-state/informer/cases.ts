@@ -1,68 +1,61 @@
-// Reads what an informer did in the stories, and gives each rule the shortest
-// story that breaks it.
+// Test cases for `runInformer`: each script is played to it, and the transcript
+// of its calls is compared with the model. Each check reports the shortest
+// script that fails it.
 
-import type { Failure, Run } from '#kit';
-import { answersIn } from '../../../grader/kit/case-transport.ts';
-import { cacheFault, noticeFault, syncFault } from './faults.ts';
-import type { Fault, RuleId, Scene } from './faults.ts';
-import { dutiesOf, storyWords } from './model.ts';
+import { cases, runInLockstep, withinCase } from '#kit';
+import type { CaseFault, FailedCase } from '#kit';
+import type { Learner } from './contract.ts';
+import { Stage, TRANSCRIPT_MAX } from './driver.ts';
+import type { Transcript } from './driver.ts';
+import { statesIn, stories, storyWords } from './inputs.ts';
+import type { Story } from './inputs.ts';
+import { dutiesOf } from './model.ts';
+import type { Fault, RuleId, Scene } from './model.ts';
+import { cacheFault, noticeFault, syncFault } from './model/cache-faults.ts';
 import { requestFault, requestRule, thrownFault, waitFault }
-  from './requests.ts';
-import type { Transcript } from './stage.ts';
-import { stories } from './stories.ts';
-import { statesIn } from './story.ts';
-import type { Story } from './story.ts';
+  from './model/request-faults.ts';
 
-export interface Judged {
-  /** Failures by rule, each of the shortest story that breaks it. */
-  readonly failures: ReadonlyMap<RuleId, Failure>;
-  /** Rules that were kept at a step where there was something to do. */
-  readonly proven: ReadonlySet<RuleId>;
-}
+export const suite = cases<Learner, Story, CaseFault<RuleId>>({
+  inputs: stories,
+  async runAll(learner, ctx) {
+    const drivers = stories().map((story) => new Stage(story));
+    await runInLockstep(drivers.map((driver, i) => ({
+      begin: (now) => withinCase(i, () => driver.begin(learner, now)),
+      advance: () => driver.advance(),
+    })), ctx);
+    return drivers.map((driver) => driver.transcript(TRANSCRIPT_MAX));
+  },
+  outputLimit: TRANSCRIPT_MAX,
+  check: (story, output, { proven }) =>
+    faultsIn(story, transcriptIn(output), proven),
+  review(failed, { proven }) {
+    // Correct requests earn nothing if the informer caches nothing.
+    if (!proven.has('cache-equals-store')) proven.clear();
+    return inReportingOrder(failed);
+  },
+});
 
-interface Found extends Fault {
-  /** Steps that had been played, and the cluster's time then. */
-  readonly count: number;
-  readonly at: number;
-}
+type Failed = FailedCase<Story, CaseFault<RuleId>>;
 
 const SHARED = 'what your calls of runInformer share: the same story went well '
   + 'while it was the first and only one';
 
-export function judgeAnswers(run: Run): Judged {
-  const { at, texts } = answersIn(run);
-  return judgeTexts(texts, at);
-}
-
-export function judgeTexts(texts: readonly string[], at: number): Judged {
-  const proven = new Set<RuleId>();
-  const found = stories().map((story, i) =>
-    faultsIn(story, transcriptIn(texts[i]), proven));
-  const [alone = [], beside = []] = found;
-  const isShared = alone.length === 0 && beside.length > 0;
-  const order = isShared ? [1] : [...found.keys()].slice(2).concat(0, 1);
-  const failures = new Map<RuleId, Failure>();
-  for (const asked of order) {
-    for (const fault of found[asked]!) {
-      if (failures.has(fault.rule)) continue;
-      const words = storyWords(stories()[asked]!, fault.count);
-      failures.set(fault.rule, {
-        expected: `${fault.expected} (${words})`, happened: fault.happened,
-        look: isShared ? SHARED : fault.look, at, entries: [], asked,
-        step: { call: fault.call, at: fault.at },
-      });
-    }
+/** Cases 0 and 1 are the same long script, so they are reported last. If only
+ *  the repeat fails, shared state explains every other failure too. */
+function inReportingOrder(failed: readonly Failed[]): Failed[] {
+  const repeated = failed.filter(({ index }) => index < 2);
+  if (repeated[0]?.index === 1) {
+    return repeated.map((each) =>
+      ({ ...each, fault: { ...each.fault, look: SHARED } }));
   }
-  // Requests of an informer that keeps nothing are right to no end.
-  const hasKept = proven.has('cache-equals-store');
-  return { failures, proven: hasKept ? proven : new Set() };
+  return [...failed.slice(repeated.length), ...repeated];
 }
 
 function faultsIn(
   story: Story, { at: begunAt, deeds: all }: Transcript, proven: Set<RuleId>,
-): Found[] {
+): CaseFault<RuleId>[] {
   const states = new Map(statesIn(story).map((each) => [each.version, each]));
-  const found: Found[] = [];
+  const found: CaseFault<RuleId>[] = [];
   let at = begunAt;
   for (const [count, duty] of dutiesOf(story).entries()) {
     const deeds = all[count] ?? [];
@@ -70,7 +63,12 @@ function faultsIn(
     // Stages note one `holds` in each of their milliseconds.
     at += deeds.filter(([what]) => what === 'holds').length;
     const faults = faultsAt(scene);
-    found.push(...faults.map((fault) => ({ ...fault, count, at: at - 0.5 })));
+    for (const { rule, expected, happened, look, call } of faults) {
+      found.push({
+        rule, expected: `${expected} (${storyWords(story, count)})`, happened,
+        look, step: { call, at: at - 0.5 },
+      });
+    }
     if (faults.some(({ endsStory }) => endsStory)) break;
     for (const rule of rulesAt(scene)) proven.add(rule);
     // Informers may list here, and the story has no answer to that.
@@ -118,7 +116,7 @@ function rulesAt({ duty }: Scene): RuleId[] {
 
 /** Reads a transcript, which comes out of the learner's realm and may be any
  *  text. */
-function transcriptIn(text = ''): Transcript {
+function transcriptIn(text: string): Transcript {
   try {
     const { at, deeds } = JSON.parse(text) as Transcript;
     const isDeed = (deed: unknown): boolean => Array.isArray(deed)

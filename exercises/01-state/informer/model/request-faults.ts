@@ -1,9 +1,8 @@
 // Holds the requests and waits of an informer after one step against its duties
 // there.
 
-import type { Fault, RuleId, Scene } from './faults.ts';
-import type { Duty } from './model.ts';
-import type { Deed } from './stage.ts';
+import type { Deed } from '../driver.ts';
+import type { Duty, Fault, RuleId, Scene } from '../model.ts';
 
 const REQUESTS: readonly string[] = ['list', 'watch'];
 const ENDS: readonly string[] = ['throws', 'returns', 'leaves', 'idles'];

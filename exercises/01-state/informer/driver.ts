@@ -2,16 +2,13 @@
 // does. All stories take one step in each millisecond, so an informer has done
 // all that a step calls for before the next one comes.
 
-import { ApiError } from '#engine';
-import type { ApiObject, ComponentContext, Key } from '#engine';
-import { deepFreeze, describeThrown, withinCase } from '#kit';
-import { storeAnswers } from '../../../grader/kit/case-transport.ts';
+import type { ApiObject, Key } from '#engine';
+import { deepFreeze, describeThrown } from '#kit';
 import type {
   Event, Handlers, InformerContext, Learner, Listed, ListWatch,
 } from './contract.ts';
-import { stories } from './stories.ts';
-import { objectOf, statesIn } from './story.ts';
-import type { Reason, State, Step, Story } from './story.ts';
+import { errorOf, objectOf, statesIn } from './inputs.ts';
+import type { State, Step, Story } from './inputs.ts';
 
 /**
  * One thing that an informer did: a word, and what it was about. Objects are
@@ -37,28 +34,6 @@ export const TRANSCRIPT_MAX = 2_400;
 const DEEDS_MAX = 12;
 const ENTRIES_MAX = 6;
 const TEXT_MAX = 120;
-
-/** Message of the recording watch-expired, with its versions. */
-const TOO_OLD = 'too old resource version: 2 (5014)';
-
-export async function playStories(
-  learner: Learner, ctx: ComponentContext,
-): Promise<void> {
-  const stages = stories().map((story) => new Stage(story));
-  const play = async (from: number, to: number): Promise<void> => {
-    let open = stages.slice(from, to);
-    open.forEach((stage, i) =>
-      withinCase(from + i, () => stage.begin(learner, ctx.clock.now())));
-    while (open.length > 0) {
-      await ctx.clock.sleep(1);
-      open = open.filter((stage) => stage.advance());
-    }
-  };
-  await play(0, 1);
-  await play(1, stages.length);
-  ctx.spawn('answers', () => storeAnswers(ctx, stages,
-    (stage) => stage.transcript(TRANSCRIPT_MAX), TRANSCRIPT_MAX));
-}
 
 interface Waiter<T> {
   readonly resolve: (value: T) => void;
@@ -236,10 +211,6 @@ export class Stage {
 function close(watch: OpenWatch): void {
   watch.isOver = true;
   for (const { resolve } of watch.pulls.splice(0)) resolve(DONE);
-}
-
-export function errorOf(reason: Reason): ApiError {
-  return new ApiError(reason, reason === 'Expired' ? TOO_OLD : reason);
 }
 
 function cut(text: string): string {

@@ -9,13 +9,14 @@ import type { appsv1, Component } from '#cluster';
 import { controllers }
   from '../../../engine/control-plane/controller-manager/index.ts';
 import { withGivenInformers } from '../../../engine/seams.ts';
-import { judgeTexts } from '../../../exercises/01-state/informer/answers.ts';
+import { suite } from '../../../exercises/01-state/informer/cases.ts';
 import type { Learner } from '../../../exercises/01-state/informer/contract.ts';
 import { harness, keep } from '../../../exercises/01-state/informer/harness.ts';
 import * as solution from '../../../exercises/01-state/informer/solution.ts';
-import { errorOf, Stage, TRANSCRIPT_MAX }
-  from '../../../exercises/01-state/informer/stage.ts';
-import { stories } from '../../../exercises/01-state/informer/stories.ts';
+import { Stage, TRANSCRIPT_MAX }
+  from '../../../exercises/01-state/informer/driver.ts';
+import { errorOf, stories }
+  from '../../../exercises/01-state/informer/inputs.ts';
 import { hop } from '../../../cli/hop.ts';
 import { KINDS } from '../../harness/kinds.ts';
 import { EXCHANGES } from '../../parity/api-replay.ts';
@@ -42,7 +43,7 @@ test('the stories expire as the recording watch-expired does', () => {
 
 test('right transcripts have room to spare in their ConfigMap', async () => {
   const texts = await transcriptsOf(solution);
-  assert.deepEqual([...judgeTexts(texts, 0).failures], []);
+  assert.deepEqual([...suite.grade(texts, 0).failures], []);
   const longest = Math.max(...texts.map(({ length }) => length));
   assert.ok(longest < TRANSCRIPT_MAX * 0.8, `${longest} characters`);
   assert.ok(texts.length * TRANSCRIPT_MAX < 1_000_000, `${texts.length} texts`);
@@ -53,7 +54,7 @@ test('a transcript that is none proves nothing', () => {
     '', 'null', '{"at":0,"deeds":[]}', '{"at":0,"deeds":[[[]]]}',
     '{"at":0,"deeds":[[["holds",1]]]}', '{"at":0,"deeds":[[["holds"]]]}',
   ]) {
-    const { failures, proven } = judgeTexts(stories().map(() => text), 0);
+    const { failures, proven } = suite.grade(stories().map(() => text), 0);
     assert.ok(failures.size > 0, text);
     assert.deepEqual([...proven], [], text);
   }
@@ -70,7 +71,7 @@ test('an informer that tells without end is told so', async () => {
       return new Promise(() => {});
     },
   });
-  assert.match(judgeTexts(texts, 0).failures.get('reports-once')!.expected,
+  assert.match(suite.grade(texts, 0).failures.get('reports-once')!.expected,
     /^no second call of a handler for default\/web /);
 });
 
