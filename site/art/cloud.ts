@@ -1,5 +1,5 @@
-// Draws what only a cluster on rented machines has: its provider as a cloud,
-// the shutter of a stopped machine, and the empty lot of one that is gone.
+// SVG drawings for clusters that run on cloud VMs: the provider as a cloud, a
+// shutter over a stopped VM, and an empty lot where a VM was deleted.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import {
@@ -9,7 +9,7 @@ import {
 /** Height of the billows along a cloud's upper edge. */
 export const BILLOW = 16;
 const ROUND_MAX = 32;
-/** Widths of billows in turn, as shares of their mean. */
+/** A repeating pattern of billow widths, as fractions of the mean width. */
 const BILLOWS = [0.8, 1.3, 0.9, 1.15, 0.85];
 
 export interface Cloud {
@@ -19,7 +19,7 @@ export interface Cloud {
   readonly isAway: boolean;
 }
 
-/** (x, y) is the upper left corner of the box around it. */
+/** Draws a cloud. (x, y) is the top left corner of its bounding box. */
 export function cloud(
   x: number, y: number, { width, height, isAway }: Cloud,
 ): Html {
@@ -43,7 +43,7 @@ export function cloud(
   }));
 }
 
-/** Draws slats over a dark machine, from y down to `bottom`. */
+/** Draws a shutter over a stopped machine, from y down to `bottom`. */
 export function shutter(
   x: number, y: number, width: number, bottom: number,
 ): Html {
@@ -62,7 +62,8 @@ export function lot(x: number, y: number, width: number): Html {
   ]);
 }
 
-/** Draws a sign on a post, 62 high; (x, y) is the post's foot. */
+/** Draws a "SOLD" sign that marks a deleted VM. It is 62 pixels high, and (x,
+ *  y) is the foot of its post. */
 export function soldSign(x: number, y: number, scale = 1): Html {
   return moved(x, y, html`${box(-2, -36, 4, 36, { fill: INK })}<g
     transform="rotate(-5 0 -46)">${box(-36, -60, 72, 28, {

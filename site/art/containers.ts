@@ -1,5 +1,6 @@
-// Tiles for containers: the shape says what kind one is, the fill how far it
-// has come. And the growing waits of one that keeps failing.
+// Draws containers as SVG tiles: the shape shows the kind of container and the
+// fill shows its state. Also draws the growing restart backoff of a container
+// that keeps failing.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import {
@@ -9,7 +10,8 @@ import {
 import type { Point } from './svg.ts';
 
 export type ContainerKind = 'init' | 'app' | 'sidecar';
-/** 'image': it is on the way; 'waits': until it is started again. */
+/** 'image' means that the image is being pulled, and 'waits' that the container
+ *  is in restart backoff. */
 export type ContainerState =
   | 'todo' | 'image' | 'runs' | 'ready' | 'ending' | 'ended' | 'failed'
   | 'waits';
@@ -20,7 +22,7 @@ const SHAPES: Readonly<Record<ContainerKind, readonly Point[]>> = {
   sidecar: [[9, 1], [31, 1], [31, 39], [9, 39]],
 };
 
-/** Cuts off the part of a shape that lies below `level`. */
+/** Clips a polygon, keeping the part below the horizontal line y = `level`. */
 function below(shape: readonly Point[], level: number): readonly Point[] {
   return shape.flatMap((point, index) => {
     const next = shape[(index + 1) % shape.length]!;
@@ -31,7 +33,7 @@ function below(shape: readonly Point[], level: number): readonly Point[] {
   });
 }
 
-/** Slanted lines that end at the shape's edge. */
+/** Returns SVG path data for diagonal hatching, clipped to the shape. */
 function hatching(shape: readonly Point[]): string {
   const lines: string[] = [];
   for (let sum = 8; sum < 80; sum += 8) {
@@ -61,13 +63,13 @@ const SIGNS: Readonly<Partial<Record<ContainerState, string>>> = {
 export interface Tile {
   readonly kind: ContainerKind;
   readonly state: ContainerState;
-  /** Share of its image that is there, from 0 to 1. */
+  /** The fraction of the image that has been pulled, from 0 to 1. */
   readonly share?: number;
   readonly colour?: string;
   readonly scale?: number;
 }
 
-/** 40 × 40; (x, y) is its upper left corner. */
+/** Draws a container as a 40 × 40 tile with its top left corner at (x, y). */
 export function tile(
   x: number, y: number,
   { kind, state, share = 0, colour = OK, scale = 1 }: Tile,
@@ -99,14 +101,16 @@ export function tile(
 export interface Waits {
   /** Seconds from each failure to the next start. */
   readonly seconds: readonly number[];
-  /** Seconds of the last one that are over. */
+  /** How many seconds of the last backoff delay have elapsed. */
   readonly over: number;
   readonly width: number;
-  /** Waits that there will be; `width` holds these. */
+  /** All delays that will eventually be shown, in seconds. The scale is chosen
+   *  so that they fit in `width`. */
   readonly longest?: readonly number[];
 }
 
-/** Draws all on one scale, so that a reader sees them grow; 34 high. */
+/** Draws restart backoff delays as bars on a common scale, so that their growth
+ *  is visible. The drawing is 34 pixels high. */
 export function waits(
   x: number, y: number, { seconds, over, width, longest = seconds }: Waits,
 ): Html {

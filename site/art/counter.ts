@@ -1,6 +1,5 @@
-// Draws the API server as a long counter, with a card for each thing that is
-// written there. It keeps state, and has a double edge as the store has
-// everywhere.
+// Draws the API server as a long counter with a card for each stored object. It
+// has a double border, which marks stored state in all illustrations.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import {
@@ -12,11 +11,12 @@ export interface Counter {
   readonly height?: number;
   readonly name?: string;
   readonly about?: string;
-  /** Name and words in one line, with room for cards below. */
+  /** Puts the name and description on one line, leaving space for cards
+   *  below. */
   readonly isFlat?: boolean;
-  /** Set while nobody is served. */
+  /** Set while the API server is not serving requests. */
   readonly isClosed?: boolean;
-  /** Number of cards that have no room. */
+  /** The number of object cards that do not fit. */
   readonly more?: number;
 }
 
@@ -46,26 +46,28 @@ export interface Field {
   readonly value: string;
   readonly width: number;
   readonly isChanged?: boolean;
-  /** Set if the learner's part wrote it. */
+  /** Set if the learner's component wrote this field. */
   readonly isYours?: boolean;
-  /** Names and states are in the machine's voice, sentences are not. */
+  /** Set if the value is prose. Other values, such as names and states, are set
+   *  in a monospace font. */
   readonly isWords?: boolean;
   readonly isTrouble?: boolean;
 }
 
-/** 'waits': for a node. 'deleted': for one step. */
+/** The style of an object's card. 'waits' is for a Pod without a node, and
+ *  'deleted' is shown for one step after a deletion. */
 export type CardLook = 'plain' | 'waits' | 'deleted';
 
 export const CARD_HEIGHT = 48;
 
-/** Left edge of the first field's words. */
+/** The x coordinate of the first field's text. */
 const FIRST = 13;
 
 function field(x: number, shown: Field): Html {
   const { label, value, width, isChanged, isYours, isWords } = shown;
   const colour = isYours ? YOURS : INK;
   const in1 = isChanged ? isYours ? 6 : 3 : 0;
-  // Fields meet, and the first one begins at the card's edge.
+  // Field backgrounds are adjacent, and the first starts at the card's edge.
   const from = x <= FIRST ? 1 : x - 8;
   const looks = ['t14', isWords || 'mono', isChanged && 'bold',
     shown.isTrouble && 'trouble'].filter((each) => typeof each === 'string');
@@ -81,7 +83,7 @@ export function cardWidth(fields: readonly Field[]): number {
   return fields.reduce((sum, { width }) => sum + width, 6);
 }
 
-/** Draws what is written about one thing. */
+/** Draws an API object as a card with a row of fields. */
 export function card(
   x: number, y: number, fields: readonly Field[], look: CardLook = 'plain',
 ): Html {

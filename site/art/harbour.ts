@@ -1,5 +1,6 @@
-// Draws the ferry shop, the face of the course: machines are houses on a quay,
-// Pods are ticket counters, and the ferry Replica waits for the passengers.
+// SVG drawings of the course's example application, a ferry ticket shop. Nodes
+// are houses on a quay, Pods are ticket booths, and a ferry named Replica waits
+// for the passengers.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import {
@@ -7,15 +8,16 @@ import {
   YOURS,
 } from './svg.ts';
 
-/** 'opens': its containers start. 'dark': its machine has no power. */
+/** The state of a Pod's booth. 'opens' means that its containers are starting,
+ *  and 'dark' that its node is powered off. */
 export type BoothState = 'todo' | 'opens' | 'open' | 'dark';
 
 export interface Booth {
-  /** 'A' */
+  /** The letter shown on the booth, such as 'A'. */
   readonly name: string;
   readonly state: BoothState;
   readonly scale?: number;
-  /** Started by the learner's part. */
+  /** Set if the learner's component started this Pod. */
   readonly isYours?: boolean;
 }
 
@@ -52,7 +54,7 @@ function window(name: string, state: BoothState, colour: string): Html {
   }
 }
 
-/** Draws a ticket counter, 116 × 84, seen from the quay. */
+/** Draws a Pod as a ticket booth, 116 × 84 pixels. */
 export function booth(
   x: number, y: number,
   { name, state, scale = 1, isYours = false }: Booth,
@@ -72,9 +74,10 @@ export function booth(
 export interface House {
   readonly width: number;
   readonly height: number;
-  /** 'Machine 2' */
+  /** The label on the house, such as 'Machine 2'. */
   readonly name: string;
-  /** 'no power for 31 s'; absent while it has power. */
+  /** A caption for a node that is powered off, such as 'no power for 31 s'.
+   *  Absent while the node is on. */
   readonly dark?: string;
 }
 
@@ -105,7 +108,7 @@ export function waves(
   return html`${lines}`;
 }
 
-/** Number of passengers who stand at its windows. */
+/** The most passengers that the ferry can show, one per porthole. */
 export const ABOARD_MAX = 9;
 
 export interface Ferry {
@@ -114,7 +117,8 @@ export interface Ferry {
   readonly scale?: number;
 }
 
-/** 266 × 120; (x, y) is the waterline's left end. */
+/** Draws the ferry, 266 × 120 pixels. (x, y) is the left end of the
+ *  waterline. */
 export function ferry(
   x: number, y: number,
   { aboard, name = 'REPLICA', scale = 1 }: Ferry,
@@ -142,9 +146,9 @@ export function ferry(
 
 export interface Quay {
   readonly width: number;
-  /** Left edges of its piles. */
+  /** The x coordinates of the posts that support the quay. */
   readonly piles: readonly number[];
-  /** Pixels that they go down. */
+  /** How far down the posts reach, in pixels. */
   readonly depth: number;
 }
 

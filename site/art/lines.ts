@@ -1,5 +1,6 @@
-// Lines between somebody and the counter: a write with its sheet of paper, a
-// thing heard, a message that is lost, and silence where words were due.
+// SVG arrows between a component and the API server: a write, a watch
+// notification, a lost message, and a dotted line for an expected message that
+// was never sent.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import {
@@ -7,7 +8,8 @@ import {
 } from './svg.ts';
 import type { Point } from './svg.ts';
 
-/** Finds the point `back` before the line's end, turned by `angle`. */
+/** Returns the point `back` pixels before (x, y) on a line with direction
+ *  `way`, rotated by `angle`. Both angles are in radians. */
 function before(
   [x, y]: Point, way: number, back: number, angle = 0,
 ): Point {
@@ -22,7 +24,7 @@ function straight([x1, y1]: Point, [x2, y2]: Point): string {
   return `M${short(x1)} ${short(y1)}L${short(x2)} ${short(y2)}`;
 }
 
-/** Solid, with a full head. */
+/** Draws a write as a solid arrow with a filled head. */
 export function writes(from: Point, to: Point, colour = INK): Html {
   const way = wayOf(from, to);
   return html`${path(straight(from, before(to, way, 7)), {
@@ -32,7 +34,7 @@ export function writes(from: Point, to: Point, colour = INK): Html {
   ]), { fill: colour })}`;
 }
 
-/** Dashed, with an open head. */
+/** Draws a watch notification as a dashed arrow with an open head. */
 export function hears(from: Point, to: Point, colour = INK): Html {
   const way = wayOf(from, to);
   const [one, other] = [before(to, way, 9, 0.5), before(to, way, 9, -0.5)];
@@ -43,7 +45,7 @@ export function hears(from: Point, to: Point, colour = INK): Html {
   })}`;
 }
 
-/** Ends in a cross half way. */
+/** Draws a lost message as a line that ends in a cross halfway. */
 export function isLost([x1, y1]: Point, [x2, y2]: Point): Html {
   const [x, y] = [short((x1 + x2) / 2), short((y1 + y2) / 2)];
   return html`${path(straight([x1, y1], [x, y]), {
@@ -59,7 +61,7 @@ export function silence(from: Point, to: Point): Html {
   });
 }
 
-/** Draws a sheet of paper on its way; (x, y) is its middle. */
+/** Draws a message in transit as a sheet of paper centered on (x, y). */
 export function sheet(x: number, y: number, colour = INK): Html {
   return moved(x, y, [
     path('M-9 -11H5L9 -7V11H-9Z', { fill: PAPER, stroke: colour, width: 1.8 }),

@@ -1,5 +1,5 @@
-// Passengers of the ferry shop: one figure is one request. A queue counts up to
-// eight of them, then a number does.
+// Draws requests as passengers of the ferry shop, one figure per request. A
+// queue shows at most eight figures; longer queues need a numeric label.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { box, INK, OK, PAPER, short, SURFACE, TROUBLE } from './svg.ts';
@@ -7,7 +7,8 @@ import { box, INK, OK, PAPER, short, SURFACE, TROUBLE } from './svg.ts';
 export type Fate = 'waits' | 'served' | 'in-vain';
 
 export interface Passenger {
-  /** Number of the passenger, who has the same luggage everywhere. */
+  /** The passenger's number. It selects the height, hat and luggage, so a
+   *  passenger looks the same in every drawing. */
   readonly who: number;
   readonly fate?: Fate;
   readonly scale?: number;
@@ -17,7 +18,7 @@ const BODY = 'M-4.8 -16C-4.8 -18.4 -3.4 -19 -2 -19H2C3.4 -19 4.8 -18.4 4.8 -16'
   + 'V-9L5.6 0H2.2L0 -7.4L-2.2 0H-5.6L-4.8 -9Z';
 const HAT = 'M-5.5 -25.2H5.5L3 -26.6C2.6 -29.5 -2.6 -29.5 -3 -26.6Z';
 
-/** 27 high; (x, y) is where it stands. */
+/** Draws a passenger, 27 pixels high, standing at (x, y). */
 export function passenger(
   x: number, y: number, { who, fate = 'waits', scale = 1 }: Passenger,
 ): Html {
@@ -38,15 +39,15 @@ export interface Queue {
   readonly length: number;
   readonly fate?: Fate;
   readonly scale?: number;
-  /** Number of the one at its head. */
+  /** The number of the passenger at the front of the queue. */
   readonly first?: number;
-  /** Pixels between two, at scale 1. */
+  /** The distance between passengers in pixels, at scale 1. */
   readonly gap?: number;
 }
 
 export const QUEUE_MAX = 8;
 
-/** Draws a queue: its head stands at (x, y), the others to the left. */
+/** Draws a queue that starts at (x, y) and extends to the left. */
 export function queue(
   x: number, y: number,
   { length, fate = 'waits', scale = 1, first = 0, gap = 16 }: Queue,

@@ -1,18 +1,18 @@
-// People who work in a cluster: head and shoulders behind a desk. Who acts is
-// ink, who has nothing to do is grey, the learner's own wears a cap.
+// Draws cluster components as people behind a desk. Active components are dark,
+// idle ones are gray, and the learner's component wears a cap.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import {
   disc, EDGE, IDLE, INK, moved, path, SURFACE, TROUBLE, YOURS,
 } from './svg.ts';
 
-/** 'away': nobody is there yet. */
+/** What a component is doing. 'away' means that it does not exist yet. */
 export type Doing = 'nothing' | 'acts' | 'hears' | 'crashed' | 'away';
 
 export interface Person {
   readonly doing: Doing;
   readonly isYours?: boolean;
-  /** Colour that the cap stands out from. */
+  /** The background color, used to outline the cap. */
   readonly ground?: string;
   readonly scale?: number;
 }
@@ -34,7 +34,8 @@ export function colourOf({ doing, isYours = false }: Person): string {
   return doing === 'acts' || doing === 'hears' ? INK : IDLE;
 }
 
-/** 46 high and 32 wide; (x, y) is the middle of the desk's edge. */
+/** Draws a person, 46 pixels high and 32 wide. (x, y) is the middle of the
+ *  desk's edge. */
 export function person(x: number, y: number, who: Person): Html {
   const { doing, isYours = false, ground = SURFACE, scale = 1 } = who;
   if (doing === 'away') return moved(x, y, outline(EDGE), scale);

@@ -1,17 +1,18 @@
-// Buttons in pictures. They have a thick lower edge, and nothing else has one.
+// Buttons inside SVG illustrations. A thick bottom edge marks a shape as a
+// button, so other shapes must not have one.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { box, INK, moved, PAPER, words, YOURS } from './svg.ts';
 import type { Markup } from './svg.ts';
 
 export interface Press {
-  /** 'node/node-2' */
+  /** The object that the button refers to, such as 'node/node-2'. */
   readonly object: string;
-  /** Words for who hears the page: 'web-x2x running'. */
+  /** The label for screen readers, such as 'web-x2x running'. */
   readonly name: string;
 }
 
-/** Makes a part of a picture a button. */
+/** Wraps SVG markup in a focusable group with the button role. */
 export function pressable({ object, name }: Press, what: Markup): Html {
   return html`<g class="press" role="button" tabindex="0" data-object="${
     object}" aria-label="${name}">${what}</g>`;
@@ -21,12 +22,13 @@ export interface Plate extends Press {
   readonly text: string;
   readonly width: number;
   readonly isYours?: boolean;
-  /** Set while its choices are open. */
+  /** Set while the button's menu is open. */
   readonly isOpen?: boolean;
   readonly isMono?: boolean;
 }
 
-/** Draws a name on a plate, 28 high; (x, y) is its upper left corner. */
+/** Draws a nameplate button, 28 pixels high, with its top left corner at (x,
+ *  y). */
 export function plate(x: number, y: number, shown: Plate): Html {
   const { text, width, isYours = false, isOpen = false, isMono } = shown;
   const colour = isYours ? YOURS : INK;

@@ -1,12 +1,12 @@
-// Pieces that every picture is made of: words, boxes, lines and groups, as
-// markup. Colours are the page's own variables, so a picture follows the theme.
+// SVG primitives for all illustrations: text, rectangles, paths and groups.
+// Colors are CSS variables, so illustrations follow the page's theme.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 
 export type Point = readonly [x: number, y: number];
 export type Markup = string | Html | readonly (string | Html)[];
 
-/** Colours of the design, by what they mean. */
+/** The theme's colors, named by purpose. */
 export const INK = 'var(--ink)';
 export const EDGE = 'var(--edge)';
 export const SURFACE = 'var(--surface)';
@@ -20,12 +20,12 @@ export const YOURS = 'var(--yours)';
 export const TROUBLE = 'var(--trouble)';
 export const OK = 'var(--ok)';
 
-/** One decimal is more than a screen shows. */
+/** Rounds a coordinate to one decimal, which is enough for any screen. */
 export function short(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** `looks`: classes of styles/art.css. */
+/** Draws text. `looks` is a list of CSS classes from styles/art.css. */
 export function words(
   x: number, y: number, what: Markup, looks = '',
 ): Html {
@@ -38,7 +38,7 @@ export interface Line {
   readonly width?: number;
   readonly dash?: string;
   readonly fill?: string;
-  /** Round ends, as dots need them. */
+  /** Uses round line caps, which dotted lines need. */
   readonly isRound?: boolean;
 }
 
@@ -72,7 +72,7 @@ export function disc(
     paint(line)}/>`;
 }
 
-/** Puts a picture elsewhere, and in another size. */
+/** Wraps markup in a group that translates it to (x, y) and scales it. */
 export function moved(
   x: number, y: number, what: Markup, scale = 1,
 ): Html {

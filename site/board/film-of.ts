@@ -1,5 +1,6 @@
-// From a journal to a film. This file needs the engine, so only the build and
-// workers read it.
+// Converts a run's journal into a Film, the JSON data from which the cluster
+// diagram is drawn. This file imports the engine, so only the build and web
+// workers may use it.
 import {
   allocatable, conditionOf, isTerminating, looksOf, objectName, podRequests,
   readyStatus,
@@ -14,24 +15,25 @@ import type {
 export interface FilmOptions {
   readonly from?: Millis;
   readonly to: Millis;
-  /** Objects to show; 'pod/web' includes all whose names begin so. By default
-   *  all that the cluster does not create by itself. */
+  /** Name prefixes of the objects to show, such as 'pod/web'. The default is
+   *  every object that the cluster does not create by itself. */
   readonly objects?: readonly string[];
 }
 
 const GIB = 1024 ** 3;
 const SLICES = 'endpointslices.discovery.k8s.io';
 const LEASES = 'leases.coordination.k8s.io';
-/** Kinds that a film has pictures of. */
+/** The resources that the cluster diagram can draw. */
 const TOLD = new Set(['pods', 'nodes', 'services', SLICES]);
-/** The API server makes one Service, for itself. All else is somebody's. */
+/** The Service that the API server creates for itself. Hidden by default. */
 const OWN = 'service/kubernetes';
 
 function thousandths(amount: number | undefined): number {
   return (amount ?? 0) / 1000;
 }
 
-/** To two digits, because bars are short. */
+/** Converts millibytes to GiB. Two decimals are enough for the short bars in
+ *  the diagram. */
 function gib(milliBytes: number | undefined): number {
   return Math.round(thousandths(milliBytes) / GIB * 100) / 100;
 }
@@ -104,7 +106,8 @@ function thingOf(resource: string, object: ApiObject): Thing | undefined {
   }
 }
 
-/** An entry never changes, and of a run that goes on many films are made. */
+/** Memoizes a function by argument identity. Journal entries are immutable, and
+ *  a live run converts the same entries many times. */
 function once<K extends object, V>(make: (from: K) => V): (from: K) => V {
   const made = new WeakMap<K, { readonly value: V }>();
   return (from) => {
@@ -124,7 +127,7 @@ class FilmMaker {
   readonly #users = new Map<string, Users & { readonly asks: Ask[] }>();
   /** Machines and components that are switched off or disconnected. */
   readonly #down = new Set<string>();
-  /** The last text of each thing: what did not change is not told again. */
+  /** The last JSON recorded for each object, used to skip unchanged objects. */
   readonly #last = new Map<string, string>();
 
   constructor(options: FilmOptions) {
@@ -152,8 +155,8 @@ class FilmMaker {
     };
   }
 
-  /** Changes of objects that are shown. Of those before `from` only the last of
-   *  each object is kept. */
+  /** Returns the changes after `from`, preceded by the latest earlier change of
+   *  each object that still exists at that time. */
   #shownChanges(from: Millis): Change[] {
     const first = this.#changes.findIndex(([t]) => t > from);
     const start = first === -1 ? this.#changes.length : first;
@@ -167,7 +170,7 @@ class FilmMaker {
 
   #isShown(name: string): boolean {
     const { objects } = this.#options;
-    // Pods of the cluster's DNS are no ticket counters.
+    // Hide the CoreDNS Pods, which are not part of the application.
     if (name.startsWith('pod/kube-system/coredns-')) return false;
     return objects === undefined ? name !== OWN
       : objects.some((wish) => name.startsWith(wish));
@@ -190,7 +193,7 @@ class FilmMaker {
     if (thing === undefined) return;
     const shown = thing?.kind === 'slice' ? thing.service : name;
     if (!this.#isShown(shown)) return;
-    // An object that is going to be deleted is still there.
+    // Terminating objects are still shown, except for EndpointSlices.
     const isGone = thing === null || (resource === SLICES && after
       && isTerminating(after));
     this.#put(t, resource === SLICES ? `slice/${key}` : name,
@@ -228,8 +231,7 @@ class FilmMaker {
         if (this.#last.get(name)?.includes('"partition"')) this.#up(t, name);
       }
     } else if (what === 'partition') {
-      // A partition is drawn on the side with fewer names, which is the one cut
-      // off.
+      // Draw a partition as if its smaller side had been cut off.
       const sides = target.split(' | ').map((side) => side.split(', '));
       const [fewest = []] = sides.sort((a, b) => a.length - b.length);
       for (const name of fewest) this.#switchedOff(t, name, what);
@@ -258,13 +260,15 @@ class FilmMaker {
 
 const MINUTE_MS = 60_000;
 
-/** A machine stands for all that runs on it; a group is its members. */
+/** Returns the names to show as down after a fault. A machine represents
+ *  everything that runs on it, while a group expands to its members. */
 function namesOf(target: string, hits: readonly string[]): readonly string[] {
   const isOne = hits.length === 0 || hits.includes(`kubelet/${target}`);
   return isOne ? [target] : hits;
 }
 
-/** `entries` are in order and from the start of the run. */
+/** Builds a Film from journal entries, which must be in order and begin at the
+ *  start of the run. */
 export function filmOf(
   entries: Iterable<JournalEntry>, options: FilmOptions,
 ): Film {

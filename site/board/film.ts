@@ -1,6 +1,6 @@
-// Contract of the board: a run as it can be shown there, in plain JSON, so that
-// the build, a worker or a verdict can make it. film-of.ts makes one from a
-// journal; reel.ts says what there is at a moment.
+// The data format of the cluster diagram. A Film describes a run in plain JSON,
+// so it can come from the build, a web worker or a grading result. film-of.ts
+// builds a Film from a journal, and reel.ts looks up its state at a given time.
 import type { Fill, Millis } from '../../engine/index.ts';
 
 export interface NodeThing {
@@ -12,7 +12,7 @@ export interface NodeThing {
   readonly pods: number;
   /** Status of the Ready condition; absent before the node has one. */
   readonly ready?: 'True' | 'False' | 'Unknown';
-  /** 'unreachable:NoExecute' */
+  /** The node's taints in short form, such as 'unreachable:NoExecute'. */
   readonly taints: readonly string[];
 }
 
@@ -21,30 +21,30 @@ export interface PodThing {
   /** Absent until the Pod is bound. */
   readonly node?: string;
   readonly fill: Fill;
-  /** 'Ready', 'CrashLoopBackOff' */
+  /** The Pod's status label, such as 'Ready' or 'CrashLoopBackOff'. */
   readonly word: string;
   readonly restarts: number;
   /** Requested CPUs and GiB. */
   readonly cpu: number;
   readonly memory: number;
-  /** The scheduler's own sentence about a Pod that no node takes. */
+  /** The scheduler's message about why the Pod is unschedulable. */
   readonly why?: string;
 }
 
 export interface ServiceThing {
   readonly kind: 'service';
-  /** '10.96.14.2:80' */
+  /** The cluster IP and first port, such as '10.96.14.2:80'. */
   readonly address: string;
 }
 
 /** One EndpointSlice of a Service. */
 export interface SliceThing {
   readonly kind: 'slice';
-  /** 'service/web' */
+  /** The Service that owns the slice, such as 'service/web'. */
   readonly service: string;
   readonly ends: readonly {
     readonly ip: string;
-    /** 'pod/web-1' */
+    /** The endpoint's target Pod, such as 'pod/web-1'. */
     readonly pod?: string;
     readonly node?: string;
     readonly isReady: boolean;
@@ -55,7 +55,7 @@ export interface SliceThing {
  *  clock it has changed. */
 export interface DownThing {
   readonly kind: 'down';
-  /** 'crash', 'pause', 'partition', 'skew' */
+  /** The kind of fault, such as 'crash', 'pause', 'partition' or 'skew'. */
   readonly what: string;
   readonly since: Millis;
 }
@@ -63,30 +63,31 @@ export interface DownThing {
 export type Thing =
   NodeThing | PodThing | ServiceThing | SliceThing | DownThing;
 
-/** From t on the thing is this, or gone. Things are named by kind and name:
- *  'node/node-1', 'pod/web', 'down/kubelet/node-1', 'skew/node-1'. */
+/** Sets an object's state from time t on, or removes the object if the state is
+ *  null. Names include the kind: 'node/node-1', 'pod/web',
+ *  'down/kubelet/node-1', 'skew/node-1'. */
 export type Change =
   readonly [t: Millis, name: string, thing: Thing | null];
 
-/** One request of the app's users: when it was sent and when it was over, which
- *  Pod was asked last ('' for none), and 1 if it was answered. */
+/** One user request: when it was sent, when it finished, the last Pod that it
+ *  was routed to ('' for none), and 1 if it succeeded. */
 export type Ask =
   readonly [sent: Millis, over: Millis, pod: string, isAnswered: 0 | 1];
 
-/** Users who ask one Service. */
+/** A group of simulated users who send requests to one Service. */
 export interface Users {
-  /** 'passengers' */
+  /** The group's name, such as 'passengers'. */
   readonly name: string;
-  /** 'service/web' */
+  /** The target Service, such as 'service/web'. */
   readonly service: string;
-  /** Sorted by the time of sending. */
+  /** The group's requests, sorted by send time. */
   readonly asks: readonly Ask[];
 }
 
 export interface Film {
   readonly from: Millis;
   readonly to: Millis;
-  /** Sorted by time. */
+  /** All object changes, sorted by time. */
   readonly changes: readonly Change[];
   /** Times at which Lease renewals were stored, by node. */
   readonly beats: Readonly<Record<string, readonly Millis[]>>;

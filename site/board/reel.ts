@@ -1,14 +1,15 @@
-// What a film shows at a moment: a pure function of the film and the time. It
-// keeps what it has worked out on the way, so that the playhead may go back and
-// forth; nobody can tell from its answers. No DOM in here.
+// Looks up the state of a recorded run (a Film) at a given time. Results depend
+// only on the Film and the time; cached checkpoints just make seeking fast.
+// This file does not use the DOM.
 import type { Millis } from '../../engine/index.ts';
 import type { Film, Thing, Users } from './film.ts';
 
 /** All objects at a moment, by name, oldest first. */
 export type Things = ReadonlyMap<string, Thing>;
 
-/** A checkpoint holds every thing, so there is one for each so many changes:
- *  then all checkpoints together hold no more than the changes do. */
+/** The minimum number of changes between checkpoints. A checkpoint copies every
+ *  object, so the spacing also grows with the object count. That keeps the
+ *  checkpoints' total size within that of the change list. */
 const CHANGES_MIN = 64;
 
 /** Binary search: how many of `count` sorted items come before the first for
@@ -40,8 +41,8 @@ export class Reel {
   readonly film: Film;
   readonly #checkpoints: Checkpoint[] = [{ count: 0, things: new Map() }];
   #now: Checkpoint = this.#checkpoints[0]!;
-  /** For each group of users, how many of their first n requests had no
-   *  answer. */
+  /** Prefix sums for each group of users: element n is the number of failures
+   *  among the group's first n requests. */
   readonly #unanswered: readonly Uint32Array[];
 
   constructor(film: Film) {
@@ -82,7 +83,7 @@ export class Reel {
     return { count, things };
   }
 
-  /** Counts a group's requests up to t, by the time they were sent. */
+  /** Counts a group's total and failed requests that were sent before t. */
   tallyAt(users: Users, t: Millis): Tally {
     const { asks } = users;
     const asked = countUntil(asks.length, (index) => asks[index]![0] >= t);
@@ -91,24 +92,26 @@ export class Reel {
   }
 }
 
-/** A request that can be seen at a moment. */
+/** A request in flight, drawn as a moving dot. */
 export interface Dot {
   readonly pod: string;
-  /** 0 at its users, 1 at the Pod. */
+  /** The dot's position, from 0 at the users to 1 at the Pod. */
   readonly way: number;
   /** The request got no answer. */
   readonly isLost: boolean;
-  /** Which ask it is, so that its picture can be used again. */
+  /** The request's index, which lets the renderer reuse its element. */
   readonly index: number;
 }
 
-/** A request in vain is seen for so many times its way. */
+/** A failed request stays visible for at least this multiple of its travel
+ *  time. */
 const LOST_LASTS = 2.6;
-/** More would be a smear. */
+/** The most dots shown at once. More would blur together. */
 const DOTS_MAX = 120;
 
-/** Requests on their way at t, the latest first. One takes milliseconds, and
- *  nobody would see it: each travels for `travelMs` of the run's time. */
+/** Returns the requests to draw in flight at time t, newest first. Requests
+ *  take only milliseconds, too short to see, so each is animated over
+ *  `travelMs` of simulated time. */
 export function dotsAt(
   { asks }: Users, t: Millis, travelMs: Millis,
 ): readonly Dot[] {
@@ -125,7 +128,7 @@ export function dotsAt(
   return dots;
 }
 
-/** Lease renewals of a node in the span before t. */
+/** Returns a node's Lease renewal times in the `lookBackMs` up to t. */
 export function beatsBefore(
   { beats }: Film, node: string, t: Millis, lookBackMs: Millis,
 ): readonly Millis[] {

@@ -1,10 +1,10 @@
-// Stands in pages and JSON files wherever the build's id belongs. The id comes
-// from all built files, so it takes the mark's place when they are there.
+// A placeholder for the build ID in pages and JSON files. The ID is a hash of
+// all built files, so it is substituted at the end of the build.
 
 export const BUILD_MARK = '@build@';
 
-/** A JSON file that keeps its name from build to build, and so has to say
- *  which one it is of. */
+/** Returns a JSON response that includes the build ID. This is for files whose
+ *  names stay the same across builds, so that clients can detect a mismatch. */
 export function jsonOfBuild(content: object): Response {
   return Response.json({ build: BUILD_MARK, ...content });
 }

@@ -1,9 +1,9 @@
-// Verbs of the runner, read from the text of its own table when their page is
-// built. Pages may not import the runner itself.
+// Extracts the CLI's commands from the source text of its command tables at
+// build time, because pages are not allowed to import the CLI.
 
 export interface ShownVerb {
   readonly name: string;
-  /** Words that follow it, without options: 'EXERCISE'. */
+  /** The command's positional arguments, such as 'EXERCISE'. */
   readonly words: string;
   readonly summary: string;
 }

@@ -1,30 +1,33 @@
-// What an author writes about a cluster that a page shows.
+// The props that a lesson author passes to a component that shows a cluster.
 import type { Dial } from '../widgets/player/dial.ts';
 
 export interface ClusterProps {
-  /** What the run shows, as a finding. */
+  /** A title that states what the run demonstrates. */
   title: string;
-  /** Name of a scenario in the scenarios/ of any part of content/. */
+  /** The name of a scenario in any scenarios/ folder under content/. */
   scenario: string;
-  /** Lanes in order; a prefix stands for all with it. */
+  /** The timeline lanes to show, in order. A prefix selects all matching
+   *  lanes. */
   lanes?: readonly string[];
-  /** Topics left out, beside those that players leave out anyway. */
+  /** Event topics to hide, in addition to those that the player always
+   *  hides. */
   hide?: readonly string[];
-  /** A text in the event before which it waits at first. */
+  /** The player initially pauses before the event that contains this text. */
   pauseAt?: string;
   /** Seconds of virtual time to leave out at the beginning. */
   from?: number;
   /** Seconds of virtual time after which the rest is left out. */
   to?: number;
-  /** Seconds: longer quiet stretches are folded; by default 1.5. */
+  /** Idle periods longer than this many seconds are collapsed. Defaults to
+   *  1.5. */
   foldAfter?: number;
-  /** Whether the table begins with the renewals of Leases in it. */
+  /** Whether the event table initially includes Lease renewals. */
   heartbeats?: boolean;
-  /** Objects in the picture of the cluster; 'pod/web' includes all whose names
-   *  begin so. By default all that the cluster does not create by itself. */
+  /** Name prefixes of the objects in the cluster diagram, such as 'pod/web'.
+   *  The default is every object that the cluster does not create by itself. */
   board?: readonly string[];
-  /** Offers a number of the scenario to the reader. */
+  /** A control that lets the reader change one number in the scenario. */
   dial?: Dial;
-  /** A recording of the same on a real cluster. */
+  /** The name of a recording of the same scenario on a real cluster. */
   recording?: string;
 }

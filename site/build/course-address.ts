@@ -1,17 +1,18 @@
-// Address at which the course will be. Chats read a card only from a whole
-// address, which nothing but COURSE_URL tells; COURSE_BASE is enough for all
-// else.
+// Determines the URL at which the course is deployed. Link previews in chat
+// apps need an absolute URL, which only COURSE_URL provides. COURSE_BASE is
+// enough for everything else.
 
 export interface CourseAddress {
-  /** 'https://example.org'; absent if nobody has told it. */
+  /** The origin, such as 'https://example.org'. Absent if COURSE_URL is not
+   *  set. */
   readonly site?: string;
-  /** '/learn/k8s/' */
+  /** The base path, such as '/learn/k8s/'. */
   readonly base: string;
 }
 
 const EXAMPLE = 'COURSE_URL=https://example.org/learn/k8s/';
 
-/** Said by a build that has not been told. */
+/** The warning that the build prints when COURSE_URL is not set. */
 export const NO_ADDRESS = 'Chats will show no picture beside links to this '
   + `course, because the build was not told its address, as in ${EXAMPLE}.`;
 
@@ -19,7 +20,8 @@ function slashed(path: string): string {
   return `/${path}/`.replace(/\/{2,}/g, '/');
 }
 
-/** Throws a sentence if the variables say no address, or two. */
+/** Reads COURSE_URL and COURSE_BASE. Throws if COURSE_URL is not an absolute
+ *  HTTP(S) URL, or if the two variables disagree. */
 export function courseAddress(
   env: Readonly<Record<string, string | undefined>>,
 ): CourseAddress {

@@ -1,5 +1,5 @@
-// The first and the last step of a build: it says what it was not told, and in
-// the end gets an id and a service worker.
+// An Astro integration that warns about a missing COURSE_URL when the build
+// starts, and adds the build ID and the service worker when it finishes.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
@@ -11,19 +11,22 @@ import { NO_ADDRESS } from './course-address.ts';
 import { checkOfflineBudget, offlineBudget } from './offline-budget.ts';
 
 const WORKER = 'service-worker.js';
-/** A host gives it where there is nothing, and seldom to who asks for it. */
+/** Not cached offline, because web servers use this page for missing URLs and
+ *  rarely serve it when it is requested directly. */
 const NOT_FOUND = '404.html';
-/** Cards and short addresses are for chats: no reader needs them kept. */
+/** Preview images and short links are only for sharing, so they are not cached
+ *  offline. */
 const FOR_CHATS = /^(cards|q|x)\//;
 const SOURCE = new URL(
   '../service-worker/service-worker.ts', import.meta.url,
 );
-/** Marked files whose address carries the build's id, since they keep their
- *  names. Other marked files are pages. */
+/** Files that keep their names across builds and are therefore fetched with the
+ *  build ID in the URL. All other files that contain the ID are pages. */
 const VERSIONED = /^sandbox\.html$|\.json$/;
 
-/** Paths below the folder, with slashes, in one order on every machine. Files
- *  that begin with a dot are the host's, which does not serve them. */
+/** Lists the folder's files as sorted relative paths with forward slashes.
+ *  Skips the service worker, files for link sharing, and dotfiles, which
+ *  configure the web server and are not served. */
 function filesIn(folder: string): string[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -34,7 +37,7 @@ function filesIn(folder: string): string[] {
     .sort();
 }
 
-/** The same files give the same id. */
+/** Computes the build ID as a hash of the files' paths and contents. */
 function idOf(folder: string, files: readonly string[]): string {
   const hash = createHash('sha256');
   for (const file of files) {
@@ -45,7 +48,8 @@ function idOf(folder: string, files: readonly string[]): string {
   return hash.digest('hex').slice(0, 12);
 }
 
-/** Puts the id where the mark is; false if the file has no mark. */
+/** Replaces the placeholder in a file with the build ID. Returns false if the
+ *  file has no placeholder. */
 function mark(path: string, id: string): boolean {
   if (!/\.(html|json)$/.test(path)) return false;
   const text = readFileSync(path, 'utf8');
@@ -54,12 +58,14 @@ function mark(path: string, id: string): boolean {
   return true;
 }
 
-/** The address below the site's path: course/index.html is at course/. */
+/** Returns a file's URL relative to the site root: course/index.html becomes
+ *  course/. */
 function addressOf(file: string): string {
   return file.replace(/(^|\/)index\.html$/, '$1');
 }
 
-/** Finishes the site that was built into the folder. Gives the build's id. */
+/** Writes the build ID into the built site and generates the service worker.
+ *  Returns the ID. */
 export function finishBuild(folder: string): string {
   const files = filesIn(folder);
   const id = idOf(folder, files);

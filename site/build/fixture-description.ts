@@ -1,10 +1,11 @@
-// A scenario's cluster in a sentence: what 'trio' or 'mixed' stands for.
+// Describes a scenario's cluster fixture, such as 'trio' or 'mixed', in prose.
 import { CONTROL_PLANES, FIXTURES } from '../../grader/scenario/index.ts';
 
 type Node = (typeof FIXTURES)[string][number];
 
-/** 'A cluster of 3 nodes, each with 4 CPUs and 8Gi.' A scenario may say behind
- *  the name when its clocks begin: 'solo epoch=2026-12-01T00:00:00Z'. */
+/** Returns a description such as 'A cluster of 3 nodes, each with 4 CPUs and
+ *  8Gi.' The fixture's name may be followed by a start time, as in 'solo
+ *  epoch=2026-12-01T00:00:00Z'. */
 export function fixtureText(fixture: string): string {
   const [name = '', ...options] = fixture.split(' ');
   const [, date] = /^epoch=(.*)T/.exec(options.join(' ')) ?? [];

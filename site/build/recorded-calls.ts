@@ -1,10 +1,10 @@
-// Puts requests to a real API server, and its answers, into the words of a
-// table. recordings/README.md describes the file that they come from.
+// Formats requests and responses recorded on a real API server as table rows.
+// recordings/README.md describes the input file.
 
 interface RecordedObject {
   readonly metadata?: { readonly name?: string; resourceVersion?: string };
   readonly data?: Readonly<Record<string, string>>;
-  /** Fields of a Status. */
+  /** This and the next two fields are set if the object is a Status. */
   readonly code?: number;
   readonly reason?: string;
   readonly message?: string;
@@ -28,10 +28,11 @@ interface Exchange {
 }
 
 export interface RecordedCall {
-  /** 'PUT configmaps/one', 'watch pods' */
+  /** A short form of the request, such as 'PUT configmaps/one' or 'watch
+   *  pods'. */
   readonly request: string;
   readonly carries: string;
-  /** Lines of the answer: one, or one for each event of a watch. */
+  /** The response as one line, or as one line per event for a watch. */
   readonly answers: readonly string[];
 }
 
@@ -65,7 +66,8 @@ function callOf({ request, response }: Exchange): RecordedCall {
   };
 }
 
-/** Reads the exchanges with these numbers, and the server's version. */
+/** Returns the recorded exchanges with the given numbers, along with the
+ *  server's Kubernetes version. */
 export function recordedCalls(text: string, numbers: readonly number[]): {
   readonly kubernetes: string;
   readonly calls: readonly RecordedCall[];

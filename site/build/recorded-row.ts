@@ -1,11 +1,11 @@
-// A recording's writes as the rows of a timeline, in the words of the
-// engine's own timelines.
+// Formats writes recorded on a real cluster as timeline rows, with the same
+// wording as the simulator's timelines.
 import { changesText, doneBy, objectName } from '../../engine/index.ts';
 import type { Header, RecordedEntry }
   from '../../grader/parity/recording/index.ts';
 
 export interface Row {
-  /** '0.288 s' */
+  /** The formatted time, such as '0.288 s'. */
   readonly at: string;
   readonly actor: string;
   readonly what: string;
@@ -16,12 +16,12 @@ export interface Row {
 export interface Begin {
   /** Seconds since the recording's beginning. */
   readonly t: number;
-  /** 'the crash' */
+  /** A description of the starting point, such as 'the crash'. */
   readonly name: string;
 }
 
-/** From where a recording's times are counted: the trouble that it is about,
- *  or the first command. */
+/** Returns the point from which a recording's times are measured: the injected
+ *  fault if there is one, or else the first command. */
 export function beginOf({ steps }: Header): Begin {
   for (const { kind, t } of steps) {
     if (kind === 'crash') return { t, name: 'the crash' };

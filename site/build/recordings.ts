@@ -1,4 +1,4 @@
-// The recordings that a lesson may quote, by name.
+// Loads the real-cluster recordings that lessons can show.
 import { readRecording } from '../../grader/parity/recording/index.ts';
 import type { Recording } from '../../grader/parity/recording/index.ts';
 
@@ -13,12 +13,14 @@ export async function loadRecording(name: string): Promise<Recording> {
     throw new Error(`there is no recording recordings/cluster/${name}.jsonl`);
   }
   const text = await load();
-  // Only steps with manifests need them, and rows do not.
+  // Timeline rows do not use manifests, so point every step at one empty
+  // manifest instead of loading the real ones.
   const bare = text.replace(/"manifest": ?\d+/g, '"manifest": 1');
   return readRecording(bare, '# manifest 1\n');
 }
 
-/** A recording and its repeats, by name. */
+/** Returns the names of a recording and its repeated runs (NAME.r1 and so
+ *  on). */
 export function repeatsOf(name: string): readonly string[] {
   const own = new RegExp(`/${name}(\\.r\\d+)?\\.jsonl$`);
   return Object.keys(FILES).filter((path) => own.test(path)).sort()

@@ -4,13 +4,14 @@ import { join } from 'node:path';
 import { ROOT } from './root.ts';
 
 export interface ScenarioStep {
-  /** 'at 3s kubectl apply -f guests.yaml' */
+  /** The step as written, such as 'at 3s kubectl apply -f guests.yaml'. */
   readonly text: string;
   readonly file?: string;
   readonly manifest?: string;
 }
 
-/** `id` is the exercise's folder: '01-state/first-loop'. */
+/** Pairs each step with the manifest that it names, if any. `id` is the
+ *  exercise's folder, such as '01-state/first-loop'. */
 export function scenarioSteps(
   id: string, steps: readonly string[],
 ): ScenarioStep[] {

@@ -1,5 +1,5 @@
-// Kinds of failure in the exercises about high availability, as failures.ts
-// lists them for all others.
+// Link preview cards for failed checks in the high availability exercises.
+// failures.ts has the cards for all other exercises.
 import { dark, idle, lit, open, opening, shut } from './houses.ts';
 import type { Scene } from './quay.ts';
 

@@ -1,4 +1,5 @@
-// Cards for links: chats show them beside an address, at a third of their size.
+// Renders link preview cards as SVG. Chat apps show them next to a link, at
+// about a third of their full size.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { box, INK, moved, path, YOURS } from '../art/svg.ts';
@@ -15,18 +16,18 @@ export const CARD = { width: 1200, height: 630 } as const;
 
 export interface Card {
   readonly title: string;
-  /** One more sentence: a lesson's question, or what a friend is asked. */
+  /** A subtitle, such as a lesson's question or a request for help. */
   readonly below?: string;
   /** True if `below` is in the learner's own voice. */
   readonly isYours?: boolean;
-  /** Kind of the page, for the upper right corner. */
+  /** The type of page, shown in the top right corner. */
   readonly aside: string;
   readonly scene: Scene;
 }
 
 const LEFT = 56;
 const WIDTH = CARD.width - 2 * LEFT;
-/** Upper and lower end of the words. */
+/** The top and bottom y coordinates of the text area. */
 const TOP = 100;
 const BOTTOM = 300;
 
@@ -60,12 +61,12 @@ function head(aside: string): Html {
     'var(--ink2)'}" d="${outline}"/>`;
 }
 
-/** Puts in the apostrophe of print for the one that keyboards have. */
+/** Replaces straight apostrophes with typographic ones. */
 function printed(text: string): string {
   return text.replace(/\b'\b/g, '’');
 }
 
-/** Title and sentence, as large as they fit together. */
+/** Renders the title and subtitle in the largest font sizes that fit. */
 export function wordsOf({ title, below, isYours }: Card): Html {
   const height = BOTTOM - TOP;
   const second = below === undefined ? undefined : isYours
@@ -87,7 +88,7 @@ export function wordsOf({ title, below, isYours }: Card): Html {
 
 const theme = new Theme();
 
-/** Gives the text of an SVG file. */
+/** Renders a card as a standalone SVG document. */
 export function cardSvg(card: Card): string {
   return still(html`${box(0, 0, CARD.width, CARD.height, {
     fill: 'var(--bg)',

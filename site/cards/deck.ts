@@ -1,4 +1,4 @@
-// Words and scene of each kind of card.
+// The text and illustration for each type of link preview card.
 import type { Card } from './card.ts';
 import type { Failure } from './failures.ts';
 import type { Scene } from './quay.ts';
@@ -34,7 +34,8 @@ export function lessonCard(
   };
 }
 
-/** 'kubelet' for the slot 'kubelet/node-1'. */
+/** Returns the type of component that an exercise implements, such as 'kubelet'
+ *  for the slot 'kubelet/node-1'. */
 function partIn(slot: string): string {
   return /kubelet|scheduler/.exec(slot)?.[0] ?? 'controller';
 }
@@ -60,7 +61,7 @@ export function questionCard(title: string, scene: Scene): Card {
   return { title, aside: 'Press Play. What happens next?', scene };
 }
 
-/** Says in words what a card shows, for those who cannot see it. */
+/** Returns the alt text for a card's image. */
 export function altOf({ title, below, scene }: Card): string {
   const { machines, yours } = scene;
   const houses = machines.filter((each) => !each.isOutside && !each.isSold);

@@ -1,12 +1,13 @@
-// Kinds of failure that have a card of their own, by exercise and check. Each
-// sentence is true of every failure of its check, because all share the card.
-// The other failures have their exercise's card.
+// Link preview cards for failed checks, keyed by exercise and check. All
+// failures of a check share one card, so its text must be true for each of
+// them. Checks that are not listed use their exercise's card.
 import { AVAILABILITY_FAILURES } from './availability-failures.ts';
 import { dark, idle, lit, open, opening, pod, shut } from './houses.ts';
 import type { Scene } from './quay.ts';
 
 export interface Failure {
-  /** Tells in the first person what the learner's part did. */
+  /** The headline, which describes the failure from the learner's point of
+   *  view. */
   readonly says: string;
   readonly scene: Scene;
 }

@@ -1,8 +1,9 @@
-// Short words for the scenes of cards: who is in a house, and how it goes.
+// Shorthand constructors for the machines and Pods in link preview
+// illustrations.
 import type { ContainerKind, ContainerState } from '../art/containers.ts';
 import type { Held, Machine } from './quay.ts';
 
-/** 'AB' are two ticket counters that sell. */
+/** Returns one ready Pod per letter, drawn as an open ticket booth. */
 export function open(names: string): readonly Held[] {
   return [...names].map((counter) => ({ counter, state: 'open' }));
 }
@@ -11,7 +12,7 @@ export function opening(names: string): readonly Held[] {
   return [...names].map((counter) => ({ counter, state: 'opens' }));
 }
 
-/** Counters that are written down and have nobody behind them. */
+/** Returns one Pod per letter that exists in the API but is not running. */
 export function shut(names: string): readonly Held[] {
   return [...names].map((counter) => ({ counter, state: 'todo' }));
 }
@@ -28,17 +29,17 @@ export function lit(holds: readonly Held[], served = 0): Machine {
   return { holds, crowd: served, fate: 'served' };
 }
 
-/** Passengers wait, and nobody sells them anything. */
+/** Returns a machine with `waiting` users whose requests are not served. */
 export function idle(holds: readonly Held[], waiting = 0): Machine {
   return { holds, crowd: waiting, fate: 'in-vain' };
 }
 
-/** Empty lot of a machine that its provider has taken away. */
+/** Returns a machine whose VM has been deleted, drawn as an empty lot. */
 export function sold(waiting = 0): Machine {
   return { isSold: true, crowd: waiting, fate: 'in-vain' };
 }
 
-/** Machine without power; its counters are as they were left. */
+/** Returns a powered-off machine with one unlit Pod per letter of `names`. */
 export function dark(names: string, waiting = 0): Machine {
   return {
     holds: [...names].map((counter) => ({ counter, state: 'dark' })),

@@ -1,12 +1,12 @@
-// Text as outlines, in the site's own fonts. A drawing made of them looks the
-// same on every machine, whatever fonts that has.
+// Converts text to SVG glyph outlines in the site's fonts, so that generated
+// images look the same whichever fonts are installed.
 import { readFileSync } from 'node:fs';
 import { create } from 'fontkit';
 import type { Font } from 'fontkit';
 import type { Family } from './theme.ts';
 
-/** Files of a family, the one with the most letters of a text first. Those
- *  behind it have further alphabets, and are read if a text needs them. */
+/** Returns a font family's file for a Unicode subset. Subsets are tried in the
+ *  order of ALPHABETS and loaded only when needed. */
 const FILES: Readonly<Record<Family, (alphabet: string) => string>> = {
   sans: (alphabet) => '@fontsource-variable/ibm-plex-sans/files/'
     + `ibm-plex-sans-${alphabet}-wght-normal.woff2`,
@@ -21,7 +21,7 @@ export interface Type {
   readonly size: number;
   readonly weight?: number;
   readonly family?: Family;
-  /** Additional width of each letter, in em. */
+  /** The letter spacing in em. */
   readonly spacing?: number;
 }
 
@@ -40,8 +40,8 @@ function fontOf(family: Family, alphabet: string, weight: number): Font {
   return font;
 }
 
-/** Parts of the text with the font for each. Letters that no font has, such as
- *  emoji, are left out. */
+/** Splits text into runs that each use one font. Characters that no font
+ *  covers, such as emoji, are dropped. */
 function parts(
   text: string, { family = 'sans', weight = 400 }: Type,
 ): (readonly [Font, string])[] {
@@ -58,7 +58,7 @@ function parts(
   return found;
 }
 
-/** Widths of words in em, and how many letters each has. */
+/** A cache of each word's width in em and its glyph count. */
 const measured = new Map<string, readonly [em: number, letters: number]>();
 
 function measure(word: string, type: Type): readonly [number, number] {
@@ -70,8 +70,8 @@ function measure(word: string, type: Type): readonly [number, number] {
   ];
 }
 
-/** Measures each word once, since whoever breaks a text into lines asks again
- *  and again. */
+/** Returns a word's width in pixels. Measurements are cached, because line
+ *  wrapping asks for the same words repeatedly. */
 export function widthOf(word: string, type: Type): number {
   const { size, spacing = 0, weight, family } = type;
   const key = `${family} ${weight} ${word}`;
@@ -81,12 +81,12 @@ export function widthOf(word: string, type: Type): number {
 }
 
 export interface Written {
-  /** Outlines as path data; the line begins at (0, 0). */
+  /** The glyph outlines as SVG path data, starting at (0, 0). */
   readonly outline: string;
   readonly width: number;
 }
 
-/** Lines that stand on many cards are made once. */
+/** A cache of outlined text, because many cards share the same lines. */
 const known = new Map<string, Written>();
 
 export function written(text: string, type: Type): Written {

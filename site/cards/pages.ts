@@ -1,6 +1,6 @@
-// Cards of this course, by the path of the page that each is for:
-// 'course/filter', 'x/first-loop/quiet-when-right'. Other pages have the
-// course's own.
+// Collects all link preview cards, keyed by page path, such as 'course/filter'
+// or 'x/first-loop/quiet-when-right'. Other pages use the course's default
+// card.
 import { readFileSync } from 'node:fs';
 import { QUESTIONS } from '../cluster/questions.ts';
 import { readStory } from '../cluster/story.ts';
@@ -13,7 +13,7 @@ import {
 import { FAILURES } from './failures.ts';
 import { questionScene } from './question-scene.ts';
 
-/** Name of the card that stands for the whole course. */
+/** The name of the default card, which represents the whole course. */
 export const COURSE = 'course';
 
 async function question(name: string, opensAt: number): Promise<Card> {
@@ -46,7 +46,8 @@ async function load(): Promise<ReadonlyMap<string, Card>> {
 
 let cards: Promise<ReadonlyMap<string, Card>> | undefined;
 
-/** Read once in a build, because questions are played for their pictures. */
+/** Loads the cards once per build, because some illustrations require running a
+ *  simulation. */
 export function loadCards(): Promise<ReadonlyMap<string, Card>> {
   return cards ??= load();
 }

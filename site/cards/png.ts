@@ -1,5 +1,5 @@
-// Makes a PNG of an SVG, and keeps it: a drawing that did not change is not
-// painted by the next build.
+// Renders SVG to PNG with an on-disk cache, so that later builds skip unchanged
+// images.
 import { createHash } from 'node:crypto';
 import {
   mkdirSync, readFileSync, renameSync, writeFileSync,
@@ -8,7 +8,8 @@ import { join } from 'node:path';
 import sharp from 'sharp';
 
 const KEPT = join('node_modules', '.cache', 'clusterwright', 'cards');
-/** Flat colours and their soft edges need no more, and a chat loads it soon. */
+/** 64 colors are enough for flat, antialiased drawings and keep the files
+ *  small. */
 const PALETTE = { palette: true, colours: 64, effort: 1, dither: 0 } as const;
 
 export async function pngOf(svg: string): Promise<Uint8Array<ArrayBuffer>> {
@@ -28,10 +29,10 @@ export async function pngOf(svg: string): Promise<Uint8Array<ArrayBuffer>> {
 function keep(path: string, png: Buffer): void {
   try {
     mkdirSync(KEPT, { recursive: true });
-    // Renaming is all or nothing, so an ended build leaves no half picture.
+    // Renaming is atomic, so an interrupted build leaves no partial image.
     writeFileSync(`${path}.${process.pid}`, png);
     renameSync(`${path}.${process.pid}`, path);
   } catch {
-    // Pictures that cannot be kept are painted again by the next build.
+    // Caching is optional. The next build renders the image again.
   }
 }

@@ -1,5 +1,6 @@
-// Quay on which every card plays: machines are houses, and the learner's part
-// stands beside them. A scene is data, so that any card can have one.
+// Draws the illustration on a link preview card from a declarative Scene.
+// Machines are houses on a quay, and the learner's component stands next to
+// them.
 import { soldSign } from '../art/cloud.ts';
 import { tile } from '../art/containers.ts';
 import type { ContainerKind, ContainerState } from '../art/containers.ts';
@@ -15,7 +16,7 @@ import {
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 
-/** Pod as a ticket counter, or as the containers in it. */
+/** A Pod, drawn either as a ticket booth or as its containers. */
 export type Held = Counter | Pod;
 
 interface Counter {
@@ -30,23 +31,23 @@ interface Pod {
 export interface Machine {
   readonly holds?: readonly Held[];
   readonly isDark?: boolean;
-  /** Pods that no machine has: they stand on the quay without a house. */
+  /** Set for a group of unscheduled Pods, which are drawn without a house. */
   readonly isOutside?: boolean;
-  /** Set for a machine that is gone: a sign stands in its place. */
+  /** Set for a deleted VM, which is drawn as a "SOLD" sign. */
   readonly isSold?: boolean;
   readonly crowd?: number;
   readonly fate?: Fate;
   readonly says?: string;
 }
 
-/** Message of the learner's part to the last machine: a write, a write that is
- *  lost, or silence where words were due. */
+/** What the learner's component sends to the last machine in the scene: a
+ *  write, a write that gets lost, or nothing. */
 export type Deed = 'writes' | 'lost' | 'silent';
 
 export interface Scene {
   readonly machines: readonly Machine[];
   readonly yours?: Deed;
-  /** Passengers on the ship, which comes where there is room for it. */
+  /** The number of passengers on the ferry, which is drawn only if it fits. */
   readonly aboard?: number;
 }
 
@@ -55,13 +56,16 @@ const ROOFS = 350;
 const LEFT = 64;
 const RIGHT = 1136;
 const HOUSE_WIDTH_MIN = 260;
-/** Room that the learner's part needs, and a ship beside the quay. */
+/** The widths reserved for the learner's component and for the ferry, in
+ *  pixels. */
 const DESK_WIDTH = 210;
 const BERTH_WIDTH = 318;
-/** Pictures of pages are read at arm's length, cards as thumbnails. */
+/** The scale factor relative to on-page illustrations, because cards are seen
+ *  as thumbnails. */
 const LARGE = 1.4;
 
-/** Pixels; a chat shows a third of them. */
+/** The smallest legible font size in pixels, given that chat apps show cards at
+ *  a third of their size. */
 const LETTERS_MIN = 26;
 
 const COUNTER_WIDTH = 126;
@@ -73,7 +77,7 @@ function widthOf(held: Held): number {
     ? COUNTER_WIDTH : held.containers.length * TILE + 14;
 }
 
-/** Containers in their Pod's frame, as high as a ticket counter. */
+/** Draws a Pod as a frame around its containers, as high as a ticket booth. */
 function pod(held: Pod): Html {
   return html`${[
     box(0, 0, widthOf(held), HELD_HEIGHT, {
@@ -84,7 +88,7 @@ function pod(held: Pod): Html {
   ]}`;
 }
 
-/** Leaves out a letter that nobody could read. */
+/** Draws a Pod, omitting its letter if that would be too small to read. */
 function drawn(x: number, y: number, held: Held, scale: number): Html {
   if ('containers' in held) return moved(x, y, pod(held), scale);
   const { counter, state } = held;
@@ -100,7 +104,7 @@ interface Space {
   readonly height: number;
 }
 
-/** Side by side in the middle of the space, as large as they fit. */
+/** Draws Pods in a centered row, as large as the space allows. */
 function row(
   holds: readonly Held[], { x, y, width, height }: Space,
 ): readonly Html[] {
@@ -116,7 +120,8 @@ function row(
   });
 }
 
-/** Queue in a house. If it goes on, its head has a ticket already. */
+/** Draws the queue of users at a machine. If they are being served, the first
+ *  one holds a ticket. */
 function people(x: number, width: number, of: Machine): readonly Html[] {
   const { crowd = 0, fate = 'waits' } = of;
   const scale = 2.2;
@@ -134,7 +139,8 @@ function people(x: number, width: number, of: Machine): readonly Html[] {
   ];
 }
 
-/** Puts words into an empty house, or else above its roof. */
+/** Draws a machine's label inside its house if that is empty, or else above the
+ *  roof. */
 function saying(x: number, width: number, { holds, says = '' }: Machine): Html {
   return holds === undefined
     ? words(x + width / 2, (ROOFS + GROUND) / 2 + 9, says, 't26 mid soft')
@@ -158,7 +164,8 @@ function machine(x: number, width: number, of: Machine): Html {
   })}${people(x, width, of)}`;
 }
 
-/** Draws the learner's part at `x`, and its message to the roof at `to`. */
+/** Draws the learner's component at `x`, with its message to the roof at
+ *  `to`. */
 function worker(x: number, deed: Deed, to: number): Html {
   const [beginX, beginY, endY] = [x - 34, 424, 326];
   const way = `M${beginX} ${beginY}Q${beginX - 20} ${endY} ${to + 36} ${endY}`;
@@ -173,7 +180,7 @@ function worker(x: number, deed: Deed, to: number): Html {
   })}`;
 }
 
-/** Ferry with a larger name than on a page, which is read from nearby. */
+/** Draws the ferry with an enlarged name that stays legible in a thumbnail. */
 function ship(x: number, aboard: number): Html {
   const [water, scale] = [604, 1.15];
   return html`${ferry(x, water, { aboard, name: '', scale })}${

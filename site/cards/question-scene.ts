@@ -1,5 +1,6 @@
-// Picture of a question: the cluster of its story, right after the answer has
-// begun. Who is where comes from a run of the story, made by the build.
+// Builds the link preview illustration for a what-if question on the cluster
+// page. It runs the question's script at build time and draws the cluster
+// shortly after the key event.
 import { censusOf } from '../../grader/scenario/index.ts';
 import type { Census, CountedPod } from '../../grader/scenario/index.ts';
 import { parseYaml } from '../../grader/base/yaml.ts';
@@ -9,7 +10,7 @@ import type { Story } from '../cluster/story.ts';
 import { sold as emptyLot } from './houses.ts';
 import type { Held, Machine, Scene } from './quay.ts';
 
-/** Time after the story's next command, so that its effect can be seen. */
+/** How long to run past the next command, so that its effect is visible. */
 const AFTER_MS = 2_500;
 
 function stateOf({ fill, label }: CountedPod): BoothState {
@@ -33,10 +34,11 @@ function machineOf(
   };
 }
 
-/** Part of the taint of machines that sell no tickets. */
+/** The taint key of control plane nodes, which the illustration omits. */
 const PLANE = 'node-role.kubernetes.io/control-plane';
 
-/** Plays the story for its picture. Its link opens at `opensAt`. */
+/** Runs the script and returns the resulting scene. `opensAt` is the simulated
+ *  time, in milliseconds, at which the question's link opens. */
 export async function questionScene(
   story: Story, opensAt: number,
 ): Promise<Scene> {

@@ -1,5 +1,5 @@
-// Scenes on the cards of lessons and exercises, by slug. Those that are not
-// listed have the ferry shop, as the course itself.
+// Link preview illustrations for lessons and exercises, by slug. Unlisted
+// lessons use the ferry shop, as does the course's default card.
 import { dark, idle, lit, open, opening, pod, shut, sold } from './houses.ts';
 import type { Scene } from './quay.ts';
 
@@ -90,7 +90,7 @@ export const LESSON_SCENES: Readonly<Record<string, Scene>> = {
   'node-death': { machines: [lit(open('A'), 5), dark('B', 8)], aboard: 3 },
 };
 
-/** Scenes with the learner's part on duty. */
+/** Scenes for exercises, each showing the learner's component at work. */
 export const EXERCISE_SCENES: Readonly<Record<string, Scene>> = {
   'first-loop': { machines: [lit(open('A'), 5)], yours: 'writes', aboard: 7 },
   'mvcc-store': {
@@ -163,7 +163,7 @@ export const EXERCISE_SCENES: Readonly<Record<string, Scene>> = {
   },
 };
 
-/** Scene of every other exercise. */
+/** The default scene for exercises that are not listed above. */
 export const AT_WORK: Scene = {
   machines: [lit(open('AB'), 7)], yours: 'writes', aboard: 6,
 };

@@ -1,5 +1,5 @@
-// Makes a file of a picture: colours become values and words outlines, so that
-// it needs neither stylesheet nor fonts.
+// Turns an illustration into a standalone SVG file that needs no stylesheet or
+// fonts, by resolving CSS variables and converting text to outlines.
 import { short } from '../art/svg.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { written } from './letters.ts';
@@ -10,7 +10,7 @@ const WORDS
 const SIGNS: Readonly<Record<string, string>> = {
   '&amp;': '&', '&lt;': '<', '&gt;': '>', '&quot;': '"',
 };
-/** Share of a line's width that lies before its point, by text-anchor. */
+/** The fraction of a line's width to the left of its anchor, by text-anchor. */
 const BEFORE: Readonly<Record<string, number>> = {
   start: 0, middle: 0.5, end: 1,
 };
@@ -34,7 +34,7 @@ export interface Size {
   readonly height: number;
 }
 
-/** Gives the text of an SVG file. */
+/** Returns the illustration as a standalone SVG document. */
 export function still(
   picture: Html, { width, height }: Size, theme: Theme,
 ): string {

@@ -1,10 +1,10 @@
-// Colours and lettering as the stylesheets have them. A picture in a file has
-// no stylesheet, so its variables and classes are replaced by what they say.
+// Reads colors and text styles from the site's stylesheets. Standalone SVG
+// files have no stylesheet, so their variables and classes must be resolved.
 import { readFileSync } from 'node:fs';
 
 export type Family = 'sans' | 'serif' | 'mono';
 
-/** Lettering as a class of art.css sets it; `spacing` is in em. */
+/** A text style as defined by the classes in art.css. `spacing` is in em. */
 export interface Look {
   readonly size: number;
   readonly weight: number;
@@ -30,7 +30,7 @@ function lightColors(): ReadonlyMap<string, string> {
   return new Map(declarations(first));
 }
 
-/** Reads what a declaration changes of a look. */
+/** Converts one CSS declaration to the text style property that it sets. */
 function changeBy([name, value]: readonly [string, string]): Partial<Look> {
   switch (name) {
     case 'font': return { size: Number.parseFloat(value) };
@@ -59,7 +59,7 @@ export class Theme {
     ]);
   }
 
-  /** Puts its value in the place of each variable. */
+  /** Replaces every CSS variable reference with its value. */
   resolve(markup: string): string {
     return markup.replace(/var\((--[\w-]+)\)/g, (_, name: string) => {
       const value = this.#colours.get(name);
@@ -68,7 +68,8 @@ export class Theme {
     });
   }
 
-  /** 't26 mid bold', with later rules before earlier ones, as in a page. */
+  /** Returns the style for a class list such as 't26 mid bold'. Later CSS rules
+   *  override earlier ones, as in a browser. */
   lookOf(classes: string): Look {
     const names = ['text', ...classes.split(' ').filter(Boolean)
       .map((name) => `.${name}`)];

@@ -1,5 +1,5 @@
-// Breaks a text into lines of about equal length, in the largest size in which
-// it fits its place.
+// Wraps text into lines of similar length, using the largest font size that
+// fits a given box.
 import { widthOf, written } from './letters.ts';
 import type { Type } from './letters.ts';
 
@@ -8,7 +8,7 @@ export interface Place {
   readonly height: number;
 }
 
-/** Height of a line, by its size. */
+/** The line height as a multiple of the font size. */
 const LEADING = 1.08;
 
 export interface Wrapped extends Type {
@@ -16,7 +16,8 @@ export interface Wrapped extends Type {
   readonly leading: number;
 }
 
-/** Undefined if a single word is too long. */
+/** Wraps words greedily. Returns undefined if one word is wider than
+ *  `width`. */
 function broken(
   words: readonly string[], type: Type, width: number,
 ): readonly string[] | undefined {
@@ -37,7 +38,8 @@ function broken(
   return lines;
 }
 
-/** Finds the narrowest block of as many lines, so that no word stands alone. */
+/** Wraps to the narrowest width that adds no line, which avoids a lone word on
+ *  the last line. */
 function balanced(
   words: readonly string[], type: Type, width: number,
 ): readonly string[] | undefined {
@@ -50,8 +52,8 @@ function balanced(
   return best;
 }
 
-/** `sizes` are tried in their order. In the last one a text that is too long
- *  all the same loses its end. */
+/** Wraps text at the first of `sizes` that fits. If none does, truncates the
+ *  text at the last size. */
 export function wrapped(
   text: string, place: Place, type: Omit<Type, 'size'>,
   sizes: readonly number[], leading = LEADING,

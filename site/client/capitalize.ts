@@ -1,6 +1,6 @@
-/** The words as a sentence begins with them. */
+/** Capitalizes text for use at the start of a sentence. */
 export function capital(words: string): string {
-  // etcd has no capital, also at a sentence's beginning.
+  // "etcd" stays lowercase even at the start of a sentence.
   if (words.startsWith('etcd')) return words;
   return words.charAt(0).toUpperCase() + words.slice(1);
 }

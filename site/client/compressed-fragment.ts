@@ -1,10 +1,10 @@
-// Text in a link's fragment, which no server sees: compressed, in letters that
-// need no escapes, and bounded.
+// Encodes text for a URL fragment, which is never sent to a server. The text is
+// limited in size, compressed and encoded as base64url.
 import { LINK_BYTES_MAX } from '../../grader/progress/index.ts';
 
 const KILOBYTES_MAX = LINK_BYTES_MAX / 1_000;
 
-/** Why a link cannot be made or read, as a sentence. */
+/** An error in creating or reading a link. Its message is shown to the user. */
 export class LinkError extends Error {
   override readonly name = 'LinkError';
 }
@@ -20,8 +20,8 @@ function fromBase64Url(text: string): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(binary, (sign) => sign.charCodeAt(0));
 }
 
-/** `what` is the word for the text: 'code'. Throws a LinkError if there is too
- *  much of it. */
+/** Compresses and encodes text. Throws a LinkError if it is too long. `what`
+ *  names the content in the error message, such as 'code'. */
 export async function packed(text: string, what: string): Promise<string> {
   const bytes = new TextEncoder().encode(text);
   if (bytes.length > LINK_BYTES_MAX) {
@@ -37,7 +37,7 @@ export async function packed(text: string, what: string): Promise<string> {
 
 /** Unpacks a text. Throws a LinkError if it is damaged or too long. */
 export async function unpacked(code: string, what: string): Promise<string> {
-  // The bracket or full stop that stood after the link came along.
+  // Ignore trailing punctuation that was copied along with the link.
   const [letters = ''] = /^[\w-]*/.exec(code)!;
   try {
     return await inflated(fromBase64Url(letters), what);
@@ -48,7 +48,8 @@ export async function unpacked(code: string, what: string): Promise<string> {
   }
 }
 
-/** Stops at the limit: few bytes may unfold to very many. */
+/** Decompresses bytes but aborts at the size limit, because a small input can
+ *  expand enormously. */
 async function inflated(
   bytes: Uint8Array<ArrayBuffer>, what: string,
 ): Promise<string> {

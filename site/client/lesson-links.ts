@@ -1,6 +1,5 @@
-// Hints and tasks name an idea of a lesson: 'lesson heartbeats, idea 5' or
-// 'lesson mass-failure, ideas 2 to 4'. Readers know the lesson by its title,
-// and want to go there.
+// Turns references in hints and tasks, such as 'lesson heartbeats, idea 5' or
+// 'lesson mass-failure, ideas 2 to 4', into links that show the lesson's title.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { splitAtIdeas } from '../../grader/exercise/lesson-references.ts';
@@ -10,11 +9,11 @@ export interface NamedLesson {
   readonly href: string;
 }
 
-/** By slug. */
+/** Lesson titles and URLs, keyed by slug. */
 export type NamedLessons = Readonly<Record<string, NamedLesson>>;
 
-/** Text in which each such place is a link; `plain` makes markup of the
- *  rest. */
+/** Renders text with each lesson reference as a link. `plain` renders the text
+ *  between the references. */
 export function withIdeas(
   text: string, lessons: NamedLessons,
   plain: (text: string) => Html = (piece) => html`${piece}`,

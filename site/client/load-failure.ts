@@ -1,16 +1,16 @@
-// What a page says when one of the course's files does not arrive: the network
-// is away, or a new deployment has replaced the file.
+// Shows an error banner when one of the site's files fails to load, because the
+// network is down or a new deployment has replaced the file.
 
 import { NOT_LOADED } from '../worker/not-loaded.ts';
 
 const SENTENCE
   = 'The course has changed or the network is away. Your code is saved.';
 
-/** The errors that the reader was told of in these words. */
+/** Errors for which the banner has been shown. */
 const told = new WeakSet<Error>();
 
-/** Says the sentence at the foot of the page, with a button that reloads.
- *  Gives an error to throw, so that whoever waits for the file goes on. */
+/** Shows the banner with a Reload button at the bottom of the page. Returns an
+ *  error to throw, so that code waiting for the file does not hang. */
 export function loadFailure(error = new Error(SENTENCE)): Error {
   told.add(error);
   forgetLoadFailure();
@@ -24,18 +24,18 @@ export function loadFailure(error = new Error(SENTENCE)): Error {
   return error;
 }
 
-/** Takes the sentence away, because what failed is tried again. */
+/** Removes the banner, for use when a failed load is retried. */
 export function forgetLoadFailure(): void {
   document.querySelector('.load-failure')?.remove();
 }
 
-/** True if the page already tells the reader of this error. */
+/** Returns true if the banner has already been shown for this error. */
 export function isLoadFailure(error: unknown): boolean {
   return error instanceof Error && told.has(error);
 }
 
-/** Makes the error to throw for an `error` event of a worker. Scripts that did
- *  not load have an event without a message. */
+/** Converts a web worker's `error` event to an Error. An event without a
+ *  message means that the script failed to load. */
 export function workerFailure({ message }: Partial<ErrorEvent>): Error {
   return !message || message.endsWith(NOT_LOADED)
     ? loadFailure() : new Error(message);

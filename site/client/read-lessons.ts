@@ -1,14 +1,14 @@
-// Which lessons the reader of this device has read, and which page of the
-// course they opened last. Read marks are kept as JSON in localStorage,
-// { "one-command": "2026-12-20T10:15:00.000Z" }: a lesson's slug, and when it
-// was read, as RFC 3339.
+// Tracks which lessons have been read on this device and which course page was
+// opened last. localStorage holds a JSON map from lesson slug to RFC 3339
+// timestamp, such as { "one-command": "2026-12-20T10:15:00.000Z" }.
 
 export type ReadMarks = Readonly<Record<string, string>>;
 
 const MARKS_KEY = 'clusterwright-read';
 const PLACE_KEY = 'clusterwright-place';
 
-/** No marks at all if storage is denied, or holds something else. */
+/** Returns the saved read marks, or none if storage is unavailable or
+ *  invalid. */
 export function readMarks(): ReadMarks {
   try {
     const marks: unknown = JSON.parse(localStorage[MARKS_KEY]);
@@ -18,7 +18,8 @@ export function readMarks(): ReadMarks {
   }
 }
 
-/** Replaces all marks; false if the browser does not let the page save. */
+/** Replaces all read marks. Returns false if the browser refuses to store
+ *  them. */
 export function keepReadMarks(marks: ReadMarks): boolean {
   return keep(MARKS_KEY, JSON.stringify(marks));
 }

@@ -1,5 +1,5 @@
-// Leads on from a short address, with all that stands behind its #. The page is
-// replaced, so that Back does not lead here again.
+// Redirects from a short link to its target, preserving the URL fragment. Uses
+// location.replace() so that the Back button skips the redirect page.
 
 const { href } = document.querySelector<HTMLAnchorElement>('a.on')!;
 const { hash } = location;

@@ -1,12 +1,12 @@
-// Has the browser keep the course for times without a network. It begins when
-// the page is there and has had time to fetch what it shows first.
+// Registers the service worker that caches the course for offline use.
+// Registration is delayed so that the page's own resources load first.
 import { link } from './link.ts';
 
 const WAIT_MS = 2_000;
 
 function keepOffline(): void {
-  // Only secure contexts have service workers, and a private window may refuse
-  // one. The course then needs its network, and nobody has to be told.
+  // Service workers need a secure context, and private windows may refuse them.
+  // The course still works online, so the error is ignored.
   navigator.serviceWorker?.register(link('/service-worker.js'))
     .catch(() => {});
 }

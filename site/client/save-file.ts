@@ -1,4 +1,4 @@
-// Hands the reader a file of their own.
+// Downloads a blob as a file with the given name.
 
 export function saveFile(name: string, content: Blob): void {
   const link = document.createElement('a');

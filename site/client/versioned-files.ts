@@ -1,21 +1,22 @@
-// Files that keep their names from build to build, as a page asks for them.
-// The build's id is in the address, so that the browser never takes an old copy
-// for a new one. It is in the file, too: a host has only the newest.
+// Fetches files whose names stay the same across builds. The build ID in the
+// URL bypasses stale browser caches. The ID in the file is checked too, because
+// the server only has the latest build.
 import { link } from './link.ts';
 import { loadFailure } from './load-failure.ts';
 
-/** What `root` says of the build that it is of; the page by default. */
+/** Returns the build ID of `root`, which defaults to the current page. */
 export function buildOf(root = document.documentElement): string | undefined {
   return root.dataset['build'];
 }
 
-/** The address of this build's file: '/sandbox.html'. */
+/** Returns the URL of a path such as '/sandbox.html', with the build ID
+ *  added. */
 export function addressOf(path: string): string {
   return `${link(path)}?v=${buildOf()}`;
 }
 
-/** Rejects with a load failure if the file cannot be had, or not of this
- *  build. */
+/** Fetches a JSON file. Rejects with a load failure if the request fails or the
+ *  file belongs to another build. */
 export async function fetchJson<T extends object>(path: string): Promise<T> {
   const found = await fetch(addressOf(path))
     .then((response) => response.json() as Promise<T & { build: string }>)

@@ -1,7 +1,7 @@
-// Writes the story with which "Begin anew" starts a cluster.
+// Generates the session script for a new cluster on the cluster page.
 import { shopStory } from './shop.ts';
 
-/** Clusters to choose from, each with its words in the menu. */
+/** The selectable cluster fixtures, each with its menu label. */
 export const FIXTURES = [
   ['shop', 'the ferry shop'],
   ['trio', 'three nodes'], ['solo', 'one node'],
@@ -11,8 +11,8 @@ export const FIXTURES = [
   ['cloud provider=stratus', 'the same, from another provider'],
 ] as const;
 
-/** Gives the sentence that says why the part of `use` has no place in this
- *  cluster; undefined if it has one. */
+/** Returns a message that explains why the learner's component in `use` cannot
+ *  run in this fixture, or undefined if it can. */
 export function whyNoPlace(fixture: string, use: string): string | undefined {
   return fixture === 'ha' && use.includes('slot=etcd/store ')
     ? 'Your store is for a single etcd, and this cluster has three. Choose '
@@ -20,10 +20,10 @@ export function whyNoPlace(fixture: string, use: string): string | undefined {
     : undefined;
 }
 
-/** Writes a new cluster's story. `use` is the line that puts a learner's part
- *  into its slot, or ''. For a slot on a control-plane machine it adds three
- *  such machines. It puts a learner's name server into every DNS Pod, because
- *  the scheduler may place none on the exercise's own node. */
+/** Returns the session script for a new cluster. `use` is the line that
+ *  installs a learner's component, or ''. A component for a control plane
+ *  machine adds three such machines. A learner's DNS server replaces every DNS
+ *  Pod, because none may be scheduled on the node that the exercise names. */
 export function newStory(fixture: string, seed: string, use: string): string {
   const text = fixture === 'shop' ? shopStory(seed)
     : `cluster ${fixture} seed=${seed} dns=pods`;

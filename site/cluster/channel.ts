@@ -1,5 +1,5 @@
-// The page's end of its cluster: a worker, the frames that it asks for, and
-// questions that come back with an answer.
+// The cluster page's connection to the web worker that runs the simulation. It
+// matches responses to requests and opens sandbox iframes for the worker.
 import { workerFailure } from '../client/load-failure.ts';
 import type { Wanted } from '../widgets/requests/request-log.ts';
 import { Frames } from '../worker/frames.ts';
@@ -13,7 +13,8 @@ type Answer = Extract<FromCluster, {
 
 export interface Hearing {
   shown(news: Shown): void;
-  /** The cluster is of no more use; a new story begins another. */
+  /** Called when the cluster has failed for good and a new one must be
+   *  started. */
   failed(message: string): void;
 }
 
@@ -29,7 +30,7 @@ type Question =
   | { readonly kind: 'ask-why'; readonly index: number }
   | { readonly kind: 'ask-request'; readonly wanted: Wanted };
 
-/** Which answer belongs to which question. */
+/** Maps each request kind to its response type. */
 interface Answers {
   enter: Extract<Answer, { kind: 'entered' }>;
   complete: Extract<Answer, { kind: 'completed' }>;
@@ -81,7 +82,8 @@ export class Channel {
     });
   }
 
-  /** Ends the cluster, whatever it is busy with. */
+  /** Terminates the worker and its sandbox iframes, even if the worker is
+   *  busy. */
   close(): void {
     this.#worker.terminate();
     this.#frames.closeAll();

@@ -1,12 +1,13 @@
-// What was typed before, and what a completion makes of a line.
+// Input handling for the cluster page's prompt: command history, tab
+// completion, aliases and file arguments.
 import type { Completions } from './completions.ts';
 
 const KEPT = 200;
 
-/** Lines typed before, with the arrow keys as in a shell. */
+/** Command history, navigated with the arrow keys as in a shell. */
 export class History {
   readonly #lines: string[] = [];
-  /** Position in the history; its length stands for the line being typed. */
+  /** The current index in #lines, or #lines.length for the line being typed. */
   #at = 0;
   #draft = '';
 
@@ -16,8 +17,8 @@ export class History {
     this.#at = this.#lines.length;
   }
 
-  /** Moves through the history. Returns undefined at its ends. `typed` is kept,
-   *  so that the way back leads to it. */
+  /** Moves through the history, returning undefined at either end. Saves the
+   *  `typed` draft so that the user can return to it. */
   go(by: 1 | -1, typed: string): string | undefined {
     const at = this.#at + by;
     if (at < 0 || at > this.#lines.length) return undefined;
@@ -27,7 +28,8 @@ export class History {
   }
 }
 
-/** The line with the only completion, or with what all of them begin with. */
+/** Extends the line with the only completion, or with the common prefix of all
+ *  completions. */
 export function completed(
   line: string, { from, words }: Completions,
 ): string {
@@ -44,8 +46,7 @@ export function completed(
   return line.slice(0, from) + begin + (isOnly ? ' ' : '');
 }
 
-/** A line as the cluster knows it: people write `k` for kubectl, and copy the
- *  sign of the prompt with a command. */
+/** Strips a copied "$ " prompt and expands the alias `k` to `kubectl`. */
 export function spelledOut(line: string): string {
   return line.replace(/^\$\s+/, '').replace(/^k(?=\s)/, 'kubectl');
 }
@@ -60,8 +61,8 @@ const LOGS = /^kubectl(?:\s+-\S+(?:\s+[^-\s]\S*)?)*\s+logs\s/;
 
 const FILE = /\s(?:-f|--filename|(--patch-file))(?:\s+|=)(\S+)/g;
 
-/** A command with the files that it names as its input. Throws a sentence if
- *  one of them is not there. */
+/** Rewrites a command to read the files that it names from stdin, and returns
+ *  it with their contents. Throws if a file is unknown. */
 export function withFile(
   text: string, files: ReadonlyMap<string, string>,
 ): Typed {
@@ -72,7 +73,7 @@ export function withFile(
     || names.length === 0) {
     return { text, input: '' };
   }
-  // kubectl says itself that it fetches nothing.
+  // Leave URLs to kubectl, which reports that it cannot fetch them.
   if (names.some((name) => /^https?:/.test(name))) return { text, input: '' };
   const inputs = names.map((name) => {
     const input = files.get(name);
@@ -82,7 +83,7 @@ export function withFile(
       ? 'expected a file; paste manifests below, or drop a file here'
       : `expected a file that was dropped here (${known}), found "${name}"`);
   });
-  // The first flag stands for all of them.
+  // Replace the first file flag with stdin and drop the others.
   let isFirst = true;
   const read = command.replace(FILE, (_, flag = '-f') => {
     const words = isFirst ? ` ${flag} -` : '';

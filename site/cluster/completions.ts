@@ -1,5 +1,5 @@
-// What may come next in a command line: verbs, flags, kinds and names of
-// kubectl, and the words of the scenario language.
+// Tab completion for the cluster page's prompt: kubectl verbs, flags, kinds and
+// object names, and the commands of the scenario language.
 import {
   GLOBAL_FLAGS, groupResource, resourceOfWord, RESOURCES,
 } from '../../engine/index.ts';
@@ -9,7 +9,7 @@ import { COMMAND_FORMS, PIPED_PROGRAMS }
 import { isDeed } from './story.ts';
 
 export interface Completions {
-  /** Where the word begins that a completion replaces. */
+  /** The offset of the word that a completion replaces. */
   readonly from: number;
   readonly words: readonly string[];
 }
@@ -17,12 +17,13 @@ export interface Completions {
 /** Names that completions may offer. */
 export interface Nameable {
   readonly verbs: Verbs;
-  /** Names by 'pods' or 'deployments.apps', in a namespace. */
+  /** Lists the object names of a resource, such as 'pods' or
+   *  'deployments.apps', in a namespace. */
   names(resource: string, namespace: string): readonly string[];
-  /** 'kube-scheduler', 'kubelet/node-1' */
+  /** Component names, such as 'kube-scheduler' or 'kubelet/node-1'. */
   readonly components: readonly string[];
   readonly nodes: readonly string[];
-  /** 'web/nginx': a Pod's name and its container's. */
+  /** Containers as POD/CONTAINER, such as 'web/nginx'. */
   readonly containers: readonly string[];
   /** Files that `-f` can name. */
   readonly files: readonly string[];
@@ -32,7 +33,7 @@ export interface Nameable {
 const OWN = ['help', 'run'];
 const WORDS_MAX = 60;
 
-/** `line` ends at the cursor. */
+/** Returns the completions for `line`, which is the input up to the cursor. */
 export function completionsOf(line: string, there: Nameable): Completions {
   const from = line.search(/\S*$/);
   const begun = line.slice(from);
@@ -70,8 +71,9 @@ function senders(there: Nameable): readonly string[] {
   ];
 }
 
-/** Offers the options of a form, '(rate=10/s)', once all its words are there;
- *  after the = it offers the form's value, or who may send. */
+/** Completes the options of a command's usage pattern, such as '(rate=10/s)',
+ *  once all required words are typed. After the "=", offers the pattern's
+ *  values, or the possible senders for `from=`. */
 function optionsOf(
   form: string, words: readonly string[], begun: string, there: Nameable,
 ): readonly string[] {
@@ -89,13 +91,14 @@ function optionsOf(
     });
 }
 
-/** The word at a place in 'partition A… | B… (way=one)'. */
+/** Returns completions for the word at index `place` in a usage pattern such as
+ *  'partition A… | B… (way=one)'. */
 function ofForm(
   form: string, place: number, there: Nameable,
 ): readonly string[] {
   const word = form.replace(/[()…]/g, '').split(/\s+/)[place] ?? '';
   const services = (): readonly string[] => there.names('services', 'default');
-  // Users get a new name, and only machines have rules or a provider.
+  // `traffic` takes a new name, while `flush`, `sell` and `shut` take nodes.
   if (word === 'NAME' && form.startsWith('traffic ')) return [];
   if (word === 'NAME' && /^(flush|sell|shut) /.test(form)) return there.nodes;
   switch (word) {
@@ -153,7 +156,7 @@ function flagWords(flags: Flags): readonly string[] {
       (isSwitch === true ? `--${name}` : `--${name}=`));
 }
 
-/** The long name of a flag whose value is the next word. */
+/** Returns a flag's long name if the flag takes the next word as its value. */
 function openFlag(word: string, flags: Flags): string | undefined {
   if (word.includes('=')) return undefined;
   const found = Object.entries(flags).find(([name, { short }]) =>
@@ -203,7 +206,8 @@ function ofUsage(
   return rest.filter((name) => !names.includes(name));
 }
 
-/** 'pods', or 'pod/web' once the kind is there. */
+/** Completes a resource such as 'pods' or, after a slash, an object such as
+ *  'pod/web'. */
 function kindWords(
   begun: string, { there, namespace }: Where,
 ): readonly string[] {

@@ -1,18 +1,19 @@
-// Explains a scheduler's decision, where time stands at one: the page asks the
-// worker what was decided, and offers the table behind a question.
+// When the cluster page is paused on a scheduling decision, fetches the filter
+// and score results from the worker and offers them behind a button.
 import { offerWhy } from '../widgets/why-this-node/offer.ts';
 import type { WhyMatrix } from '../widgets/why-this-node/drawing.ts';
 import type { Shown } from './messages.ts';
 
-/** Gives the table of the decision that this entry of the journal tells, if it
- *  tells one. */
+/** Fetches the filter and score table for the journal entry at `index`, if that
+ *  entry is a scheduling decision. */
 type Ask = (index: number) => Promise<WhyMatrix | undefined>;
 
 export class Decisions {
   readonly #frame: HTMLElement;
   readonly #button: HTMLButtonElement;
   readonly #ask: Ask;
-  /** Entry that the picture tells of; -1: the scheduler had no part in it. */
+  /** The index of the journal entry on display, or -1 if it is not the
+   *  scheduler's. */
   #index = -1;
   #matrix: WhyMatrix | undefined;
   #isOpen = false;
@@ -27,14 +28,15 @@ export class Decisions {
     });
   }
 
-  /** Offers nothing while the cluster goes on: no table stands still then. */
+  /** Updates the button and table. Both are hidden during playback, when the
+   *  table would change too fast to read. */
   async show({ figure, isPlaying }: Shown): Promise<void> {
     const step = figure?.steps.at(-1);
     const index = isPlaying || step?.who !== 'kube-scheduler' ? -1 : step.index;
     if (index === this.#index) return;
     this.#index = index;
     const matrix = index === -1 ? undefined : await this.#ask(index);
-    // Readers who step on meanwhile see the later one.
+    // Discard the response if the user has moved to another step meanwhile.
     if (index !== this.#index) return;
     this.#matrix = matrix;
     this.#draw();

@@ -1,16 +1,17 @@
-// Files that are dropped onto the page, as text.
+// Reads files that the user drops onto the page or picks in a file input.
 import { LINK_BYTES_MAX } from '../../grader/progress/index.ts';
 
 const KILOBYTES_MAX = LINK_BYTES_MAX / 1_000;
 
-/** `take` gets each file; `refuse` is told why there is none. */
+/** Calls `take` with each file's name and text, or `refuse` with a message if
+ *  the file is too large. */
 export function dropped(
   target: HTMLElement,
   take: (name: string, text: string) => void,
   refuse: (problem: string) => void,
 ): void {
   const read = async (file: File): Promise<void> => {
-    // A command line ends a name at a space.
+    // Replace spaces, because they would split the name on the command line.
     const name = file.name.replace(/\s+/g, '-');
     if (file.size > LINK_BYTES_MAX) {
       refuse(`${name} has more than ${KILOBYTES_MAX} kB and was not read.`);

@@ -1,5 +1,5 @@
-// Follows a request of the page's cluster: time stops, and the worker tells its
-// way. The picture comes back when time moves on.
+// Traces one request on the cluster page: pauses the simulation and shows the
+// request's route. The cluster diagram returns when the time changes.
 import type { RequestPanel } from '../widgets/requests/panel.ts';
 import type { Channel } from './channel.ts';
 import type { Screen } from './screen.ts';
@@ -8,7 +8,7 @@ export class Following {
   readonly #frame: HTMLElement;
   readonly #screen: Screen;
   #panel: RequestPanel | undefined;
-  /** Moment at which time stood when the request shown was found. */
+  /** The simulated time at which the displayed request was looked up. */
   #at: number | undefined;
 
   constructor(frame: HTMLElement, screen: Screen) {
@@ -16,7 +16,7 @@ export class Following {
     this.#screen = screen;
   }
 
-  /** Answers a click, if it is on a request or on the button for them. */
+  /** Handles a click on a request or on the button that traces one. */
   async press(event: MouseEvent, channel: Channel): Promise<void> {
     const pressed = (event.target as Element)
       .closest<HTMLElement>('[data-ask]');
@@ -31,13 +31,14 @@ export class Following {
         kind: 'ask-request', wanted: each,
       });
       this.#at = this.#screen.shown.at;
-      // Waits until the strip is redrawn, which would wipe out its mark.
+      // Wait for the request strip to be redrawn, which would otherwise erase
+      // the highlight.
       await new Promise(requestAnimationFrame);
       return followed;
     });
   }
 
-  /** Closes the request once the screen shows another moment. */
+  /** Closes the request panel when the displayed time changes. */
   show(): void {
     const { at } = this.#screen.shown;
     if (this.#at !== undefined && at !== this.#at) this.close();

@@ -1,9 +1,10 @@
-// Who types keeps the line in view, whatever grows above it.
+// Keeps the focused prompt scrolled into view while the content above it grows.
 
-/** Pixels below the line in which something may lie over it. */
+/** The margin below the prompt, in pixels, in which other elements may cover
+ *  it. */
 const ROOM = 200;
 
-/** `above` are the parts whose growth pushes the form down. */
+/** Scrolls the focused form into view when an element in `above` is resized. */
 export function keepInView(
   form: HTMLElement, above: readonly Element[],
 ): void {

@@ -1,17 +1,17 @@
-// Lists that change many times a second: an element stays as long as what it
-// shows is there, and so keeps the focus.
+// Keyed rendering for lists that update many times a second. Each item keeps
+// its DOM element, and therefore the keyboard focus.
 
-/** The state that each element shows. */
+/** The JSON of the item that each element last rendered. */
 const states = new WeakMap<Element, string>();
 
 export interface Kind<T> {
   key(item: T): string;
   make(item: T): HTMLElement;
-  /** Called when an item has another state than its element shows. */
+  /** Called when an item differs from what its element last rendered. */
   update(element: HTMLElement, item: T): void;
 }
 
-/** Makes `list` hold an element for each item, in their order. */
+/** Updates `list` to contain one element per item, in order. */
 export function fill<T>(
   list: Element, items: readonly T[], { key, make, update }: Kind<T>,
 ): void {
@@ -40,7 +40,8 @@ export function fill<T>(
   for (const old of known.values()) old.remove();
 }
 
-/** An element with a class and text in it; never markup. */
+/** Creates an element with a class and plain text. The text is never parsed as
+ *  HTML. */
 export function part(
   name: string, className = '', text = '',
 ): HTMLElement {

@@ -1,5 +1,5 @@
-// A link to a moment of a session: the story's text and the time at which it
-// opens, in the fragment.
+// Encodes and decodes links to a point in a cluster session. The URL fragment
+// holds the session script and the time at which to open it.
 import { LinkError, packed, unpacked } from '../client/compressed-fragment.ts';
 import { readStory, storyText, TIME_MS_MAX } from './story.ts';
 import type { Story } from './story.ts';
@@ -13,8 +13,8 @@ export interface Moment {
   readonly at: number;
 }
 
-/** The fragment of a link. It holds the whole story, also what comes after the
- *  moment. Throws a LinkError if that is too long. */
+/** Returns the URL fragment for a point in a session. It includes the whole
+ *  script, even later commands. Throws a LinkError if that is too long. */
 export async function momentHash({ story, at }: Moment): Promise<string> {
   const fields = new URLSearchParams({
     v: VERSION, t: String(at), s: await packed(storyText(story), WHAT),
@@ -22,8 +22,8 @@ export async function momentHash({ story, at }: Moment): Promise<string> {
   return `#${fields}`;
 }
 
-/** Reads a link's fragment; undefined if it belongs to something else. Throws a
- *  LinkError if it is damaged. */
+/** Parses a URL fragment. Returns undefined if it is not a session link, and
+ *  throws a LinkError if it is damaged. */
 export async function momentIn(hash: string): Promise<Moment | undefined> {
   const fields = new URLSearchParams(hash.replace(/^#/, ''));
   const [version, time, text] = ['v', 't', 's'].map((name) => fields.get(name));

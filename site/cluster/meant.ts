@@ -1,15 +1,15 @@
-// What somebody may have meant by a line that is no command here: habits of a
-// shell, and slips of the hand.
+// "Did you mean" suggestions for unknown commands, covering typos and shell
+// habits.
 import { nearWord } from '../../grader/base/did-you-mean.ts';
 
-/** Commands by the everyday words that lessons and pictures have for them. */
+/** Maps everyday words used in lessons and figures to the actual commands. */
 const CALLED: ReadonlyMap<string, string> = new Map([
   ['rent', 'join'], ['buy', 'join'], ['shutdown', 'shut down'],
   ['terminate', 'sell'],
 ]);
 
-/** `commands` are this page's, `verbs` those of kubectl. Undefined if nothing
- *  is near. */
+/** Returns a corrected line, or undefined if nothing is close. `commands` are
+ *  the page's own commands, and `verbs` are kubectl's. */
 export function meantBy(
   line: string, commands: readonly string[], verbs: readonly string[],
 ): string | undefined {

@@ -1,15 +1,16 @@
-// What can be done to a thing, as a strip below the picture that hides nothing
-// of it. Each choice is a line that one could have typed.
+// The action menu for an object in the cluster diagram. It opens below the
+// diagram so as not to cover it. Each choice runs a command that could also be
+// typed.
 import { part } from './keyed.ts';
 import type { Choice } from './troubles.ts';
 
 export class Menu {
   readonly #strip: HTMLElement;
   readonly #closed: () => void;
-  /** Offsets of the page before and after it moved to show the choices. */
+  /** The scroll positions before and after the menu was scrolled into view. */
   #moved: readonly [from: number, to: number] = [0, 0];
 
-  /** `closed` hears that the strip is gone, by a choice or by Escape. */
+  /** `closed` is called when the menu closes, after a choice or on Escape. */
   constructor(
     strip: HTMLElement, run: (line: string) => void, closed: () => void,
   ) {
@@ -30,7 +31,7 @@ export class Menu {
   close(): void {
     if (this.#strip.hidden) return;
     this.#strip.hidden = true;
-    // Readers who have chosen want to see what becomes of it.
+    // Scroll back, so that the user sees the effect of their choice.
     const [from, to] = this.#moved;
     if (scrollY === to) scrollTo({ top: from, behavior: 'instant' });
     this.#closed();

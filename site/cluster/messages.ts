@@ -1,4 +1,4 @@
-// What the page of a cluster and its worker say to each other.
+// The messages between the cluster page and its web worker.
 import type { Census } from '../../grader/scenario/index.ts';
 import type { Program } from '../../grader/sandbox/sandbox.ts';
 import type { FigureData } from '../widgets/figure/figure.ts';
@@ -9,11 +9,12 @@ import type { Done } from './playing.ts';
 import type { Told } from './told.ts';
 import type { Deed } from './story.ts';
 
-/** A learner's own component, by the file that a story's `use` names. */
+/** The learner's compiled components, keyed by the `file` option of the session
+ *  script's `use` lines. */
 export type Components = Readonly<Record<string, Program>>;
 
 export type ToCluster =
-  /** Begins a story and shows it at this moment. */
+  /** Starts the session script `text` and runs it up to the time `at`. */
   | {
     readonly kind: 'open';
     readonly text: string;
@@ -23,7 +24,7 @@ export type ToCluster =
   }
   | {
     readonly kind: 'enter';
-    /** Comes back with `entered`. */
+    /** The request ID, echoed in the `entered` response. */
     readonly id: number;
     readonly text: string;
     readonly input: string;
@@ -31,42 +32,45 @@ export type ToCluster =
   | { readonly kind: 'play'; readonly speed: number }
   | { readonly kind: 'pause' }
   | { readonly kind: 'go'; readonly to: number }
-  /** To the next moment at which something happens, or the one before. */
+  /** Steps to the next or previous event. */
   | { readonly kind: 'step'; readonly by: 1 | -1 }
   | { readonly kind: 'forget-later' }
   | {
     readonly kind: 'complete';
     readonly id: number;
-    /** Up to the cursor. */
+    /** The input up to the cursor. */
     readonly line: string;
     /** Names of the files that were dropped in. */
     readonly files: readonly string[];
   }
   | { readonly kind: 'ask-story'; readonly id: number }
   | { readonly kind: 'ask-journal'; readonly id: number }
-  /** Asks about a scheduler's decision, by its entry in the journal. */
+  /** Requests the details of a scheduling decision, by its journal index. */
   | { readonly kind: 'ask-why'; readonly id: number; readonly index: number }
-  /** Asks for the way of a request that has ended by the moment shown. */
+  /** Requests the route of a request that had finished by the displayed
+   *  time. */
   | {
     readonly kind: 'ask-request';
     readonly id: number;
     readonly wanted: Wanted;
   }
-  /** A frame that was asked for; the port leads into it. */
+  /** The reply to `open-frame`. It transfers a port to the new sandbox
+   *  iframe. */
   | { readonly kind: 'frame'; readonly id: number };
 
-/** Changes since the last message. Absent fields are as before. */
+/** A display update from the worker. Absent fields are unchanged. */
 export interface Shown {
   readonly at: number;
-  /** The cluster's own time, which may be later than the moment shown. */
+  /** How far the simulation has run, which may be later than the displayed
+   *  time. */
   readonly end: number;
   readonly isPlaying: boolean;
   readonly census?: Census;
-  /** Picture of the last thing that happened, and of what there is. */
+  /** Data for the diagram: the current objects and the latest event. */
   readonly figure?: FigureData;
-  /** Commands that were done, then those still to come. */
+  /** The commands that have run, followed by those still scheduled. */
   readonly deeds?: readonly (Done | Deed)[];
-  /** Lines that come after the first `after` ones. */
+  /** New event log lines, which follow the first `after` existing lines. */
   readonly told?: { readonly after: number; readonly lines: readonly Told[] };
 }
 
@@ -75,9 +79,9 @@ export type FromCluster =
   | {
     readonly kind: 'entered';
     readonly id: number;
-    /** Why nothing was done. */
+    /** The reason that the command was rejected. */
     readonly problem?: string;
-    /** The line that may have been meant instead. */
+    /** A "did you mean" suggestion for the command. */
     readonly meant?: string;
   }
   | {
@@ -92,7 +96,8 @@ export type FromCluster =
     readonly at: number;
   }
   | { readonly kind: 'journal'; readonly id: number; readonly blob: Blob }
-  /** Answers with nothing where nothing was decided. */
+  /** The reply to `ask-why`. It has no matrix if the entry was not a scheduling
+   *  decision. */
   | {
     readonly kind: 'why';
     readonly id: number;
@@ -103,7 +108,7 @@ export type FromCluster =
     readonly id: number;
     readonly followed?: Followed;
   }
-  /** The cluster cannot go on. */
+  /** The simulation has failed and cannot continue. */
   | { readonly kind: 'failed'; readonly message: string }
   | { readonly kind: 'open-frame'; readonly id: number }
   | { readonly kind: 'close-frame'; readonly id: number };

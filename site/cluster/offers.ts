@@ -1,4 +1,4 @@
-// Finds what the menu offers for a thing that is pressed in the picture.
+// Determines the menu actions for an object clicked in the cluster diagram.
 import { PROVIDER } from '../widgets/figure/names.ts';
 import type { Screen } from './screen.ts';
 import {
@@ -46,7 +46,8 @@ function forPart(name: string, screen: Screen): Offer {
     mends.length > 0 ? mends : [PROVIDER_AWAY, rent(screen)]];
 }
 
-/** `object` is its name in the picture: 'pod/ferry/web', 'part/etcd'. */
+/** Returns the menu for an object, given its name in the diagram, such as
+ *  'pod/ferry/web' or 'part/etcd'. */
 export function offerFor(object: string, screen: Screen): Offer | undefined {
   const [kind = '', ...rest] = object.split('/');
   const name = rest.join('/');

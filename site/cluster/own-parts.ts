@@ -1,6 +1,6 @@
-// What a learner has written in an exercise, made ready to stand in a slot of
-// the cluster. A story only names it: code never travels with a link. Whoever
-// opens the link and has none gets our solution.
+// Compiles the learner's exercise code to run as components on the cluster
+// page. Session scripts only name the exercise, so shared links never contain
+// code. Users who have no code of their own get the reference solution.
 import { includedBy, joinStages } from '../../grader/base/stages.ts';
 import { readStep } from '../../grader/scenario/index.ts';
 import { fetchJson } from '../client/versioned-files.ts';
@@ -32,17 +32,18 @@ async function loadSolution(path: string): Promise<string> {
   return joinStages(path, (each) => texts.get(each)!);
 }
 
-/** Gives what loads our solution; undefined if there is no such exercise. */
+/** Returns a loader for an exercise's reference solution, or undefined if the
+ *  exercise does not exist. */
 function solutionOf(slug: string): (() => Promise<string>) | undefined {
   const path = Object.keys(SOLUTIONS)
     .find((each) => each.endsWith(`/${slug}/solution.ts`));
   return path === undefined ? undefined : () => loadSolution(path);
 }
 
-/** Loads TypeScript, so it is made when first needed. */
+/** Created lazily, because it loads the TypeScript compiler. */
 let language: Language | undefined;
 
-/** Gives a component, or the sentence that says why it cannot run. */
+/** Compiles an exercise's code. Returns the program or an error message. */
 async function programOf(
   slug: string, text: string,
 ): Promise<Components[string] | string> {
@@ -54,7 +55,8 @@ async function programOf(
   return program ?? `${error.where}: ${error.message}`;
 }
 
-/** `use slot=controllers/keep-one file=first-loop`: an exercise's slug. */
+/** Compiles the component for each line such as `use slot=controllers/keep-one
+ *  file=first-loop`, where `file` is an exercise's slug. */
 export async function ownParts(uses: readonly string[]): Promise<OwnParts> {
   const components: Record<string, Components[string]> = {};
   const says: string[] = [];

@@ -1,5 +1,5 @@
-// <cw-cluster>: a cluster of one's own. This file puts the parts together and
-// says which button does what; the cluster itself is in a worker.
+// The <cw-cluster> element, an interactive cluster playground. This file wires
+// up the UI; the simulation runs in a web worker.
 import { saveFile } from '../client/save-file.ts';
 import { newStory, whyNoPlace } from './anew.ts';
 import { Channel } from './channel.ts';
@@ -24,13 +24,14 @@ import { timeWords } from './transcript-view.ts';
 const reduced = matchMedia('(prefers-reduced-motion: reduce)');
 const narrow = matchMedia('(width <= 760px)');
 
-/** After so long without news from the worker the page says that the cluster is
- *  busy. */
+/** If the worker sends no update for this long, the page reports that the
+ *  cluster is busy. */
 const SILENT_MS_MAX = 5_000;
 const BUSY = 'The cluster is busy with something large. Begin anew ends it.';
 
-/** Finds the short address of the question with which the story began, since
- *  chats show its card. */
+/** Returns the path to share for a session. If it began with a what-if
+ *  question, that is the question's short link, which has its own preview
+ *  card. */
 function pathOf({ about }: Story): string {
   const [title] = about.split('\n');
   const links = document.querySelectorAll<HTMLElement>('.questions a');
@@ -45,10 +46,10 @@ export class ClusterPage extends HTMLElement {
   #decisions!: Decisions;
   #following!: Following;
   readonly #files = new Map<string, string>();
-  /** Names of files that came after the last command. */
+  /** The names of files dropped since the last command. */
   readonly #dropped = new Set<string>();
   readonly #screen = new Screen(this);
-  /** Object whose choices were opened last. */
+  /** The object whose action menu was opened last. */
   #opened = '';
 
   async connectedCallback(): Promise<void> {
@@ -93,13 +94,13 @@ export class ClusterPage extends HTMLElement {
 
   // ---- stories ----
 
-  /** Opens the story in the address, or a new cluster of three nodes. */
+  /** Opens the session in the URL fragment, or else starts a new cluster. */
   async #arrive(): Promise<void> {
     try {
       const moment = await momentIn(location.hash);
       if (moment !== undefined) {
         await this.#open(moment.story, moment.at, false);
-        // On a phone the questions fill the window.
+        // On phones the list of questions fills the screen, so scroll past it.
         if (narrow.matches) this.#part('.about').scrollIntoView();
         return;
       }
@@ -128,7 +129,7 @@ export class ClusterPage extends HTMLElement {
   async #open(story: Story, at: number, isPlaying: boolean): Promise<void> {
     const components = story.uses.length === 0
       ? {} : await this.#ownParts(story.uses);
-    // A new worker, because the old one may be busy for long.
+    // Start a new worker, because the old one may stay busy for a long time.
     this.#channel?.close();
     this.#following.close();
     this.#channel = new Channel({
@@ -163,7 +164,8 @@ export class ClusterPage extends HTMLElement {
 
   // ---- commands ----
 
-  /** Gives the line that may have been meant, where this one is no command. */
+  /** Runs a typed line. Returns a suggested correction if it is not a valid
+   *  command. */
   async #run(typed: string): Promise<string | undefined> {
     const line = spelledOut(typed);
     this.#say('');
@@ -247,7 +249,7 @@ export class ClusterPage extends HTMLElement {
     });
     addEventListener('hashchange', () => void this.#arrive());
     document.querySelector('.questions')?.addEventListener('click', (event) => {
-      // A click on a link to the present address causes no hashchange event.
+      // Clicking a link to the current URL does not fire `hashchange`.
       const { hash } = event.target as HTMLAnchorElement;
       if (hash === location.hash) void this.#arrive();
     });
@@ -271,7 +273,7 @@ export class ClusterPage extends HTMLElement {
       this.#dropped.add(name);
       this.#prompt.suggest(`kubectl apply -f ${[...this.#dropped]
         .join(' -f ')}`);
-      // On a phone the keyboard would cover what was said.
+      // On phones the keyboard would cover the notice, so do not take focus.
       if (!narrow.matches) this.#part('.prompt input').focus();
     }, (problem) => this.#say(problem));
   }
@@ -305,14 +307,14 @@ export class ClusterPage extends HTMLElement {
   }
 
   async #beginAnew(): Promise<void> {
-    // The address would bring back the story that it holds.
+    // Clear the fragment, or a reload would restore the old session.
     history.replaceState(null, '', location.pathname);
     this.#say('');
     await this.#begin();
   }
 
-  /** Offers what can be done to a thing, by its name in the picture: 'pod/web',
-   *  'pod/ferry/web', 'part/kube-scheduler'. */
+  /** Opens the action menu for an object, given its name in the diagram, such
+   *  as 'pod/web', 'pod/ferry/web' or 'part/kube-scheduler'. */
   #openThing(object: string): void {
     this.#opened = object;
     this.#screen.picture.open = object;

@@ -1,17 +1,17 @@
-// What people paste into a command line: lines from a page of documentation,
-// or whole manifests.
+// Classifies text pasted into the prompt as manifests or as a list of commands.
 
 export type Pasted =
   | { readonly manifests: string }
-  /** Commands in their order. */
+  /** The pasted commands, in order. */
   | { readonly lines: readonly string[] };
 
-/** `kubectl apply -f - <<EOF`, the manifests, `EOF`. */
+/** Matches a shell heredoc, as in `kubectl apply -f - <<EOF`. */
 const HERE_DOCUMENT
   = /<<-?[ \t]*(['"]?)(\w+)\1[^\n]*\n([\s\S]*?)\n[ \t]*\2[ \t]*(?:\n|$)/;
 const MANIFEST = /^\s*["']?(?:apiVersion|kind)["']?\s*:/m;
 
-/** Undefined for text of one line, which any field takes. */
+/** Parses a multiline paste. Returns undefined for a single line, which the
+ *  input field handles by itself. */
 export function readPaste(text: string): Pasted | undefined {
   const whole = text.replace(/\r\n?/g, '\n').trimEnd();
   if (!whole.includes('\n')) return undefined;

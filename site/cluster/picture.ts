@@ -1,5 +1,5 @@
-// Figure of the page: it follows the moment shown, and what is pressed on it
-// offers what can be done to it.
+// Renders the cluster page's diagram for the displayed time. Its objects are
+// buttons that open an action menu.
 import { html } from '../../engine/entry/drawing.ts';
 import type { FigureData } from '../widgets/figure/figure.ts';
 import { listView } from '../widgets/figure/list.ts';
@@ -45,20 +45,21 @@ export class Picture {
     this.#drawSoon();
   }
 
-  /** The object whose choices are open: 'node/node-2'; '' for none. */
+  /** Sets the object whose menu is open, such as 'node/node-2', or '' for
+   *  none. */
   set open(object: string) {
     this.#open = object;
     this.#drawSoon();
   }
 
-  /** Who uses the keyboard is where they were. */
+  /** Returns the keyboard focus to an object in the diagram. */
   focus(object: string): void {
     const name = CSS.escape(object);
     this.#place.querySelector<SVGElement>(`[data-object="${name}"]`)
       ?.focus({ preventScroll: true });
   }
 
-  /** Moments come many times a second; the screen shows sixty. */
+  /** Coalesces updates into one redraw per animation frame. */
   #drawSoon(): void {
     if (this.#frame !== 0) return;
     this.#frame = requestAnimationFrame(() => {
