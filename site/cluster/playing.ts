@@ -1,6 +1,6 @@
-// A story being played on a cluster. Time stands at whole milliseconds, with
-// all done that falls due until then; so a story that is played again, in one
-// piece or in many, comes to the same bytes.
+// Runs a session script on a simulated cluster. Time only stops at whole
+// milliseconds, after everything due has run, so a replay gives identical
+// results however it is split into steps.
 import type { Cluster, KubectlRun } from '../../engine/index.ts';
 import {
   KUBECTL_COMMANDS, readStep, ScenarioError, Session, startKubectl,
@@ -9,11 +9,11 @@ import type { SessionHost } from '../../grader/scenario/index.ts';
 import { sentenceOf } from './story.ts';
 import type { Deed, Story } from './story.ts';
 
-/** A command that was done, with its outcome. */
+/** A command that has been run, with its result. */
 export interface Done extends Deed {
-  /** Everything that it has printed so far. */
+  /** The command's output so far. */
   readonly output: string;
-  /** Whether a kubectl has still to come to its end. */
+  /** True while a kubectl command is still running. */
   readonly isWaiting: boolean;
   readonly hasFailed: boolean;
 }
@@ -21,11 +21,12 @@ export interface Done extends Deed {
 interface Waiting {
   readonly index: number;
   readonly run: KubectlRun;
-  /** Length of the output at the last look, to notice new text. */
+  /** The length of the output when it was last polled, used to detect new
+   *  text. */
   heard: number;
 }
 
-/** Longer output loses its beginning, as with `logs -f` over hours. */
+/** Longer output is truncated from the start. `logs -f` can run for hours. */
 const OUTPUT_LENGTH_MAX = 100_000;
 /** Exit code after Ctrl-C. */
 const INTERRUPTED = 130;
@@ -36,8 +37,8 @@ function outputOf({ run: { printed: text } }: Waiting): string {
   return shown.replace(/\n$/, '');
 }
 
-/** Whether an error is about the command. Any other one is a fault of the
- *  engine. */
+/** Returns true if an error was caused by the user's command. Any other error
+ *  is a bug in the engine. */
 export function isSentence(error: unknown): error is Error {
   return error instanceof ScenarioError
     || (error instanceof Error && error.name === 'Error');
@@ -51,9 +52,9 @@ export class Playing {
   /** Indexes of kubectl commands that were still running when the next command
    *  came. */
   readonly #overlaps = new Set<number>();
-  /** Deeds that could not be done this time. */
+  /** Indexes of scripted commands that could not be run in this replay. */
   readonly #impossible = new Set<number>();
-  /** Counts the changes of `done`. */
+  /** Incremented whenever `done` changes. */
   changes = 0;
 
   private constructor(session: Session, story: Story) {
@@ -61,7 +62,7 @@ export class Playing {
     this.#story = story;
   }
 
-  /** At t = 0. */
+  /** Creates the script's cluster, with the clock at 0. */
   static async begin(story: Story, host: SessionHost): Promise<Playing> {
     const session = new Session(host);
     for (const use of story.uses) await session.execute(readStep(use));
@@ -92,12 +93,13 @@ export class Playing {
     return this.#done;
   }
 
-  /** Commands that were done, then those still to come. */
+  /** The commands that have run, followed by those still scheduled. */
   get deeds(): readonly (Done | Deed)[] {
     return [...this.#done, ...this.#story.deeds.slice(this.#done.length)];
   }
 
-  /** The story as one reads it and as it can be played again. */
+  /** The script to replay on this page, without the commands that could not be
+   *  run. */
   get repeated(): Story {
     return {
       ...this.#story,
@@ -105,8 +107,9 @@ export class Playing {
     };
   }
 
-  /** The story as a scenario. A kubectl that was still running when the next
-   *  command came gets a `&`, so that a replay does not wait for it either. */
+  /** The script as a scenario for export. A kubectl command that was still
+   *  running when the next one started gets a `&`, so that a replay does not
+   *  wait for it. */
   get story(): Story {
     const { deeds } = this.#story;
     const alone = new Set(this.#waiting.map(({ index }) => index));
@@ -120,7 +123,8 @@ export class Playing {
     };
   }
 
-  /** Plays up to a whole millisecond, with what the story does on the way. */
+  /** Advances to a whole millisecond, running the scripted commands on the
+   *  way. */
   async playTo(to: number): Promise<void> {
     for (;;) {
       const next = this.#story.deeds[this.#done.length];
@@ -131,32 +135,32 @@ export class Playing {
     await this.#runTo(to);
   }
 
-  /** Does something now; what the story does later stays. Throws a sentence,
-   *  and has done nothing then. */
+  /** Runs a command now and inserts it into the script, keeping later commands.
+   *  If the command is invalid, throws without running it. */
   async enter(text: string, input: string): Promise<void> {
-    // Who goes back to a command stands at its time, and two commands must not
-    // have the same.
+    // After rewinding to a command, the clock is at that command's time.
+    // Advance it, because no two commands may share a timestamp.
     while (this.#done.at(-1)?.at === this.now) {
       await this.playTo(this.now + 1);
     }
-    // The page never waits for a command, so a `&` means nothing here.
+    // The page never waits for a command, so a trailing `&` has no effect.
     const deed = { at: this.now, text: text.replace(/\s*&$/, ''), input };
     const index = this.#done.length;
     await this.#perform(deed);
     const deeds = this.#story.deeds.toSpliced(index, 0, deed);
     this.#story = { ...this.#story, deeds };
-    // The next command has another time.
+    // Make sure that the next command gets a different timestamp.
     await this.playTo(this.now + 1);
   }
 
-  /** Drops the commands that the story still had to come. */
+  /** Drops the scripted commands that have not run yet. */
   forgetLater(): void {
     const deeds = this.#story.deeds.slice(0, this.#done.length);
     this.#story = { ...this.#story, deeds };
   }
 
-  /** Does a command of the story again. It may have become impossible after an
-   *  earlier one was changed. */
+  /** Replays a scripted command. If an earlier change has made it invalid,
+   *  records the error as its output. */
   async #repeat(deed: Deed): Promise<void> {
     try {
       await this.#perform(deed);
@@ -180,7 +184,7 @@ export class Playing {
     for (const each of this.#waiting) this.#overlaps.add(each.index);
     if (!KUBECTL_COMMANDS.has(directive.command)) {
       const output = await this.#session.execute(directive);
-      // Rounds up, because `trace` lets time pass to any microsecond.
+      // Round up, because `trace` can leave the clock between milliseconds.
       await this.#runTo(Math.ceil(this.now));
       this.#note(index, {
         ...deed, output, isWaiting: false, hasFailed: false,

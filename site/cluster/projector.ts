@@ -1,6 +1,6 @@
-// Plays a story as one watches it: at a speed, by steps, back to a moment that
-// is over, and on from there. What is over is read from the journal. Only who
-// does something there has the cluster play once more up to that moment.
+// Playback controls for a cluster session: play, pause, step and seek. Past
+// states are read from the journal. The simulation is rerun up to a past time
+// only when the user enters a command there.
 import type { Cluster, StoredState } from '../../engine/index.ts';
 import type { SessionHost } from '../../grader/scenario/index.ts';
 import type { FigureData } from '../widgets/figure/figure.ts';
@@ -19,11 +19,13 @@ export interface ProjectorHost {
   /** Wall time in milliseconds. */
   now(): number;
   tell(shown: Shown): void;
-  /** Lets a host hear what it is told while much is played. */
+  /** Yields to the event loop during a long run, so that incoming messages such
+   *  as a pause are handled. */
   breathe(): Promise<void>;
 }
 
-/** Components above the counter before anybody has done anything. */
+/** The components that the diagram shows from the start, before any has
+ *  acted. */
 const PEOPLE = [
   'deployment-controller', 'replicaset-controller', 'kube-scheduler',
   'node-lifecycle-controller',
@@ -31,39 +33,41 @@ const PEOPLE = [
 
 const CLOUD_PEOPLE = [CLOUD_MANAGER, ...PEOPLE.slice(1)];
 
-/** Wall time that one turn may take, so that a command never waits long. */
+/** The wall time budget for one call of turn(), so that commands stay
+ *  responsive. */
 const TURN_MS = 12;
-/** A tab that was asleep does not make up for it. */
+/** Caps the wall time counted per turn, so that a suspended tab does not try to
+ *  catch up. */
 const PASSED_MS_MAX = 100;
 /** How much virtual time a command gets at once, so that its answer appears
  *  without playing. */
 const AT_ONCE_MS = 100;
-/** The longest quiet stretch that a step crosses. */
+/** The most simulated time that one step skips while looking for an event. */
 const STEP_MS_MAX = 600_000;
-/** Wall time between two figures of a cluster that is under way, and how many
- *  times as long as one takes to make it is at least. */
+/** Throttles the diagram during playback. After computing it, wait at least
+ *  DRAWN_EVERY_MS of wall time, and DRAWN_REST times as long as that took. */
 const DRAWN_EVERY_MS = 100;
 const DRAWN_REST = 9;
-/** Virtual time between two looks at the wall clock. */
+/** The simulated time to run between checks of the wall clock. */
 const SLICE_MS = 50;
 
 export class Projector {
   readonly #host: ProjectorHost;
   #playing: Playing;
   #sight: Sight;
-  /** The moment shown. */
+  /** The displayed time in simulated milliseconds. */
   #at = 0;
-  /** Virtual milliseconds in one of wall time; 0 while it stands. */
+  /** Simulated milliseconds per wall millisecond, or 0 while paused. */
   #speed = 0;
   #lastTurn = 0;
   /** The fraction of a virtual millisecond left over from the last turn. */
   #rest = 0;
-  /** Index of the command that is waited for: time stops when it has ended. */
+  /** The index of a running command. Playback pauses when it finishes. */
   #awaited: number | undefined;
   #isStopped = false;
   #toldLines = 0;
   #toldChanges = -1;
-  /** Wall time at which the next film may be made. */
+  /** The earliest wall time at which to compute the next diagram. */
   #nextAt = 0;
 
   private constructor(host: ProjectorHost, playing: Playing) {
@@ -72,7 +76,7 @@ export class Projector {
     this.#sight = this.#sightOf(playing);
   }
 
-  /** Shows the story at this moment, paused. */
+  /** Opens a session script, paused at the time `at`. */
   static async open(
     story: Story, at: number, host: ProjectorHost,
   ): Promise<Projector> {
@@ -98,12 +102,12 @@ export class Projector {
     return this.#playing.cluster;
   }
 
-  /** Stored objects at the moment shown. */
+  /** The API objects at the displayed time. */
   get state(): StoredState {
     return this.#sight.state;
   }
 
-  /** Tells the way of a request that has ended by the moment shown. */
+  /** Traces the route of a request that had finished by the displayed time. */
   follow(wanted: Wanted): Followed | undefined {
     return this.#sight.follow(wanted, this.#at);
   }
@@ -117,7 +121,7 @@ export class Projector {
     this.#show();
   }
 
-  /** Stops time, and a jump to a later moment that is still being computed. */
+  /** Pauses playback and cancels any forward seek in progress. */
   pause(): void {
     this.#isStopped = true;
     this.#speed = 0;
@@ -125,8 +129,8 @@ export class Projector {
     this.#show();
   }
 
-  /** Advances virtual time by the wall time since the last turn. Returns false
-   *  if time stands still. */
+  /** Advances simulated time in proportion to the wall time since the last
+   *  call. Returns false if playback is paused. */
   async turn(): Promise<boolean> {
     if (this.#speed === 0) return false;
     const begun = this.#host.now();
@@ -143,7 +147,7 @@ export class Projector {
     return !isOver;
   }
 
-  /** To any moment: what is over is only looked at. */
+  /** Seeks to any time. Seeking into the past does not rerun the simulation. */
   async goTo(to: number): Promise<void> {
     const at = Math.max(0, Math.min(Math.round(to), TIME_MS_MAX));
     this.#rest = 0;
@@ -160,7 +164,7 @@ export class Projector {
     this.#show();
   }
 
-  /** To the next moment at which something happens, or to the one before. */
+  /** Steps to the next or previous event. */
   async step(by: 1 | -1): Promise<void> {
     this.pause();
     const sight = this.#sight;
@@ -184,8 +188,8 @@ export class Projector {
 
   // ---- commands ----
 
-  /** Does something at the moment shown. Throws a sentence, and has done
-   *  nothing then. */
+  /** Runs a command at the displayed time. If the command is invalid, throws
+   *  without running it. */
   async enter(text: string, input: string): Promise<void> {
     await this.#begin(this.#at);
     const playing = this.#playing;
@@ -193,7 +197,7 @@ export class Projector {
     try {
       await playing.enter(text, input);
     } catch (error) {
-      // The cluster may have gone back for it.
+      // Update the display, because the cluster may have been rewound.
       this.#show();
       throw error;
     }
@@ -208,12 +212,13 @@ export class Projector {
     } else this.#show();
   }
 
-  /** Whether a deed is a kubectl that has still to end. */
+  /** Returns true if the command at `index` is a kubectl that is still
+   *  running. */
   #isWaiting(index: number): boolean {
     return this.#playing.done[index]?.isWaiting === true;
   }
 
-  /** Drops the commands that come after the moment shown. */
+  /** Drops the commands scheduled after the displayed time. */
   async forgetLater(): Promise<void> {
     await this.#begin(this.#at);
     this.#playing.forgetLater();
@@ -221,7 +226,7 @@ export class Projector {
     this.#show();
   }
 
-  /** Has the cluster itself stand at this moment. */
+  /** Rewinds the simulation to `at` by replaying the script from the start. */
   async #begin(at: number): Promise<void> {
     if (this.#playing.now === at) return;
     const { repeated } = this.#playing;
@@ -237,7 +242,7 @@ export class Projector {
   async #advance(to: number, isLate: () => boolean): Promise<void> {
     const playing = this.#playing;
     if (this.#at < playing.now) {
-      // A film of what is over, up to where the cluster stands.
+      // This part has already been simulated, so only move the displayed time.
       this.#at = Math.min(to, playing.now);
       return;
     }

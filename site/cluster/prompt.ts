@@ -1,17 +1,18 @@
-// The prompt: history with the arrows, completion with Tab, Ctrl-C. Escape
-// gives Tab back to the browser, so that nobody is caught in the line.
+// The cluster page's prompt, with history, tab completion and Ctrl-C. Escape
+// restores Tab's normal behavior, so that keyboard users are not trapped.
 import { completed, History } from './command-line.ts';
 import type { Completions } from './completions.ts';
 import { part } from './keyed.ts';
 import { readPaste } from './pasting.ts';
 
 interface PromptHost {
-  /** Gives the line that may have been meant, where this one is no command. */
+  /** Runs a line. Returns a suggested correction if it is not a valid
+   *  command. */
   run(line: string): Promise<string | undefined>;
-  /** Manifests were pasted into the line. */
+  /** Called when manifests are pasted into the prompt. */
   takeManifests(text: string): void;
   complete(line: string): Promise<Completions>;
-  /** Ctrl-C, as in a terminal. */
+  /** Called on Ctrl-C. */
   interrupt(): void;
 }
 
@@ -58,7 +59,8 @@ export class Prompt {
     if (meant !== undefined) this.suggest(meant);
   }
 
-  /** Puts a line there that Enter runs, unless somebody is typing. */
+  /** Prefills the prompt with a command, unless the user has typed
+   *  something. */
   suggest(line: string): void {
     const { value } = this.#input;
     if (value !== '' && value !== this.#suggested) return;
@@ -66,7 +68,8 @@ export class Prompt {
     this.#suggested = line;
   }
 
-  /** Of several lines all but the last are run, as a terminal does. */
+  /** Handles a multiline paste. Like a terminal, runs all lines but the
+   *  last. */
   async #paste(event: ClipboardEvent): Promise<void> {
     const text = event.clipboardData?.getData('text/plain') ?? '';
     const pasted = readPaste(text);

@@ -1,10 +1,11 @@
-// Questions to begin with, each a link to a moment. Their stories are written
-// as anybody could write them.
+// The what-if questions on the cluster page. Each links to a point in an
+// ordinary session script.
 import { momentHash } from './link.ts';
 import { readStory } from './story.ts';
 
-/** Stories by file name, with the time at which each opens: right before its
- *  answer begins. */
+/** Maps each script's file name to the simulated time, in milliseconds, at
+ *  which it opens. That is just before the event that the question asks
+ *  about. */
 export const QUESTIONS: Readonly<Record<string, number>> = {
   'node-dies': 29_000,
   'pod-pending': 3_000,
@@ -18,13 +19,14 @@ export const QUESTIONS: Readonly<Record<string, number>> = {
 };
 
 export interface Question {
-  /** 'node-dies' */
+  /** The script's file name without its extension, such as 'node-dies'. */
   readonly name: string;
   readonly title: string;
   readonly hash: string;
 }
 
-/** `texts` are the stories by name. */
+/** Returns each question's title and link. `texts` holds the scripts by
+ *  name. */
 export function questionsIn(
   texts: Readonly<Record<string, string>>,
 ): Promise<Question[]> {

@@ -1,5 +1,5 @@
-// What the page shows of its cluster: it is told what has changed, and draws no
-// more than that.
+// Renders the cluster page from the worker's updates, redrawing only the parts
+// that changed.
 import type { CountedPod } from '../../grader/scenario/index.ts';
 import type { Thing } from '../widgets/figure/figure.ts';
 import type { Shown } from './messages.ts';
@@ -21,7 +21,8 @@ export class Screen {
   #picture: Picture | undefined;
   #shown = NOTHING;
   #told: Told[] = [];
-  /** Number of later commands and of story lines that the lists show. */
+  /** The numbers of future commands and of event log lines at the last
+   *  render. */
   #later = -1;
   #toldCount = -1;
   /** Time of the worker's last message, by performance.now(). */
@@ -42,26 +43,27 @@ export class Screen {
     );
   }
 
-  /** 'default/web' */
+  /** Finds a Pod by a key such as 'default/web'. */
   podNamed(key: string): CountedPod | undefined {
     const { nodes, waiting } = this.#shown.census!;
     return [...nodes.flatMap(({ pods }) => pods), ...waiting]
       .find((pod) => pod.key === key);
   }
 
-  /** Finds a thing of the picture shown: 'cloud', 'room/node-1'. */
+  /** Finds an item in the current diagram by a name such as 'cloud' or
+   *  'room/node-1'. */
   thingNamed(wanted: string): Thing | undefined {
     return this.#shown.figure?.changes
       .findLast(([, name]) => name === wanted)?.[2] ?? undefined;
   }
 
-  /** The lines that were done until the moment shown. */
+  /** The commands that had been run by the displayed time. */
   get done(): readonly string[] {
     const { at, deeds = [] } = this.#shown;
     return deeds.filter((deed) => deed.at <= at).map(({ text }) => text);
   }
 
-  /** Whether a kubectl has still to end. */
+  /** True if a kubectl command is still running. */
   get isRunning(): boolean {
     const { at, deeds = [] } = this.#shown;
     return deeds.some((deed) =>

@@ -1,8 +1,9 @@
-// Story of the ferry shop, with which a cluster of one's own begins: two ticket
-// counters behind a Service, an Ingress as its front door, and passengers who
-// ask for tickets. The door has two Pods, so that one dead node leaves it open.
+// The session script for the cluster page's default application, the ferry
+// shop: two Pods behind a Service and an Ingress, with user traffic. The
+// ingress controller has two replicas so that it survives a node failure.
 
-/** Moment at which the story opens: the shop sells tickets. */
+/** The simulated time at which the session opens. By then the shop is serving
+ *  requests. */
 export const SHOP_OPEN_MS = 12_000;
 
 const STORY = `cluster trio

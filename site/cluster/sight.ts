@@ -1,5 +1,6 @@
-// What a journal says of a moment: who was where, and what had happened. It
-// goes on from the moment asked for last, and begins anew for an earlier one.
+// Reconstructs the cluster's state, diagram and event log at a given time from
+// the journal. Moving forward is incremental; moving back rereads from the
+// start.
 import { StoredState } from '../../engine/index.ts';
 import type { Cluster, JournalEntry } from '../../engine/index.ts';
 import { censusOf, toldOf } from '../../grader/scenario/index.ts';
@@ -18,20 +19,21 @@ type Seen = Pick<Cluster, 'journal' | 'bootEnd'>;
 export class Sight {
   readonly #cluster: Seen;
   readonly #journal: Cluster['journal'];
-  /** Stored objects at the last moment asked for. */
+  /** The API objects at the time last passed to goTo(). */
   state = new StoredState();
   #figure: LiveFigure;
   readonly #live: LiveOptions;
-  /** The first entry that has not happened yet. */
+  /** The index of the first journal entry after the displayed time. */
   #next = 0;
-  /** All lines of the story, also those after the moment shown. */
+  /** All event log lines, including those after the displayed time. */
   readonly told: Told[] = [];
-  /** The first entry that is not told yet. */
+  /** The index of the first journal entry not yet added to the event log. */
   #heard = 0;
-  /** Answers of the provider that the figure and the lines have read. */
+  /** The cloud provider responses seen so far, used to skip repeats. The
+   *  diagram and the event log each track their own. */
   #drawnAnswers = new Answers();
   readonly #toldAnswers = new Answers();
-  /** Reads the journal only when somebody asks about a request. */
+  /** Filled from the journal lazily, when a request is traced. */
   readonly #requests = new RequestLog();
 
   constructor(cluster: Seen, live: LiveOptions) {
@@ -41,7 +43,8 @@ export class Sight {
     this.#journal = cluster.journal;
   }
 
-  /** Says whether the store holds something else than at the moment before. */
+  /** Moves to the time `at`. Returns true if the API objects may have
+   *  changed. */
   goTo(at: number): boolean {
     const journal = this.#journal;
     const last = this.#next === 0 ? undefined : journal.entry(this.#next - 1);
@@ -69,23 +72,23 @@ export class Sight {
     return censusOf(this.state);
   }
 
-  /** Whether a picture made now would show something that the last did not. */
+  /** True if the diagram has changed since it was last computed. */
   get hasNews(): boolean {
     return this.#figure.hasNews;
   }
 
-  /** Gives the figure of the moment asked for last. */
+  /** Returns the diagram for the time last passed to goTo(). */
   figure(): FigureData {
     return this.#figure.data();
   }
 
-  /** Tells the way of a request that has ended by `at`. */
+  /** Traces the route of a request that had finished by `at`. */
   follow(wanted: Wanted, at: number): Followed | undefined {
     this.#requests.read(this.#journal.entries(this.#requests.length));
     return this.#requests.follow(wanted, (each) => each.at <= at * 1_000);
   }
 
-  /** Reads what has been added to the journal. */
+  /** Appends event log lines for any new journal entries. */
   hear(): void {
     for (const entry of this.#journal.entries(this.#heard)) {
       const text = this.#lineOf(entry, this.#toldAnswers);
@@ -94,25 +97,28 @@ export class Sight {
     this.#heard = this.#journal.length;
   }
 
-  /** The next whole millisecond by which a line was told, of those heard. */
+  /** Returns the time of the next known log line after `at`, rounded up to a
+   *  whole millisecond. */
   momentAfter(at: number): number | undefined {
     const next = this.told[this.#countUntil(at)];
     return next && Math.ceil(next.at);
   }
 
-  /** The last such moment before this one; 0 if there is none. */
+  /** Returns the time of the last log line before `at`, or 0 if there is
+   *  none. */
   momentBefore(at: number): number {
     const last = this.told[this.#countUntil(at - 1) - 1];
     return last === undefined ? 0 : Math.ceil(last.at);
   }
 
-  /** Gives an entry's line, if it is a step of the story. */
+  /** Returns an entry's event log line, or undefined if the log omits the
+   *  entry. */
   #lineOf(entry: JournalEntry, answers: Answers): string | undefined {
     return answers.isRepeated(entry) || entry.index < this.#cluster.bootEnd
       ? undefined : toldOf(entry);
   }
 
-  /** Number of lines up to this moment. */
+  /** Counts the event log lines up to `at`. */
   #countUntil(at: number): number {
     return countUntil(this.told.length, (index) => this.told[index]!.at > at);
   }

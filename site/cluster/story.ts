@@ -1,6 +1,6 @@
-// A session of /cluster/ as text: which cluster it began with, and what was
-// done to it when. It is a scenario as the runner plays it, and since the
-// engine is deterministic, this text is all that a link has to carry.
+// Reads and writes session scripts for the cluster page: the initial cluster
+// and the timed commands. A script is a scenario that the CLI can run. The
+// engine is deterministic, so the script is all that a shared link needs.
 import {
   parseDuration, readNodes, readScenario, readStep,
 } from '../../grader/scenario/index.ts';
@@ -11,24 +11,25 @@ import { parseYaml } from '../../grader/base/yaml.ts';
 export interface Deed {
   /** Virtual milliseconds since t = 0, a whole number. */
   readonly at: number;
-  /** 'kubectl apply -f -', 'crash node-2' */
+  /** The command line, such as 'kubectl apply -f -' or 'crash node-2'. */
   readonly text: string;
   /** Text for `-f -`, or the nodes of a `join`. */
   readonly input: string;
 }
 
 export interface Story {
-  /** The comment above the story; '' if there is none. */
+  /** The comment at the top of the script, or '' if there is none. */
   readonly about: string;
-  /** `use slot=… file=…`: whose components stand in the slots. */
+  /** The `use slot=… file=…` lines, which install the learner's components. */
   readonly uses: readonly string[];
-  /** 'cluster trio seed=1', and nodes as YAML. */
+  /** The `cluster` command, such as 'cluster trio seed=1', with any Node YAML
+   *  as its input. */
   readonly begin: Pick<Deed, 'text' | 'input'>;
-  /** Sorted by time; no two have the same. */
+  /** The commands, sorted by time. No two share a timestamp. */
   readonly deeds: readonly Deed[];
 }
 
-/** Why a text is no story, as a sentence. */
+/** An invalid session script. The message is shown to the user. */
 export class StoryError extends Error {
   override readonly name = 'StoryError';
 }
@@ -39,8 +40,8 @@ export const NODES_MAX = 50;
 export const TIME_MS_MAX = 24 * 3_600_000;
 const ABOUT_LENGTH_MAX = 600;
 
-/** Commands of the scenario language that begin a cluster, let time pass or
- *  look at it. All others do something, and only these are a story's deeds. */
+/** Scenario commands that create a cluster, advance time or inspect state. Only
+ *  the other commands are recorded in a session script. */
 const NO_DEEDS = new Set([
   'check', 'cluster', 'expect', 'run', 'show', 'state', 'use',
 ]);
@@ -50,8 +51,9 @@ export function isDeed(text: string): boolean {
   return !NO_DEEDS.has(command);
 }
 
-/** An input as a scenario can hold it: in one, an empty line ends a command.
- *  A line of one space means the same to YAML. */
+/** Prepares a command's input for a scenario file, where an empty line would
+ *  end the command. Empty lines become one space, which YAML treats the
+ *  same. */
 export function inputOf(text: string): string {
   const lines = text.replace(/\r\n?/g, '\n').trimEnd().split('\n');
   if (lines.includes('----')) {
@@ -73,7 +75,7 @@ function blockOf({ text, input }: Pick<Deed, 'text' | 'input'>): string {
   return input === '' ? text : `${text}\n${input}`;
 }
 
-/** Parses a story. Throws a StoryError, or a ScenarioError with the line's
+/** Parses a session script. Throws a StoryError, or a ScenarioError with a line
  *  number. */
 export function readStory(text: string): Story {
   const directives = readScenario(text);
@@ -111,7 +113,7 @@ function deedOf({ at, text, input, command }: Directive): Deed {
     throw new StoryError(`expected a command that does something, found "${
       text}"`);
   }
-  // Whether somebody waited for its end is found out anew.
+  // Drop any `&`. Overlapping commands are detected again during the replay.
   const line = text.replace(/ &$/, '');
   return { at: Math.round(at), text: line, input: input.trimEnd() };
 }
@@ -136,7 +138,8 @@ function aboutOf(text: string): string {
     .slice(0, ABOUT_LENGTH_MAX);
 }
 
-/** A scenario's mistake without the line's number, where there is one line. */
+/** Returns a scenario error's message without the line number, which is useless
+ *  for a single command. */
 export function sentenceOf({ message }: Error): string {
   return message.replace(/^line \d+: /, '');
 }

@@ -1,24 +1,25 @@
-// The story of a cluster as a list: what is said again and again stands there
-// once.
-/** A line of the story. */
+// The cluster page's event log, in which repeated lines are collapsed into one.
+/** One line of the event log. */
 export interface Told {
   /** Milliseconds since t = 0. */
   readonly at: number;
   readonly text: string;
 }
 
-/** A line with those before it that say the same. */
+/** A log line with the number of times that it was repeated. */
 export interface ToldTimes extends Told {
   readonly times: number;
-  /** Index of the first of them. */
+  /** The log index of the earliest occurrence. */
   readonly first: number;
 }
 
 const TOLD_MAX = 60;
-/** Who asks in vain does so again and again, and so do some at once. */
+/** How many neighboring lines to search for a duplicate. Several clients may be
+ *  retrying at once, so their lines interleave. */
 const REPEATED_WITHIN = 4;
 
-/** The last lines up to a moment, the newest first. */
+/** Returns the latest log lines up to `at`, newest first, with repeats
+ *  collapsed. */
 export function lastTold(
   told: readonly Told[], at: number,
 ): readonly ToldTimes[] {

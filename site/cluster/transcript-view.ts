@@ -1,5 +1,5 @@
-// What was done, with its time and what it printed, and what will be done. All
-// of it is text.
+// Renders the cluster page's command transcript (past and scheduled commands,
+// with times and output) and its event log. Nothing is parsed as HTML.
 import { fill, part } from './keyed.ts';
 import type { Kind } from './keyed.ts';
 import type { Done } from './playing.ts';
@@ -7,7 +7,7 @@ import type { Deed } from './story.ts';
 import { lastTold } from './told.ts';
 import type { Told, ToldTimes } from './told.ts';
 
-/** '12.345 s', '3 min 5 s' */
+/** Formats a duration, such as '12.345 s' or '3 min 5 s'. */
 export function timeWords(ms: number): string {
   const seconds = Math.floor(ms / 1_000);
   if (seconds < 60) return `${(ms / 1_000).toFixed(3)} s`;
@@ -16,7 +16,7 @@ export function timeWords(ms: number): string {
   return `${Math.floor(minutes / 60)} h ${minutes % 60} min ${rest} s`;
 }
 
-/** A button that leads to a moment, by default to the one that it names. */
+/** Creates a button that shows the time `at` and seeks to `to`. */
 function timeButton(at: number, to = Math.ceil(at)): HTMLElement {
   const button = part('button', 'time-button mono');
   (button as HTMLButtonElement).type = 'button';
@@ -29,7 +29,8 @@ function pointTo(button: HTMLElement, at: number, to = Math.ceil(at)): void {
   button.dataset['at'] = String(to);
 }
 
-/** Leads to right before a command, where one can do without it. */
+/** Creates a button that seeks to just before a command, where the user can
+ *  discard it. */
 function beforeButton({ at }: Deed): HTMLElement {
   const button = timeButton(at, Math.max(0, at - 1));
   button.title = 'Go back to right before it';
@@ -72,7 +73,7 @@ const LINE: Kind<Line> = {
   },
 };
 
-/** Adds what is new: who has the page read aloud hears that alone. */
+/** Appends only the new text, so that screen readers do not repeat the rest. */
 function print(element: HTMLElement, text: string): void {
   const old = element.textContent;
   if (text.startsWith(old)) element.append(text.slice(old.length));

@@ -1,4 +1,4 @@
-// What is broken now, each with a button that mends it.
+// Renders the list of active faults, each with a button that fixes it.
 import { fill, part } from './keyed.ts';
 import type { Kind } from './keyed.ts';
 import type { Deed } from './story.ts';
@@ -17,7 +17,7 @@ const TROUBLE: Kind<Trouble> = {
     return item;
   },
   update() {
-    // Another trouble has another key.
+    // Nothing to update, because a different fault has a different key.
   },
 };
 

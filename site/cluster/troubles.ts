@@ -1,11 +1,11 @@
-// What can be done to a thing, and how it is mended: lines of the scenario
-// language with words for a menu. Who chooses one could have typed it.
+// The menu actions that inject faults and fix them. Each action is a scenario
+// command that the user could also type.
 import type { CountedPod } from '../../grader/scenario/index.ts';
 
 export interface Choice {
-  /** The menu's words: 'Cut its power'. */
+  /** The menu label, such as 'Cut its power'. */
   readonly words: string;
-  /** 'crash node-2' */
+  /** The command to run, such as 'crash node-2'. */
   readonly line: string;
 }
 
@@ -35,7 +35,7 @@ export function choicesForNode(name: string): readonly Choice[] {
   ];
 }
 
-/** Choices that a machine has besides, if it is rented. */
+/** Returns the additional actions for a node that is a cloud VM. */
 export function choicesForRented(name: string): readonly Choice[] {
   return [
     { words: 'Sell it', line: `sell ${name}` },
@@ -43,8 +43,8 @@ export function choicesForRented(name: string): readonly Choice[] {
   ];
 }
 
-/** Offers a new machine, with a number that none has had. `names` holds those
- *  of all machines so far, alone or in lines. */
+/** Returns the action that adds a VM with an unused node number. `names` holds
+ *  all earlier node names, or commands that mention them. */
 export function choiceToRent(names: readonly string[]): Choice {
   const numbers = [...names.join(' ').matchAll(/\bnode-(\d{1,6})\b/g)]
     .map(([, number]) => Number(number));
@@ -84,7 +84,7 @@ export function choicesForPod(pod: CountedPod): readonly Choice[] {
   ];
 }
 
-/** `key` is 'default/web'. */
+/** Returns the actions for a Service with a key such as 'default/web'. */
 export function choicesForService(key: string): readonly Choice[] {
   const [namespace = '', name = ''] = key.split('/');
   const inNamespace = namespace === 'default' ? '' : ` -n ${namespace}`;
@@ -131,21 +131,21 @@ function choicesForReplica(name: string): readonly Choice[] {
     }];
 }
 
-/** A fault that lasts until it is mended. */
+/** A fault that stays active until it is fixed. */
 export interface Trouble {
-  /** 'node-2 crashed' */
+  /** A description, such as 'node-2 crashed'. */
   readonly words: string;
-  /** 'start node-2' */
+  /** The command that fixes the fault, such as 'start node-2'. */
   readonly mend: string;
 }
 
-/** Menu entries that mend faults of this object. */
+/** Returns the actions that fix an object's active faults. */
 export function mendsOf(
   name: string, lines: readonly string[],
 ): readonly Choice[] {
   return troublesIn(lines)
     .filter(({ words, mend }) => `${words} ${mend}`.split(/['\s,]+/)
-      // 'kube-proxy/node-1' is a fault of kube-proxy, and one of node-1.
+      // A fault of 'kube-proxy/node-1' belongs to both kube-proxy and node-1.
       .some((word) => word === name || word.split('/').includes(name)))
     .map(({ words, mend }) => ({ words: `Mend it: ${words}`, line: mend }));
 }
@@ -154,7 +154,8 @@ type Rule = readonly [
   RegExp, (...found: readonly string[]) => readonly [string, string],
 ];
 
-/** Lines that break something until another line mends it. */
+/** Patterns of the commands that cause a lasting fault. Each yields a
+ *  description and the command that fixes it. */
 const BREAKS: readonly Rule[] = [
   [/^crash (\S+)$/, (name) => [`${name} crashed`, `start ${name}`]],
   [/^crash cloud$/, () => ['the provider is away', 'start cloud']],
@@ -191,21 +192,22 @@ const BREAKS: readonly Rule[] = [
     [`${node} takes no Pods`, `kubectl uncordon ${node}`]],
 ];
 
-/** Faults that these commands have caused and not mended, the latest last. */
+/** Returns the faults that these commands caused and did not fix, oldest
+ *  first. */
 export function troublesIn(
   lines: readonly string[],
   isGone: (machine: string) => boolean = () => false,
 ): readonly Trouble[] {
   const troubles = new Map<string, Trouble>();
   for (const line of lines) {
-    // A new incarnation runs, whatever became of the one before.
+    // `replace` starts a new instance, so it fixes the same faults as `start`.
     const mended = line.replace(/^replace /, 'start ');
     for (const mend of [...troubles.keys()]) {
       if (mended === mend || mended.startsWith(`${mend} `)) {
         troubles.delete(mend);
       }
     }
-    // Faults of a sold machine cannot be mended any more.
+    // Once a VM is deleted, its faults can no longer be fixed.
     const [, sold] = /^sell (\S+)$/.exec(line) ?? [];
     for (const mend of [...troubles.keys()]) {
       if (mend.split(/[ /]/).some((word) => word === sold)) {
@@ -219,7 +221,7 @@ export function troublesIn(
       if (mend !== line) troubles.set(mend, { words: text, mend });
     }
   }
-  // Providers such as stratus remove a machine that is stopped.
+  // Some providers, such as stratus, delete a VM when it is stopped.
   return [...troubles.values()].filter(({ mend }) => (
     !mend.split(/[ /]/).some(isGone)));
 }

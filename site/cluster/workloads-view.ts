@@ -1,4 +1,4 @@
-// How far the workloads are, as a list.
+// Renders the list of workloads with their status.
 import type { Census } from '../../grader/scenario/index.ts';
 import { fill, part } from './keyed.ts';
 import type { Kind } from './keyed.ts';

@@ -1,5 +1,6 @@
-// Turns the names in content/coverage/ into links. A lesson or exercise that
-// is not there fails the build; tests/content holds lessons to their words.
+// Resolves the slugs in content/coverage/ to links. An unknown lesson or
+// exercise fails the build; tests/content checks that lessons mention the
+// terms.
 import { render } from 'astro:content';
 import { loadCourse, loadSteps, slugOf } from '../build/course.ts';
 import type { Step } from '../build/course.ts';
@@ -25,8 +26,8 @@ async function stepOf(kind: Step['kind'], slug: string): Promise<Step> {
   throw new Error(`content/coverage: there is no ${kind} "${slug}"`);
 }
 
-/** Links to the section that speaks of most of these terms, or to the top of
- *  the lesson if it speaks of none. */
+/** Links to the lesson section that mentions the most terms, or to the top of
+ *  the lesson if none is mentioned. */
 async function sectionOf(
   slug: string, terms: readonly (readonly string[])[],
 ): Promise<Link & { readonly speaks: boolean }> {
@@ -45,7 +46,7 @@ function exercisesOf(slugs: readonly string[]): Promise<Link[]> {
   return Promise.all(slugs.map((slug) => stepOf('exercise', slug)));
 }
 
-/** Links each term to the first of its subject's lessons that speaks of it. */
+/** Links each term to the first of its subject's lessons that mentions it. */
 export function termLinks({ terms, lessons }: Subject): Promise<Link[]> {
   return Promise.all(terms.map(async ({ name, spellings }) => {
     const sections = await Promise.all(

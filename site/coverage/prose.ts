@@ -1,23 +1,22 @@
-// Finds words in the prose of a lesson. Page and test both ask here, so a link
-// leads to the passage that the test has seen.
+// Searches a lesson's prose for terms. The coverage page and its test share
+// this code, so links point to the passage that the test checked.
 import { INSIDE } from '../build/tag-patterns.ts';
 
 const FENCE = /^```[\s\S]*?^```$/gm;
 const TAG = new RegExp(String.raw`</?[A-Z]\w*\b${INSIDE}>`, 'g');
 const LINK = /\[([^\]]*)\]\([^)]*\)/g;
 
-/** Splits a lesson's body at its headings: passage 0 stands above the first,
- *  and passage n begins with the nth. Tags with their props, fenced code and
- *  the addresses of links are no prose. */
+/** Splits a lesson at its level 2 headings; passage 0 precedes the first one.
+ *  Strips component tags, fenced code and link URLs. */
 export function passagesOf(body: string): string[] {
   return body.replace(FENCE, '').replace(TAG, '').replace(LINK, '$1')
     .split(/^## /m)
     .map((text) => text.replaceAll(/[`*]/g, '').replaceAll(/\s+/g, ' ').trim());
 }
 
-/** Tells whether the words stand in a passage, and not within a longer name:
- *  CRI-O does not speak of the CRI. They may begin a sentence and may have a
- *  plural -s, but a capital stays one, so "job" does not speak of a Job. */
+/** Returns true if a passage contains `words` as whole words, so "CRI-O" does
+ *  not match "CRI". A plural -s or an added initial capital is accepted, but
+ *  "job" does not match "Job". */
 export function speaksOf(passage: string, words: string): boolean {
   const capital = words.charAt(0).toUpperCase() + words.slice(1);
   const either = [words, capital]
@@ -26,8 +25,8 @@ export function speaksOf(passage: string, words: string): boolean {
     .test(passage);
 }
 
-/** Finds the passage that speaks of the most terms, each given by its
- *  spellings. Ties go to the first; undefined means that none speaks of any. */
+/** Returns the index of the first passage that mentions the most terms, or
+ *  undefined if none mentions any. Each term is a list of spellings. */
 export function bestPassage(
   passages: readonly string[], terms: readonly (readonly string[])[],
 ): number | undefined {

@@ -1,5 +1,5 @@
-// Reads content/coverage/: the terms that introductions to Kubernetes use and
-// the statements that they get wrong, with the lessons that answer for each.
+// Loads content/coverage/, which lists the terms that Kubernetes introductions
+// use and their common mistakes, along with the lessons that cover each.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'astro/zod';
@@ -11,18 +11,20 @@ const texts = z.array(text).min(1);
 const slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/);
 const isFilled = (record: object): boolean => Object.keys(record).length > 0;
 
-/** Keeps spellings few, or almost any text would pass for a term. */
+/** Limits alternative spellings. With many, almost any text would match a
+ *  term. */
 const SPELLINGS_MAX = 2;
 
 const subjectSchema = z.strictObject({
   title: text.max(60),
-  /** Maps each term to the other spellings that count as speaking of it. */
+  /** Maps each term to the alternative spellings that count as a mention. */
   terms: z.record(text, texts.max(SPELLINGS_MAX).nullable())
     .refine(isFilled, 'expected a term')
     .transform((terms) => Object.entries(terms).map(([name, others]) => (
       { name, spellings: [name, ...others ?? []] }
     ))),
-  /** Lessons, best first: a term links to the first that speaks of it. */
+  /** Lesson slugs, best first. A term links to the first lesson that mentions
+   *  it. */
   lessons: z.array(slug).min(1),
   exercises: z.array(slug).default([]),
   /** Folders below engine/. */
@@ -32,9 +34,11 @@ const subjectSchema = z.strictObject({
 const correctionSchema = z.strictObject({
   /** Statement that is outdated or wrong. */
   read: text,
-  /** Sentences that hold in the release which the course teaches. */
+  /** The correct statement for the Kubernetes release that the course
+   *  teaches. */
   now: text,
-  /** Maps each lesson to key words of its correction; it has to have all. */
+  /** Maps each lesson to the key words of its correction, all of which the
+   *  lesson must contain. */
   lessons: z.record(slug, texts).refine(isFilled, 'expected a lesson'),
   exercises: z.array(slug).default([]),
 });

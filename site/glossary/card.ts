@@ -1,5 +1,5 @@
-// A word that opens the card of its term. Without scripts, and on paper, it is
-// a link to the glossary.
+// Renders glossary terms with a popover card that shows the definition. Without
+// JavaScript, and in print, a term is just a link to the glossary.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { withIdeas } from '../client/lesson-links.ts';
@@ -23,8 +23,8 @@ export function mention(
   ></span></span>`;
 }
 
-/** A sentence with code and stress, in which terms that are not in `seen` yet
- *  open their cards, and ideas of `lessons` are links. */
+/** Renders a sentence of inline Markdown. Terms not yet in `seen` get glossary
+ *  cards, and references to `lessons` become links. */
 export function withTerms(
   sentence: string, seen: Set<string>, lessons: NamedLessons = {},
 ): Html {

@@ -1,8 +1,8 @@
-// Opens the card of a term when it is hovered, focused, clicked or tapped, and
-// closes it with Escape or when the reader goes elsewhere. To a reader who only
-// passes by with Tab a term is one stop; Enter makes the card's link another.
+// Opens a glossary card on hover, focus, click or tap, and closes it on Escape
+// or when the reader moves on. A term is a single tab stop; pressing Enter adds
+// the link in its card to the tab order.
 
-// Makes this a module, whose names are its own.
+// Marks this file as a module, so that its declarations are not global.
 export {};
 
 const GAP = 6;
@@ -20,7 +20,7 @@ const termAt = ({ target }: Event) => (
   target instanceof Element ? target.closest('.term') ?? undefined : undefined
 );
 
-/** Below the word, or above it where there is more room. */
+/** Positions the card below the word, or above it if it only fits there. */
 function place(): void {
   if (!current) return;
   const card = cardOf(current);
@@ -76,10 +76,10 @@ document.addEventListener('click', (event) => {
 });
 document.addEventListener('keydown', ({ key }) => {
   if (key !== 'Escape' || !current) return;
-  // The card's link goes away, and the focus must not go with it.
+  // Hiding the card would lose the focus, so move it back to the term.
   if (cardOf(current).matches(':focus-within')) linkOf(current).focus();
   show(undefined);
 });
 addEventListener('scroll', place, { capture: true, passive: true });
-// The reader may have come to a word while this was loading.
+// A term may already have been hovered or focused before this script loaded.
 show(document.querySelector('.term:hover, .term:focus-within') ?? undefined);

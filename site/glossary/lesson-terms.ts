@@ -1,19 +1,20 @@
-// While a lesson is compiled, marks the first mention of each term of the
-// glossary, so that its card is where a reader meets the word.
+// A Markdown plugin that attaches a glossary card to the first mention of each
+// term in a lesson.
 import type { SatteriProcessorOptions } from '@astrojs/markdown-satteri';
 import { firstMentions, termNamed } from './terms.ts';
 
-/** Text that is no prose, or not on the page before the reader opens it. */
+/** Elements whose text is not prose, or is hidden until the reader opens it. */
 const SKIPPED = new Set(['heading', 'link', 'Predict', 'Answer']);
 
 type Entry = NonNullable<SatteriProcessorOptions['mdastPlugins']>[number];
-/** An entry may also be a function that makes the plugin. */
+/** The object form of a plugin. Entries may also be factory functions. */
 type Plugin = Exclude<
   Extract<Entry, { readonly name: string }>, (...args: never[]) => unknown
 >;
 type Visit = Parameters<NonNullable<Plugin['text']>>;
 
-/** Names of all that a text stands in: 'paragraph', or a component's name. */
+/** Returns the names of a text node's ancestors: node types such as
+ *  'paragraph', or component names. */
 function around(text: Visit[0], context: Visit[1]): string[] {
   const names: string[] = [];
   let parent: ReturnType<Visit[1]['parent']> = context.parent(text);
@@ -32,7 +33,7 @@ export function lessonTerms(): Plugin {
       const names = around(text, context);
       if (names.some((name) => SKIPPED.has(name))) return;
       if (names.includes('Term')) {
-        // The author has marked it, and the component shows the card.
+        // The author used <Term>, which already shows the card.
         const slug = termNamed(text.value)?.slug;
         if (slug !== undefined) seen.add(slug);
         return;

@@ -1,5 +1,5 @@
-// Which lesson teaches a term: the first that lists it, or the one that the
-// glossary names.
+// Finds the lesson that teaches each glossary term: the first that lists it in
+// `terms`, or else the one named in the glossary entry.
 import { loadCourse, loadSteps, slugOf } from '../build/course.ts';
 import type { Step } from '../build/course.ts';
 import { TERMS, termNamed } from './terms.ts';
@@ -28,7 +28,7 @@ async function load(): Promise<ReadonlyMap<string, Step>> {
 
 let lessons: Promise<ReadonlyMap<string, Step>> | undefined;
 
-/** By the term's slug. */
+/** Returns the lesson that teaches each term, keyed by the term's slug. */
 export function teachingLessons(): Promise<ReadonlyMap<string, Step>> {
   return lessons ??= load();
 }

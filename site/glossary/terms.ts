@@ -1,4 +1,4 @@
-// The glossary in content/glossary/, and which term a word in a text means.
+// Loads the glossary from content/glossary/ and finds its terms in text.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'astro/zod';
@@ -7,23 +7,23 @@ import { ROOT } from '../build/root.ts';
 
 const entrySchema = z.strictObject({
   term: z.string().min(1),
-  /** One to three plain sentences. */
+  /** The definition, in one to three plain sentences. */
   text: z.string().min(1).max(300),
-  /** How it stands in a manifest, a log or code. */
+  /** How the term is spelled in manifests, logs or code. */
   spelling: z.string().optional(),
-  /** Other forms that texts use; a plural with -s goes without saying. */
+  /** Other forms of the term. Plurals with -s are matched automatically. */
   words: z.array(z.string()).default([]),
   /** Terms to read next. */
   see: z.array(z.string()).default([]),
   /** The lesson that teaches it, if no lesson lists it among its terms. */
   lesson: z.string().optional(),
-  /** Also an ordinary English word, so only an author can tell which of its
-   *  uses means the term. */
+  /** Set if the term is also an ordinary English word. Such terms are not
+   *  matched automatically, so authors have to mark them. */
   everyday: z.boolean().default(false),
 });
 
 export interface Term extends z.infer<typeof entrySchema> {
-  /** 'api-server': its place on the glossary's page. */
+  /** The term's anchor on the glossary page, such as 'api-server'. */
   readonly slug: string;
 }
 
@@ -48,7 +48,8 @@ function formsOf({ term, words }: Term): string[] {
   return [term, ...words].flatMap((word) => [word, `${word}s`]);
 }
 
-/** The term that a text names as a whole, such as 'Tolerations'. */
+/** Looks up a term by any of its forms, such as 'Tolerations', ignoring
+ *  case. */
 export function termNamed(text: string): Term | undefined {
   const wanted = text.replaceAll(/\s+/g, ' ').trim().toLowerCase();
   return TERMS.find((term) => (
@@ -63,8 +64,9 @@ export function termOrThrow(text: string): Term {
   throw new Error(`"${text}" is not in content/glossary`);
 }
 
-/** Any word may begin a sentence, so its first letter may be a capital; a kind
- *  such as Job always has one. */
+/** Returns a regular expression for one form of a term. A lowercase initial
+ *  also matches a capital, but a kind such as Job matches only when
+ *  capitalized. */
 function patternOf(form: string): string {
   const [first = '', ...rest] = form;
   const isLower = first !== first.toUpperCase();
@@ -75,7 +77,8 @@ function patternOf(form: string): string {
 const FORMS = TERMS.filter(({ everyday }) => !everyday).flatMap(formsOf)
   .sort((a, b) => b.length - a.length);
 const ANY_FORM = FORMS.map(patternOf).join('|');
-/** Not within a name such as node-2, my.node or node.yaml. */
+/** Matches any term, except inside a name such as node-2, my.node or
+ *  node.yaml. */
 const ANY = new RegExp(
   String.raw`(?<![\w/.-])(${ANY_FORM})(?![\w/-]|\.\w)`, 'g',
 );

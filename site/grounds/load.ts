@@ -4,13 +4,14 @@ import type { Ground } from '../../grader/sandbox/index.ts';
 import { BASE_FILE, EXTRA_FILE } from './files.ts';
 import type { ExerciseFile, ModulesFile } from './files.ts';
 
-/** What a page needs, besides the learner's file, to run an exercise. */
+/** Everything besides the learner's file that a page needs to run an
+ *  exercise. */
 export interface Prepared {
   readonly ground: Ground;
   readonly entry: string;
 }
 
-/** Fetches a file by its path below the site: '/grounds/rollout.json'. */
+/** Fetches a JSON file by its site path, such as '/grounds/rollout.json'. */
 export type FetchJson = <T extends object>(path: string) => Promise<T>;
 
 export async function loadGround(

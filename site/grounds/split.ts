@@ -6,7 +6,7 @@ import type { ExerciseFile, ModulesFile } from './files.ts';
 
 export interface CompiledExercise extends CompiledGround {
   readonly slug: string;
-  /** 'exercises/01-state/first-loop' */
+  /** The exercise's folder, such as 'exercises/01-state/first-loop'. */
   readonly folder: string;
   readonly entry: string;
 }

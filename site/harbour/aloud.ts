@@ -1,5 +1,5 @@
-// Tells the picture as a list, for somebody who hears it: first what is
-// written, then what is, in the picture's order.
+// Describes the ferry shop illustration for screen readers: first the state in
+// the API server, then the actual state, in the order in which they are drawn.
 import { isSilent } from './beliefs.ts';
 import { machineName, oneOf, seconds } from './names.ts';
 import type { Booth, Machine, Shop } from './shop.ts';

@@ -1,5 +1,5 @@
-// Draws what is written in the API server, as cards on its counter, and the
-// line on which it hears from each machine.
+// Draws the API server's view of the cluster as cards, with a heartbeat arrow
+// from each node.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { card, cardWidth, counter } from '../art/counter.ts';
@@ -12,7 +12,7 @@ import type { Machine, Shop } from './shop.ts';
 
 /** Kubelets renew their Leases every 10 s, and up to 4 % later. */
 const WORD_EVERY_MS = 10_800;
-/** Time for which a sheet is seen to move. */
+/** The duration of a heartbeat's animation. */
 const TRAVELS_MS = 900;
 
 /** Left edge of the first machine's card, and the distance to the next. */
@@ -52,7 +52,8 @@ function soField({ sellsAt, machines }: Shop): Field {
   };
 }
 
-/** Draws the last word of a machine until the next one is overdue. */
+/** Draws a node's last heartbeat, or a dotted line once the next one is
+ *  overdue. */
 function wire(machine: Machine, x: number, layout: Layout): Html {
   const [from, to] = layout.isNarrow ? [layout.top - 6, 78] : [172, 88];
   const text = layout.isNarrow ? 't12' : 't15';
@@ -61,8 +62,7 @@ function wire(machine: Machine, x: number, layout: Layout): Html {
     return html`${silence([x, from - 4], [x, to + 4])}${
       words(x + beside, y, 'silence', `${text} bold trouble`)}`;
   }
-  // Dark machines say nothing, and nobody misses one before its next word is
-  // due.
+  // The node is off, but the API server cannot tell until a heartbeat is due.
   if (machine.darkFor !== undefined) {
     return words(x + beside, y, 'its last word: “I am well.”', `${text} soft`);
   }

@@ -1,33 +1,37 @@
-// Says where the passengers are at a moment. Each is one request of the
-// app's users. A request takes milliseconds, and nobody would see it, so its
-// passenger stands in the queue first and walks to the ferry afterwards.
+// Computes the passengers' positions at a given time. Each passenger is one
+// user request. Requests are too fast to see, so a passenger first waits in a
+// queue and then walks to the ferry.
 import type { Ask, Users } from '../board/film.ts';
 import type { Millis } from '../../engine/index.ts';
 import type { Fate } from '../art/passengers.ts';
 
 export interface Passenger {
-  /** Counts the run's requests; the same number looks the same. */
+  /** The request's sequence number, which determines the passenger's
+   *  appearance. */
   readonly who: number;
   readonly fate: Fate;
-  /** Letter of the counter that was asked; '' if there was none to ask. */
+  /** The letter of the Pod's booth that got the request, or '' if there was
+   *  none. */
   readonly booth: string;
-  /** Number of those who stand before; a fraction while the queue moves up. */
+  /** The position in the queue, which is fractional while the queue moves
+   *  up. */
   readonly place: number;
-  /** Share of the way from the counter to the ferry, for who was served. */
+  /** How far a served passenger has walked toward the ferry, from 0 to 1. */
   readonly way: number;
-  /** Grows from 0 to 1 while somebody joins the queue. */
+  /** The fade-in progress, from 0 to 1, as the passenger joins the queue. */
   readonly here: number;
 }
 
 export interface Crowd {
   readonly passengers: readonly Passenger[];
-  /** Requests that were answered, and whose passengers are on the ferry. */
+  /** The number of successful requests whose passengers have reached the
+   *  ferry. */
   readonly onBoard: number;
-  /** Requests of the whole run that got no answer. */
+  /** The number of failed requests so far. */
   readonly inVain: number;
 }
 
-/** Describes a counter as far as the crowd has to know it. */
+/** The state of a Pod's booth that is needed to position passengers. */
 export interface Place {
   readonly pod: string;
   readonly letter: string;
@@ -44,13 +48,13 @@ function share(ms: Millis, of: Millis): number {
   return Math.max(0, Math.min(1, ms / of));
 }
 
-/** Says when somebody who was answered leaves the counter. Nobody waits for a
- *  ticket in the dark: the answer was there before the power went. */
+/** Returns when a served passenger leaves the booth. That is no later than when
+ *  its node loses power, because the request was answered before then. */
 function leavesAt([sent]: Ask, { darkSince = Infinity }: Place): Millis {
   return Math.min(sent + QUEUES_MS, Math.max(sent, darkSince));
 }
 
-/** Stands for a counter where there is none to ask. */
+/** A placeholder booth for requests that have no Pod to go to. */
 const NOWHERE: Place = {
   pod: '', letter: '', isSentTo: true, darkSince: -Infinity,
 };
@@ -60,7 +64,8 @@ export function crowdAt(
 ): Crowd {
   const placeOf = new Map(places.map((place) => [place.pod, place]));
   if (!places.some(({ isSentTo }) => isSentTo)) placeOf.set('', NOWHERE);
-  /** Length of each queue; those who leave just now count in part. */
+  /** The length of each queue. A passenger who is leaving counts as a
+   *  fraction. */
   const standing = new Map<string, number>();
   const passengers: Passenger[] = [];
   let [onBoard, inVain] = [0, 0];
@@ -73,7 +78,7 @@ export function crowdAt(
     if (isLost) inVain += 1;
     if (t >= leaves + WALKS_MS) onBoard += 1;
     if (place === undefined || t >= leaves + WALKS_MS) continue;
-    // Passengers in vain stay until Kubernetes sends all of them elsewhere.
+    // Show failed requests only while traffic still goes to the dead Pod.
     const { letter: booth, isSentTo, darkSince = Infinity } = place;
     if (isLost && !(isSentTo && sent >= darkSince)) continue;
     const queue = `${pod} ${isLost}`;

@@ -1,6 +1,5 @@
-// Pictures of the ferry shop. layersOf() draws all of it, in layers that a page
-// may redraw one by one; harbour(), houses() and people() are for whoever puts
-// a scene together from them.
+// Draws the ferry shop illustration. layersOf() returns separately redrawable
+// layers, and harbour(), houses() and people() can be used for custom scenes.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import {
@@ -15,27 +14,29 @@ import { machineName, podName, seconds } from './names.ts';
 import type { Booth, Machine, Shop } from './shop.ts';
 
 export interface Look {
-  /** Says node-2 instead of machine 2. */
+  /** Uses Kubernetes names, such as "node-2" instead of "Machine 2". */
   readonly hasNames?: boolean;
-  /** Drawn into the room of a machine, whose corner is (0, 0). */
+  /** Draws extra content inside a node's house, with (0, 0) at its top left
+   *  corner. */
   readonly inside?: (machine: Machine) => Html;
 }
 
-/** Width of a counter with its awning, and the room beside it. */
+/** The width of a booth including its awning, and the gap next to it, in
+ *  pixels. */
 const BOOTH = 126;
 const BESIDE = 12;
-/** Passengers for each window of the ferry. */
+/** The number of passengers that each porthole of the ferry represents. */
 const A_WINDOW = 4;
 
 export interface Stand {
   readonly booth: Booth;
   readonly x: number;
   readonly scale: number;
-  /** Width of the quay that belongs to its queue. */
+  /** The width available for the booth's queue. */
   readonly room: number;
 }
 
-/** Places of a house's counters: side by side, and smaller if need be. */
+/** Lays out a node's booths side by side, shrinking them if necessary. */
 export function standsIn(
   { booths }: Machine, layout: Layout, index: number,
 ): readonly Stand[] {
@@ -73,7 +74,7 @@ function roomOf(
     stands.map((stand) => {
       const { letter, state, pod } = stand.booth;
       const { scale } = stand;
-      // Small ones stand on the same line as large ones.
+      // Align the bottoms of scaled-down booths with those of full-size ones.
       const y = top + booths.top + 83 * (booths.scale - scale);
       return html`${booth(stand.x - 58 * scale, y, {
         name: letter, state, scale,
@@ -88,20 +89,22 @@ export function houses(shop: Shop, layout: Layout, look: Look = {}): Html {
     .map((machine, index) => roomOf(machine, layout, index, look))}`;
 }
 
-/** Gives a place in the crowd that waits in vain around its counter. */
+/** Returns the offset of a failed request's passenger from its booth,
+ *  alternating sides: 0, -1, 1, -2 and so on. */
 function besides(place: number): number {
   return Math.ceil(place / 2) * (place % 2 === 0 ? 1 : -1);
 }
 
-/** Gives the gap in a queue, which closes up before it reaches the next. */
+/** Returns the spacing in a queue, reduced so that the queue fits in `room`. */
 function closeUp(gap: number, room: number, last: number): number {
   return Math.min(gap, room / Math.max(1, last));
 }
 
-/** Pixels by which those who walk are in front of those who stand. */
+/** Walking passengers are drawn this many pixels lower, so they appear in
+ *  front. */
 const IN_FRONT = 3;
 
-/** Draws everybody on the quay. */
+/** Draws all passengers on the quay. */
 export function people(shop: Shop, layout: Layout): Html {
   const { ground, people: scale, quay: { width } } = layout;
   const stands = new Map(shop.machines.slice(0, layout.houses.length)
@@ -109,7 +112,7 @@ export function people(shop: Shop, layout: Layout): Html {
     .map((stand) => [stand.booth.letter, stand]));
   const gap = 16 * scale;
   const gangway = width - gap / 2;
-  /** Place of the last in each queue. */
+  /** The position of the last passenger in each queue. */
   const ends = new Map(shop.passengers
     .filter(({ fate }) => fate === 'waits')
     .map(({ booth, place }) => [booth, place]));
@@ -134,7 +137,7 @@ export function people(shop: Shop, layout: Layout): Html {
   return html`${[...standing!, ...walking!].map(draw)}`;
 }
 
-/** Water, quay and ferry. */
+/** Draws the water, the quay and the ferry. */
 export function harbour(shop: Shop, layout: Layout): Html {
   const { ferry: ship, ground } = layout;
   const aboard = Math.min(ABOARD_MAX, Math.ceil(shop.onBoard / A_WINDOW));
@@ -168,7 +171,7 @@ function count(shop: Shop, layout: Layout): Html {
 export type Layers = Readonly<Record<
   'harbour' | 'beliefs' | 'houses' | 'people' | 'count', Html>>;
 
-/** Draws all of the picture, from back to front. */
+/** Draws the illustration's layers, ordered from back to front. */
 export function layersOf(
   shop: Shop, layout: Layout, look: Look = {},
 ): Layers {

@@ -1,34 +1,36 @@
-// Layouts say where everything stands in a picture of the shop. The home page
-// has a wide one and one for phones; the scene after a pass brings its own.
+// Coordinates for the ferry shop illustration. The home page has a wide layout
+// and one for phones. The demo shown after passing an exercise defines its own.
 
 export interface Layout {
   readonly width: number;
   readonly height: number;
   readonly houses: readonly { readonly x: number; readonly width: number }[];
-  /** Upper edge of the houses' walls, and of the quay on which they stand. */
+  /** `top` is the y coordinate of the houses' tops, and `ground` that of the
+   *  quay. */
   readonly top: number;
   readonly ground: number;
   readonly quay: {
     readonly width: number; readonly piles: readonly number[];
     readonly depth: number;
   };
-  /** Counters are no larger, and smaller where a house has many. `left` is how
-   *  much of the house's width is somebody else's, such as a kubelet's. */
+  /** The booths' placement. `scale` is a maximum, as booths shrink to fit.
+   *  `left` is the width reserved for other content in the house, such as a
+   *  kubelet. */
   readonly booths: {
     readonly top: number; readonly scale: number; readonly left: number;
   };
-  /** Size of the passengers. */
+  /** The scale factor for passengers. */
   readonly people: number;
   readonly ferry: {
     readonly x: number; readonly y: number; readonly scale: number;
   };
-  /** Rows of waves, each from x on. */
+  /** The position and width of each stretch of waves. */
   readonly waves: readonly (readonly [x: number, y: number, width: number])[];
-  /** Place of the number on board, and of the words below it. */
+  /** The position of the "on board" count and its caption. */
   readonly count: {
     readonly x: number; readonly y: number; readonly isMiddle: boolean;
   };
-  /** Puts all that is written on one card, as a phone needs it. */
+  /** Set for phones, where the API server's state is merged into one card. */
   readonly isNarrow: boolean;
 }
 

@@ -1,9 +1,9 @@
-// Contract of the ferry shop: a run at a moment, told as machines, ticket
-// counters and passengers. shopAt() makes a Shop, which is plain data, from a
-// film (board/film.ts). draw.ts makes pictures of a Shop, aloud.ts a list.
+// The data model of the ferry shop illustration. shopAt() derives a Shop from a
+// recorded run (board/film.ts), draw.ts draws it, and aloud.ts describes it for
+// screen readers.
 //
-// A Shop keeps apart what is written in the API server (`believes`, `heardAgo`,
-// `sellsAt`) and what is (`darkFor`, the counters' states, the passengers).
+// A Shop separates the state in the API server (`believes`, `heardAgo`,
+// `sellsAt`) from the actual state (`darkFor`, the booths, the passengers).
 import type { Film, PodThing, Thing } from '../board/film.ts';
 import { countUntil, lastBeat } from '../board/reel.ts';
 import type { Reel, Things } from '../board/reel.ts';
@@ -13,41 +13,43 @@ import { crowdAt } from './crowd.ts';
 import type { Crowd } from './crowd.ts';
 
 export interface Machine {
-  /** 'node-2' */
+  /** The node's name, such as 'node-2'. */
   readonly node: string;
-  /** 2 for the second that joined the cluster. */
+  /** The node's position in the order of joining the cluster, starting at 1. */
   readonly number: number;
-  /** Time since it lost power; absent while it has some. */
+  /** The time since the machine lost power. Absent while it is on. */
   readonly darkFor?: Millis;
-  /** Status of its node's Ready condition in the API server. */
+  /** The status of the node's Ready condition in the API server. */
   readonly believes: 'True' | 'False' | 'Unknown';
-  /** Time since its last Lease renewal. */
+  /** The time since the node's last Lease renewal. */
   readonly heardAgo?: Millis;
-  /** Pods bound to it, oldest first. */
+  /** The Pods bound to the node, oldest first. */
   readonly booths: readonly Booth[];
 }
 
-/** Stands for a Pod. */
+/** A Pod, drawn as a ticket booth. */
 export interface Booth {
-  /** 'A' for the first Pod of the run, also when others have gone. */
+  /** A stable label in order of creation: 'A' for the run's first Pod, and so
+   *  on. */
   readonly letter: string;
-  /** 'pod/tickets-bcb67b665-fn58d' */
+  /** The Pod's object name, such as 'pod/tickets-bcb67b665-fn58d'. */
   readonly pod: string;
   readonly state: BoothState;
-  /** True while an EndpointSlice sends passengers to it. */
+  /** True while the Pod is a ready endpoint in an EndpointSlice. */
   readonly isSentTo: boolean;
-  /** Passengers who have asked here in vain and are still sent here. */
+  /** The number of failed requests drawn at this Pod, which still gets
+   *  traffic. */
   readonly inVain: number;
 }
 
 export interface Shop extends Crowd {
   readonly at: Millis;
   readonly machines: readonly Machine[];
-  /** Letters of the counters to which passengers are sent. */
+  /** The letters of the Pods that currently receive traffic. */
   readonly sellsAt: readonly string[];
 }
 
-/** Names of the Pods of a film, by the order in which they came into being. */
+/** A cache of each recorded run's Pod names, in order of creation. */
 const podsOf = new WeakMap<Film, readonly string[]>();
 
 function letterOf(film: Film, pod: string): string {
@@ -79,7 +81,8 @@ function isPod(thing: Thing): thing is PodThing {
   return thing.kind === 'pod';
 }
 
-/** Describes the shop at time t of a run: a pure function of film and t. */
+/** Returns the shop's state at time t. The result depends only on the recorded
+ *  run and t. */
 export function shopAt(reel: Reel, t: Millis): Shop {
   const { film } = reel;
   const things = reel.at(t);
@@ -124,8 +127,7 @@ export function shopAt(reel: Reel, t: Millis): Shop {
   };
 }
 
-/** Moments in a span at which the shop itself changes, and not only its
- *  passengers. */
+/** Returns the times in (from, to] at which a cluster object changes. */
 export function turnsOf(
   { changes }: Film, from: Millis, to: Millis,
 ): readonly Millis[] {

@@ -1,5 +1,5 @@
-// Loads the shop's engine when its picture has been in view for a moment, or
-// when somebody presses a button before that. Who only reads loads nothing.
+// Lazily loads the home page demo, once it has been in view for a moment or
+// when a control is used. Visitors who scroll past it download nothing.
 import type { Live } from './live.ts';
 
 const LOOK_MS = 1_500;
@@ -22,7 +22,7 @@ root.addEventListener('input', ({ target }) => {
   void load().then((shop) => shop.go(Number(value)));
 });
 
-// Enables the controls now that somebody listens, so that no press is lost.
+// Enable the controls only now that listeners exist, so that no click is lost.
 for (const control of root.querySelectorAll<HTMLButtonElement>(':disabled')) {
   control.disabled = false;
 }
@@ -33,7 +33,7 @@ const observer = new IntersectionObserver(([entry]) => {
   if (!entry?.isIntersecting) return;
   timer = setTimeout(() => {
     observer.disconnect();
-    // Readers who want no motion see what follows from a press, and no more.
+    // Do not autoplay for users who prefer reduced motion.
     const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
     if (live === undefined && !isStill) void load().then((shop) => shop.play());
   }, LOOK_MS);

@@ -1,5 +1,6 @@
-// Chapters of a run: who knows what, from a change of that to the next. The
-// track shows them as stretches, and each has its own sentence.
+// Divides the home page demo into phases (chapters), based on which nodes are
+// down and whether Kubernetes has noticed. Each phase has a caption and a
+// segment on the time slider.
 import type { Millis } from '../../engine/index.ts';
 import type { Reel } from '../board/reel.ts';
 import { shopAt, turnsOf } from '../harbour/shop.ts';
@@ -7,13 +8,14 @@ import type { Shop } from '../harbour/shop.ts';
 
 export type Chapter =
   | 'well'
-  /** Kubernetes does not know yet that a machine is dark. */
+  /** A node has lost power, and Kubernetes has not noticed yet. */
   | 'unseen'
-  /** Kubernetes knows it, and has no counter instead yet. */
+  /** Kubernetes has noticed the failed node but has not replaced its Pod
+   *  yet. */
   | 'seen'
   | 'replaced'
   | 'all-unseen' | 'all-seen'
-  /** Power is back, and not everything works yet. */
+  /** The power is back, but the shop has not fully recovered. */
   | 'returns';
 
 export interface Stretch {
@@ -22,9 +24,10 @@ export interface Stretch {
   readonly to: Millis;
 }
 
-/** Counters that shop.txt wants. */
+/** The number of replicas in shop.txt. */
 const COUNTERS = 3;
-/** Shorter stretches would only flash. */
+/** Shorter phases are merged into the next, because they would only flash
+ *  by. */
 const STRETCH_MS_MIN = 3_000;
 
 export function chapterOf({ machines, sellsAt }: Shop): Chapter {
@@ -41,7 +44,7 @@ export function chapterOf({ machines, sellsAt }: Shop): Chapter {
   return isUnseen ? 'unseen' : sells ? 'replaced' : 'seen';
 }
 
-/** Divides a span of a run. What is too short belongs to what follows. */
+/** Divides a time range into phases, merging very short ones into the next. */
 export function stretchesOf(
   reel: Reel, from: Millis, to: Millis,
 ): readonly Stretch[] {

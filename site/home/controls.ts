@@ -1,5 +1,5 @@
-// Writes the shop's buttons as markup: a switch on each machine, and the
-// controls of time. Until begin.ts hears them, they are disabled.
+// Renders the home page demo's controls: a power switch per node and the
+// playback buttons. They stay disabled until begin.ts has added its listeners.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { machineName } from '../harbour/names.ts';
@@ -9,8 +9,7 @@ import { TRACK_MAX } from './track.ts';
 const PLAY = 'M2 1v10l9 -5z';
 const PAUSE = 'M2 1h3v10H2zM7 1h3v10H7z';
 
-/** Names a switch for somebody who hears it. It begins with the visible
- *  words. */
+/** Returns a switch's accessible name, which starts with its visible label. */
 export function switchName(machine: Machine, hasNames: boolean): string {
   const name = machineName(machine, hasNames);
   return machine.darkFor === undefined ? `Cut the power: ${name}`
@@ -43,7 +42,8 @@ function step(name: string, key: string, d: string): Html {
     d="${d}"/></svg></button>`;
 }
 
-/** `track` is what the handle runs on, `value` is its place there. */
+/** Renders the playback controls. `track` is the slider's background, and
+ *  `value` its position. */
 export function controls(track: Html, value: number): Html {
   return html`<div class="controls"><div class="buttons">${
     step('Back', 'back', 'M1 1h2.4v12H1zM13 1L4.6 7L13 13z')}<button

@@ -1,5 +1,5 @@
-// Sets the home page's shop in motion. What it shows is a function of the run,
-// the moment and the words that the reader wants.
+// Drives the home page demo. The display depends only on the simulated run, the
+// current time and whether Kubernetes names are shown.
 import type { Millis } from '../../engine/index.ts';
 import { shopAt } from '../harbour/shop.ts';
 import type { Stretch } from './chapters.ts';
@@ -11,15 +11,17 @@ import { Screen } from './screen.ts';
 import { momentAt, partsOf } from './track.ts';
 import type { Part } from './track.ts';
 
-/** Wall time in which a stretch is played, however long it is. */
+/** The wall time in which a long phase is played. Shorter ones run in real
+ *  time. */
 const STRETCH_MS = 8_000;
-/** Limits a frame, so that a tab that was asleep does not make up for it. */
+/** Caps the wall time counted per frame, so that a suspended tab does not try
+ *  to catch up. */
 const FRAME_MS_MAX = 100;
-/** Lets the run be played on when so little of it is left. */
+/** When less than this much of the run is left, the worker simulates more. */
 const AHEAD_MS = 20_000;
-/** Stops time for a reader who has done nothing for so long. */
+/** Playback pauses after this long without any interaction. */
 const IDLE_MS = 180_000;
-/** Leads from a stretch's end to its last moment. */
+/** The offset in milliseconds from a phase's end to its last instant. */
 const JUST_BEFORE = 1;
 
 const reduced = matchMedia('(prefers-reduced-motion: reduce)');
@@ -30,15 +32,16 @@ export class Live {
   #run: Run | undefined;
   #presses: readonly Press[] = [];
   #at: Millis = OPENS_MS;
-  /** Latest moment seen before the first press. */
+  /** The furthest time reached before any power switch was used. */
   #latest: Millis = OPENS_MS;
   #isPlaying = false;
-  /** Moment at which time stops if nobody does anything until then. */
+  /** The time at which playback pauses if the user stays idle. */
   #restsAt: Millis = 0;
   #lastFrame = 0;
-  /** True while the run that follows from a press is not there yet. */
+  /** True while waiting for the worker to simulate the effect of a switch. */
   #isWaiting = false;
-  /** Moment from which the reader stepped on while the run ended there. */
+  /** The time of a forward step that is pending until more of the run
+   *  arrives. */
   #owesStepAt: Millis | undefined;
 
   constructor(root: HTMLElement) {
@@ -67,7 +70,7 @@ export class Live {
     else if (button.matches('.forward')) this.#step(1);
   }
 
-  /** Goes to a place on the track. */
+  /** Seeks to a slider position. */
   go(value: number): void {
     if (this.#isWaiting) return;
     this.#isPlaying = false;
@@ -84,7 +87,7 @@ export class Live {
     this.#draw();
   }
 
-  /** Cuts the power or gives it back. What came later is forgotten. */
+  /** Toggles a node's power, discarding any later switch presses. */
   #switch(node: string): void {
     const before = this.#presses.filter(({ at }) => at <= this.#at);
     const last = before.findLast(({ text }) => text.endsWith(` ${node}`));
@@ -110,8 +113,8 @@ export class Live {
     }
   }
 
-  /** Goes to the next stretch or back. Without motion each step shows its
-   *  end. */
+  /** Steps to the next or previous phase. With reduced motion, goes to the
+   *  phase's end instead of its start. */
   #step(by: 1 | -1): void {
     const parts = this.#parts;
     const index = parts.findLastIndex(({ from }) => from <= this.#at);
@@ -153,7 +156,7 @@ export class Live {
       && this.#at >= this.#stretches.at(-1)!.to;
   }
 
-  /** Virtual milliseconds in one of wall time. */
+  /** The playback speed, in simulated milliseconds per wall millisecond. */
   get #speed(): number {
     if (this.#isOpen) return 1;
     const stretches = this.#stretches;

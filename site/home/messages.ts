@@ -2,18 +2,18 @@
 import type { Millis } from '../../engine/index.ts';
 import type { Film } from '../board/film.ts';
 
-/** Stands for a switch that was pressed. */
+/** One press of a node's power switch. */
 export interface Press {
   readonly at: Millis;
-  /** 'crash node-2', 'start node-2' */
+  /** The scenario command, such as 'crash node-2' or 'start node-2'. */
   readonly text: string;
 }
 
 export interface RunWanted {
-  /** Comes back with all that is said of this run. */
+  /** The request ID, echoed in every response about this run. */
   readonly id: number;
   readonly presses: readonly Press[];
-  /** Moments at which the worker sends a film. */
+  /** The simulated times at which the worker sends the run so far. */
   readonly until: readonly Millis[];
 }
 

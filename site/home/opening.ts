@@ -1,7 +1,7 @@
-// Times of the home page's opening picture: passengers have been buying tickets
-// for a while, and both machines were heard of just now.
+// The simulated time at which the home page demo opens. Traffic has been
+// flowing for a while, and both nodes have just sent a heartbeat.
 import type { Millis } from '../../engine/index.ts';
 
 export const OPENS_MS: Millis = 37_000;
-/** Moment to which the reader can go back. */
+/** The earliest time to which the user can rewind. */
 export const BEGINS_MS: Millis = OPENS_MS - 8_000;

@@ -1,4 +1,5 @@
-// Leads from the page to its shop: a worker plays it with the presses so far.
+// Asks a web worker to simulate the home page demo with the user's power switch
+// presses, and delivers the results.
 import { Reel } from '../board/reel.ts';
 import { turnsOf } from '../harbour/shop.ts';
 import { workerFailure } from '../client/load-failure.ts';
@@ -8,18 +9,20 @@ import type { Stretch } from './chapters.ts';
 import type { Press, RunSaid, RunWanted } from './messages.ts';
 import { BEGINS_MS } from './opening.ts';
 
-/** Length of the first film: enough to notice a machine that was cut off. */
+/** The length of the first, partial result: long enough for Kubernetes to
+ *  notice a failed node. */
 const SOON_MS = 60_000;
-/** Length of the whole: 50 s of silence, 5 minutes, and some more. */
+/** The length of the full result: 50 s to notice the failure, 5 minutes until
+ *  eviction, and a margin. */
 const LATER_MS = 400_000;
-/** Goes on for so long after the last thing that happened. */
+/** How long playback continues after the last change. */
 const LAST_MS = 16_000;
 
-/** Holds what was played of the shop. */
+/** The part of the demo that has been simulated so far. */
 export interface Run {
   readonly reel: Reel;
   readonly presses: readonly Press[];
-  /** Empty while nobody has pressed a switch. */
+  /** The run's phases. Empty until a power switch is pressed. */
   readonly stretches: readonly Stretch[];
   readonly isWhole: boolean;
 }
@@ -33,7 +36,7 @@ function runOf(
   const lastTurn = turnsOf(film, BEGINS_MS, film.to).at(-1) ?? last.at;
   const end = Math.min(film.to, lastTurn + LAST_MS);
   const all = stretchesOf(reel, BEGINS_MS, end);
-  // Leaves out the last one, because its length is not known yet.
+  // In a partial run, omit the last phase, whose length is not known yet.
   const isCut = !isWhole && all.at(-1)!.from > last.at;
   return { reel, presses, isWhole, stretches: isCut ? all.slice(0, -1) : all };
 }
@@ -55,7 +58,7 @@ export class Runner {
     });
   }
 
-  /** Plays with these presses, and on from `at`. */
+  /** Starts a simulation that applies `presses` and continues past `at`. */
   play(presses: readonly Press[], at: number): void {
     this.#presses = presses;
     this.#id += 1;

@@ -1,4 +1,5 @@
-// Writes a moment of the shop into the page, and touches only what has changed.
+// Renders one frame of the home page demo, updating only the elements that
+// changed.
 import { html, Html } from '../../engine/entry/drawing.ts';
 import type { Reel } from '../board/reel.ts';
 import { aloud } from '../harbour/aloud.ts';
@@ -16,7 +17,7 @@ import type { Part } from './track.ts';
 export interface Scene {
   readonly shop: Shop;
   readonly reel: Reel;
-  /** Virtual milliseconds in one of wall time. */
+  /** The playback speed, in simulated milliseconds per wall millisecond. */
   readonly speed: number;
   readonly stretches: readonly Stretch[];
   readonly parts: readonly Part[];
@@ -25,11 +26,11 @@ export interface Scene {
   readonly hasEnded: boolean;
 }
 
-/** Faster passengers would only flicker, so they are shown standing, and anew
- *  after so much wall time. */
+/** Above this speed, moving passengers would flicker. They are then drawn as
+ *  still images, refreshed every STANDS_MS of wall time. */
 const WALKS_UP_TO = 2;
 const STANDS_MS = 700;
-/** Time in which Kubernetes has written all that follows from a change. */
+/** The time that Kubernetes takes to finish the writes that follow a change. */
 const SETTLES_MS = 1_500;
 
 export class Screen {
@@ -45,12 +46,12 @@ export class Screen {
 
   toggleNames(): void {
     this.#hasNames = !this.#hasNames;
-    // Opens the cards of the terms in the sentence.
+    // Kubernetes names have glossary cards, so load the script that opens them.
     if (this.#hasNames) void import('../glossary/cards.ts');
     this.#part('.names').setAttribute('aria-pressed', String(this.#hasNames));
   }
 
-  /** Shows that a switch was pressed before anything follows from it. */
+  /** Marks a node's switch as busy until the simulation responds. */
   wait(node: string): void {
     this.#part(`[data-node="${node}"]`).setAttribute('aria-busy', 'true');
   }
@@ -73,7 +74,8 @@ export class Screen {
       range.setAttribute('aria-valuetext', placeText(parts, shop.at));
     }
     this.#write(this.#part('.play'), playSign(isPlaying));
-    // Leaves the list alone while time passes: nobody could read it.
+    // Update the screen reader text only when paused. It changes too fast
+    // otherwise.
     if (!isPlaying) {
       this.#write(this.#part('.aloud'), html`${
         aloud(shop, this.#hasNames).map((line) => html`<li>${line}</li>`)}`);
@@ -90,10 +92,10 @@ export class Screen {
     element.innerHTML = text;
   }
 
-  /** Shows the way into the course beside the question at the end. */
+  /** Shows the link into the course once the demo has ended. */
   #drawOnward(hasEnded: boolean): void {
     const onward = this.#part<HTMLAnchorElement>('.onward');
-    // Readers who come back go on elsewhere.
+    // Copy the main course link, which points further on for returning readers.
     const start = document.querySelector<HTMLAnchorElement>('[data-steps]');
     if (hasEnded && onward.hidden && start) {
       onward.href = start.href;
@@ -144,7 +146,8 @@ export class Screen {
     });
   }
 
-  /** Fills a word into the term's card, which the build has written. */
+  /** Renders a word with its glossary card, from a template made at build
+   *  time. */
   readonly #mention: Mention = (word, term) => {
     const card = this.#part<HTMLTemplateElement>(`template[data-term=${term}]`);
     return new Html(card.innerHTML.replace('WORD', html`${word}`.text)

@@ -1,27 +1,27 @@
-// Sentences of the home page's shop, one for each chapter: first what is, then
-// who knows it. Names of the chapters stand on the track.
+// The captions and slider labels for each phase of the home page demo. A
+// caption says what has happened and whether Kubernetes knows about it.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { oneOf, seconds } from '../harbour/names.ts';
 import type { Machine, Shop } from '../harbour/shop.ts';
 import type { Chapter, Stretch } from './chapters.ts';
 
-/** Gives a word of Kubernetes the card of its term. */
+/** Renders a Kubernetes word with the glossary card for `term`. */
 export type Mention =
   (word: string, term: 'node' | 'pod' | 'api-server') => Html;
 
 export interface Telling {
-  /** Shop at the beginning of the stretch. */
+  /** The shop's state at the start of the phase. */
   readonly shop: Shop;
-  /** Chapters that came before. */
+  /** The phases before this one. */
   readonly before: readonly Chapter[];
-  /** Present where Kubernetes' own names are wanted. */
+  /** Set if the user has switched on Kubernetes names. */
   readonly mention?: Mention | undefined;
 }
 
 interface Words {
   readonly kubernetes: Html;
-  /** 'machine 2', 'Machine 2' at a sentence's beginning */
+  /** Names a node, such as 'machine 2', capitalized if it starts a sentence. */
   readonly machine: (machine: Machine, isFirst?: boolean) => Html;
   readonly counter: (letter: string) => Html;
 }
@@ -41,14 +41,13 @@ function named(mention: Mention): Words {
   };
 }
 
-/** Finds the dark machine that Kubernetes still believes in, else any dark
- *  one. */
+/** Returns a powered-off node, preferring one that is still marked Ready. */
 function darkOne({ machines }: Shop): Machine {
   const dark = machines.filter(({ darkFor }) => darkFor !== undefined);
   return dark.find(({ believes }) => believes === 'True') ?? dark[0]!;
 }
 
-/** Finds the counter that came last, and its machine. */
+/** Returns the newest Pod's letter and its node. */
 function newest({ machines }: Shop): readonly [string, Machine] {
   const all = machines.flatMap((machine) => machine.booths
     .map(({ letter }) => [letter, machine] as const));
@@ -56,11 +55,11 @@ function newest({ machines }: Shop): readonly [string, Machine] {
 }
 
 interface Told {
-  /** Name on a wide track; `lasts` is '50 s'. */
+  /** The slider label on wide screens. `lasts` is a duration such as '50 s'. */
   readonly name: (lasts: string) => string;
-  /** Name on a phone's track. */
+  /** The slider label on phones. */
   readonly short: string;
-  /** Share of the track, compared with the other chapters'. */
+  /** The phase's relative width on the slider. */
   readonly width: number;
   readonly say: (telling: Telling, words: Words) => Html;
 }
@@ -134,7 +133,7 @@ export function sentence(stretch: Stretch, telling: Telling): Html {
     .say(telling, mention ? named(mention) : PLAIN);
 }
 
-/** Asks the reader at the end of what was played. */
+/** Returns the closing caption, shown when the demo has ended. */
 export function lastSentence(chapters: readonly Chapter[]): Html {
   return chapters.some((chapter) => KNOWS.includes(chapter))
     ? html`Who noticed? <b>You will build that part.</b>`

@@ -1,5 +1,5 @@
-// Plays the shop for the build: the picture with which the page opens, and
-// how long a power cut goes unnoticed, for a reader without scripts.
+// Runs the home page demo at build time to get its initial frame and, for
+// readers without JavaScript, how long a power cut goes unnoticed.
 import { parseYaml } from '../../grader/base/yaml.ts';
 import { filmOf } from '../board/film-of.ts';
 import { Reel } from '../board/reel.ts';
@@ -15,9 +15,9 @@ const NOTICED_BY_MS = 60_000;
 
 export interface Still {
   readonly shop: Shop;
-  /** Seconds until Kubernetes notices that machine 2 is dark. */
+  /** The seconds until Kubernetes notices that node-2 has lost power. */
   readonly silence: number;
-  /** Passengers who wait there in vain until then. */
+  /** The number of requests that fail in that time. */
   readonly inVain: number;
 }
 

@@ -1,5 +1,5 @@
-// Draws the handle's track: the chapters so far, each with its share of the
-// width. All are played in the same time, though they last seconds or minutes.
+// Draws the home page demo's time slider, with one segment per phase. Segment
+// widths are fixed, whether a phase lasts seconds or minutes.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import type { Millis } from '../../engine/index.ts';
@@ -7,20 +7,22 @@ import { seconds } from '../harbour/names.ts';
 import type { Stretch } from './chapters.ts';
 import { CHAPTERS } from './sentences.ts';
 
-/** Values of the range input. */
+/** The maximum value of the range input. */
 export const TRACK_MAX = 1_000;
-/** Share of what is over until somebody presses a switch. */
+/** The part of the slider, out of TRACK_MAX, that is used before any power
+ *  switch is pressed. */
 const SO_FAR = 200;
-/** Leaves room for their names. */
+/** The most phases shown at once, so that their labels fit. */
 const STRETCHES_MAX = 4;
 
-/** Adds its place on the track to a stretch. */
+/** A phase with its position on the slider. */
 export interface Part extends Stretch {
   readonly left: number;
   readonly right: number;
 }
 
-/** `isOpen` while nobody has pressed a switch. */
+/** Lays out the phases on the slider. `isOpen` is true until a power switch is
+ *  pressed. */
 export function partsOf(
   stretches: readonly Stretch[], isOpen: boolean,
 ): readonly Part[] {
@@ -61,7 +63,7 @@ function name(x: number, long: string, short: string, isNow = false): Html {
   }</text><text class="short${looks}" x="${percent(x)}" y="42">${short}</text>`;
 }
 
-/** Says where the handle stands, for somebody who hears it. */
+/** Describes the slider's position for screen readers. */
 export function placeText(parts: readonly Part[], t: Millis): string {
   const part = parts.findLast(({ from }) => from <= t) ?? parts[0]!;
   const { chapter, from, to } = part;

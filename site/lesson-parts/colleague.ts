@@ -1,5 +1,5 @@
-// Plays somebody else in the lesson `concurrent-writers`: a colleague who asks
-// for three Pods of the ReplicaSet `web`, while the reader edits a copy of it.
+// A component for the `concurrent-writers` lesson. It acts as a colleague who
+// scales the ReplicaSet `web` to three while the reader edits a copy of it.
 import type { Component } from '../../engine/realm.ts';
 
 const ACTS_AT_MS = 12_000;

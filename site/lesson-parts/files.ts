@@ -1,4 +1,5 @@
-// Files that the scenarios of lessons name, as others have them beside them.
+// Files that lesson scenarios can refer to by name. Other scenarios read such
+// files from disk.
 
 /** Gives the scheduler a second profile, which packs Pods. */
 const PACKING = `apiVersion: kubescheduler.config.k8s.io/v1

@@ -1,5 +1,6 @@
-// Plays a ReplicaSet controller in the lesson `replicas`. It counts right, and
-// takes for granted that its cache shows what it has just written.
+// A deliberately buggy ReplicaSet controller for the `replicas` lesson. It
+// counts Pods correctly, but assumes that its cache already reflects its own
+// writes.
 import {
   controllerOf, isActive, keyOf, ownerReferenceTo, pods, replicasets,
 } from '../../engine/realm.ts';

@@ -1,5 +1,5 @@
-// Components that stand in a slot in a lesson, because the lesson is about what
-// they get wrong. A scenario names one by its file: `use slot=… file=…`.
+// Components that lessons install to demonstrate a mistake. A scenario selects
+// one by file name, with `use slot=… file=…`.
 import type { Component } from '../../engine/realm.ts';
 import { colleague } from './colleague.ts';
 import { forgetful } from './forgetful.ts';

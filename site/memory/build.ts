@@ -1,4 +1,5 @@
-// Builds memfs into the page: as a file of its own, and without Node.
+// Vite plugins that bundle memfs for the browser, as a separate chunk and
+// without Node built-ins.
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
 
@@ -15,7 +16,8 @@ const INSTEAD: Readonly<Record<string, string>> = {
 };
 const LATER = fileURLToPath(new URL('./later.ts', import.meta.url));
 
-/** Builds memfs in without Node, and at once. */
+/** Replaces memfs's Node imports with browser versions, without lazy
+ *  loading. */
 export function memoryAtOnce(): Plugin {
   return {
     name: 'memory-at-once',

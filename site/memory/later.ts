@@ -1,6 +1,5 @@
-// What machines' disks are made of, in the page: most runs look at no file, so
-// memfs is loaded when the first machine asks for it. Stands in the place of
-// engine/world/programs/disk/memfs.ts.
+// The browser replacement for engine/world/programs/disk/memfs.ts, which backs
+// simulated disks. Most runs touch no files, so memfs is loaded on first use.
 import type { Memory } from '../../engine/index.ts';
 
 let make: (() => Memory) | undefined;

@@ -1,5 +1,5 @@
-// In the place of node:stream, which memfs asks for and disks have no use for.
-// Functions, because memfs calls them without `new`.
+// A stub for node:stream, which memfs imports but simulated disks never use.
+// These are functions because memfs calls them without `new`.
 
 export function Readable(): void {}
 export function Writable(): void {}

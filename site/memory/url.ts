@@ -1,4 +1,4 @@
-// In the place of node:url: the browser's own.
+// A replacement for node:url that exports the browser's URL class.
 
 const { URL: Own } = globalThis;
 export { Own as URL };

@@ -1,5 +1,5 @@
-// Shows whose parts run the cluster: a figure for each exercise, with a cap
-// where the learner has passed it.
+// Shows course progress as a row of people, one per exercise. Those for passed
+// exercises wear a cap.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { person } from '../art/people.ts';
@@ -8,7 +8,8 @@ import { EDGE, INK, path, YOURS } from '../art/svg.ts';
 
 export type Crew = readonly {
   readonly slug: string;
-  /** 'heartbeat' */
+  /** The short name of the component that the exercise builds, such as
+   *  'heartbeat'. */
   readonly part: string;
 }[];
 
@@ -25,8 +26,8 @@ function figure(whose: Whose): Html {
     path('M-28 1H28', { stroke: edge, width: 2.5 })}</svg>`;
 }
 
-/** Draws the crew; `passed` are the slugs of passed exercises, and `after` is
- *  the one that was just passed. */
+/** Draws the progress row. `passed` holds the slugs of passed exercises, and
+ *  `after` is the slug of the one just passed. */
 export function crewView(
   members: Crew, passed: ReadonlySet<string>, after: string,
 ): Html {

@@ -1,28 +1,29 @@
-// Plays the picture of a run in eight seconds, once. Who wants less motion gets
-// its end at once.
+// Plays the demo shown after passing an exercise, once, in eight seconds. With
+// reduced motion, it shows only the final frame.
 import { Reel } from '../board/reel.ts';
 import type { Millis } from '../../engine/index.ts';
 import { picture } from './picture.ts';
 import type { ShopRun } from './shop-run.ts';
 
 const LASTS_MS = 8_000;
-/** Share of it until the component has done its work. */
+/** The fraction of the animation that passes until the component has done its
+ *  work. */
 const WORK = 0.55;
 const SAILS_FROM = 0.84;
-/** Time between two pictures: more of them would look the same. */
+/** The minimum time between frames. A higher rate would look no different. */
 const FRAME_MS = 30;
 
 const reduced = matchMedia('(prefers-reduced-motion: reduce)');
 const narrow = matchMedia('(width <= 760px)');
 
-/** Gives the time in the run for a share of the film. */
+/** Maps the animation's progress, from 0 to 1, to simulated time. */
 function timeAt({ from, film: { to }, done }: ShopRun, share: number): Millis {
   const worked = done.at(-1)!.at;
   return share < WORK ? from + (worked - from) * share / WORK
     : worked + (to - worked) * (share - WORK) / (1 - WORK);
 }
 
-/** Plays it in `host`. The function that it gives ends it. */
+/** Plays the animation inside `host`. Returns a function that stops it. */
 export function playIn(host: HTMLElement, run: ShopRun): () => void {
   const reel = new Reel(run.film);
   const speed = (run.done.at(-1)!.at - run.from) / (LASTS_MS * WORK);

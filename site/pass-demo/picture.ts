@@ -1,7 +1,6 @@
-// Draws the ferry shop with the learner's component on duty, at a moment of its
-// run. Houses, counters and passengers are those of the home page; a kubelet in
-// each house, the office of the control plane and the ferry that leaves are
-// added here.
+// Draws one frame of the demo shown after passing an exercise. It reuses the
+// home page's ferry shop and adds the kubelets, the control plane and the
+// departing ferry.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import type { Millis } from '../../engine/index.ts';
@@ -24,19 +23,20 @@ import type { Places } from './places.ts';
 import type { ContainerShown, Done, ShopRun } from './shop-run.ts';
 
 export interface Moment {
-  /** Time in the run. */
+  /** The simulated time. */
   readonly at: Millis;
-  /** Share of its way that the ferry has covered, from 0 to 1. */
+  /** How far the ferry has sailed, from 0 to 1. */
   readonly sailed: number;
   readonly isNarrow: boolean;
 }
 
-/** Gives the role of the learner's component, if each machine has one. */
+/** Returns 'kubelet' or 'kube-proxy' if the learner's component is one of
+ *  these. */
 function roleOnNodes({ yours }: ShopRun): string | undefined {
   return /^(kubelet|kube-proxy)\//.exec(yours)?.[1];
 }
 
-/** Says who it is, and below it what it does. */
+/** Draws a component's name with a second line below it. */
 function nameTag(
   x: number, y: number, [name, more]: readonly [string, string],
   { isYours = false, isSmall = false, isMiddle = true } = {},
@@ -54,8 +54,8 @@ function desk(x: number, y: number, half: number, isYours: boolean): Html {
   });
 }
 
-/** Draws the kubelet of a machine at its desk, while there is light; or its
- *  kube-proxy, where the learner has written one. */
+/** Draws a running node's kubelet at its desk, or its kube-proxy if that is
+ *  what the learner wrote. */
 function kubeletIn(
   { node, number, darkFor }: Machine, run: ShopRun, places: Places,
   dutyFor: string,
@@ -72,8 +72,8 @@ function kubeletIn(
     ? [`your ${role}`, dutyFor] : [role, 'ours'], { isYours, isSmall })}`;
 }
 
-/** Draws the containers of a Pod in the window of its counter, until the
- *  counter is open. */
+/** Draws a Pod's containers in the window of its booth until the Pod is
+ *  ready. */
 function opening(
   shop: Shop, { containers }: ShopRun, places: Places,
 ): Html {
@@ -102,11 +102,12 @@ function stateAt({ changes }: ContainerShown, t: Millis): ContainerState {
   return changes.findLast(([at]) => at <= t)?.[1] ?? 'todo';
 }
 
-/** Time for which a sheet is on its way from the office, in the run. */
+/** The wall time for which a write is shown traveling from the control
+ *  plane. */
 export const SHEET_MS = 700;
 
-/** Draws what the component has just written, on its way to the machine that
- *  it is about. */
+/** Draws the learner's recent writes as sheets flying to the nodes they
+ *  concern. */
 function sheets(
   { done }: ShopRun, shop: Shop, places: Places, speed: number,
 ): Html {
@@ -147,7 +148,8 @@ function officeOf(
   ])}`;
 }
 
-/** Places of passengers on the upper deck, before and behind the funnel. */
+/** The x positions of passengers on the upper deck, on both sides of the
+ *  funnel. */
 const DECK = [148, 60, 166, 130, 76];
 
 function ship(shop: Shop, places: Places, sailed: number): Html {
@@ -155,7 +157,7 @@ function ship(shop: Shop, places: Places, sailed: number): Html {
   const aboard = Math.min(ABOARD_MAX, Math.ceil(shop.onBoard / 4));
   const left = x + sails * sailed;
   const says = sailed > 0 ? 'The ferry leaves' : 'The ferry waits';
-  // Windows and deck stand for all who are on board.
+  // Each figure on deck represents six passengers.
   const deck = DECK.slice(0, Math.floor(shop.onBoard / 6));
   return html`${deck.map((place, who) => passenger(left + place * scale,
     y - 86 * scale, { who: who * 3, scale: 0.92 * scale }))}${
@@ -167,7 +169,7 @@ function ship(shop: Shop, places: Places, sailed: number): Html {
     + (width < 400 ? 17 : 21), `${shop.onBoard} on board`, 't14 soft mid')}`;
 }
 
-/** Draws all of it; `speed` is how many seconds of the run pass in one. */
+/** Draws a whole frame. `speed` is in simulated seconds per wall second. */
 export function picture(
   run: ShopRun, reel: Reel, { at, sailed, isNarrow }: Moment, speed = 1,
 ): Html {
@@ -188,8 +190,8 @@ export function picture(
     sheets(run, shop, places, speed)}</svg>`;
 }
 
-/** Finds since when the component has worked: since its machine has power, or
- *  since the run began. */
+/** Returns when the learner's component started: when its node was last powered
+ *  on, or else 0. */
 function dutySince({ yours }: ShopRun, { film }: Reel): Millis {
   const node = yours.split('/')[1];
   return film.changes.findLast(([, name, thing]) => (

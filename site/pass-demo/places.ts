@@ -1,26 +1,26 @@
-// Places of the scene after a passed exercise: one picture for wide windows,
-// one for phones. Quay and water go on beyond both edges, however wide a window
-// is.
+// Wide and phone layouts for the demo shown after passing an exercise. The quay
+// and water extend beyond both edges to fill any window.
 import type { Layout } from '../harbour/layouts.ts';
 
 export interface Places extends Layout {
-  /** Place of a kubelet's desk within its house: in the middle, or at x. */
+  /** The position of the kubelet's desk in its house. `x` defaults to the
+   *  center. */
   readonly desk: { readonly x?: number; readonly y: number };
   readonly kubelet: number;
-  /** House of the control plane, where the learner's component is a part of
-   *  it. */
+  /** The control plane's house, present if the learner's component runs
+   *  there. */
   readonly office?: {
     readonly x: number; readonly y: number;
     readonly width: number; readonly height: number;
     readonly desk: readonly [x: number, y: number];
-    /** Tells whether the names stand beside the desk, not below it. */
+    /** Puts the name tag beside the desk instead of below it. */
     readonly isFlat: boolean;
   };
   /** Distance that the ferry covers while it leaves. */
   readonly sails: number;
 }
 
-/** Distance by which the drawing goes on beyond its own edges. */
+/** How far the drawing extends beyond its viewBox, in pixels. */
 export const BEYOND = 1_200;
 
 const WIDE: Places = {

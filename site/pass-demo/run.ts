@@ -1,5 +1,5 @@
-// Plays the ferry shop with a component on duty, for the page to draw. This
-// file needs the engine, so only workers and tests read it.
+// Simulates the ferry shop with the learner's component installed. This file
+// imports the engine, so only web workers and tests may use it.
 import { objectName } from '../../engine/index.ts';
 import type { Cluster, Hop, SlotFill, v1 } from '../../engine/index.ts';
 import type { Exercise } from '../../grader/exercise/exercise.ts';
@@ -10,7 +10,7 @@ import { momentHash } from '../cluster/link.ts';
 import { readStory } from '../cluster/story.ts';
 import type { ContainerShown, ShopRun } from './shop-run.ts';
 
-/** Plays it. Throws a ShopError if the component does not do its work. */
+/** Runs the demo. Throws a ShopError if the component does not do its job. */
 export async function shopRun(
   { spec, ...rest }: Exercise, slot: SlotFill, hop: Hop,
 ): Promise<ShopRun> {
@@ -24,7 +24,7 @@ export async function shopRun(
     name: shop.name, says: shop.says, yours, from,
     film: filmOf(cluster.entries(), {
       to,
-      // Machines of the control plane sell no tickets.
+      // Leave out control plane nodes, which run no application Pods.
       objects: [
         'node/node-', 'pod/', 'service/tickets', 'service/ferry/tickets',
       ],
@@ -36,7 +36,8 @@ export async function shopRun(
   };
 }
 
-/** Follows each container on the machine of the learner's kubelet. */
+/** Collects the state changes of each container on the node of the learner's
+ *  kubelet. */
 function containersOn(yours: string, cluster: Cluster): ContainerShown[] {
   const [slot, node] = yours.split('/');
   if (slot !== 'kubelet') return [];

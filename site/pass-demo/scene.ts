@@ -1,5 +1,5 @@
-// Puts the learner's component on duty in the ferry shop, from edge to edge and
-// in the place of the workbench, until the learner goes back or on.
+// After a learner passes an exercise, replaces the workbench with a full-width
+// demo of their component running the ferry shop.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
@@ -23,13 +23,14 @@ export interface Triumph {
   readonly bench: Bench;
   readonly verdict: Verdict;
   readonly play: () => Promise<ShopRun>;
-  /** Tells whether the learner asked for it, and not only passed. */
+  /** True if the learner requested the demo, false if it follows a pass
+   *  automatically. */
   readonly isAsked: boolean;
-  /** Tells whether the text that passed is still the one that counts. */
+  /** Returns true if the code that passed is still the current code. */
   readonly isCurrent: () => boolean;
 }
 
-/** Settles when a style sheet has come, or will not. */
+/** Loads a stylesheet. Resolves when it has loaded or failed. */
 function styled(href: string): Promise<unknown> {
   const known = document.head.querySelector(`link[href="${href}"]`);
   if (known !== null) return Promise.resolve();
@@ -43,12 +44,12 @@ function styled(href: string): Promise<unknown> {
   });
 }
 
-/** Loads the serif before its text comes, which would do without it else. */
+/** Preloads the serif font, or the text would be rendered with a fallback. */
 async function lettered(): Promise<void> {
   await Promise.all(['', 'italic '].map((style) => (
     document.fonts.load(`${style}1em Literata`))))
     .catch(() => {
-      // Another serif stands in.
+      // A fallback serif font is acceptable.
     });
 }
 
@@ -76,8 +77,8 @@ function viewOf({ bench: { data }, verdict }: Triumph, run: ShopRun): Html {
     class="shared" role="status"></p></div></div>`;
 }
 
-/** Plays the run and shows it. What goes wrong is said in the workbench. Who
- *  does something else by then is left alone, unless they asked for it. */
+/** Runs and shows the demo, reporting errors in the workbench. An automatic
+ *  demo is skipped if the learner has typed or clicked in the meantime. */
 export async function goOnDuty(triumph: Triumph): Promise<void> {
   const { bench, play, isAsked, isCurrent } = triumph;
   if (!hasWork(bench.data)) return;
@@ -93,7 +94,7 @@ export async function goOnDuty(triumph: Triumph): Promise<void> {
     ]);
     if (isCurrent() && !isBusy) open(triumph, run, crew);
   } catch (error) {
-    // Pages say by themselves that a file did not arrive.
+    // Load failures already have their own banner.
     if (isLoadFailure(error)) return;
     const words = error instanceof Error ? error.message : String(error);
     bench.notice(`Your file passes, and is not on duty in the ferry shop: ${
@@ -121,7 +122,7 @@ function open(triumph: Triumph, run: ShopRun, crew: Html): void {
     if (toCode || before?.matches('.editor') || !(before instanceof HTMLElement)
     ) editor.view.focus();
     else before.focus();
-    // Buttons that had the focus may be gone, or disabled since.
+    // The button that had the focus may have been removed or disabled.
     if (document.activeElement === document.body) editor.view.focus();
   };
   const hearKey = (event: KeyboardEvent): void => {
@@ -136,8 +137,8 @@ function open(triumph: Triumph, run: ShopRun, crew: Html): void {
   region.querySelector('h1')!.focus();
 }
 
-/** Copies a link to the run's end. It names the learner's file and does not
- *  carry it: elsewhere the reader's own stands there, or ours. */
+/** Copies a link to the end of the demo. It contains no code, so recipients see
+ *  their own solution or the reference one. */
 async function share(region: HTMLElement, run: ShopRun): Promise<void> {
   const says = region.querySelector('.shared')!;
   const address = `${location.origin}${link('/cluster/')}${run.hash}`;

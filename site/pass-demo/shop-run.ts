@@ -1,42 +1,44 @@
-// Contract of a run in the ferry shop: plain data that a worker makes and the
-// page draws.
+// The result of the ferry shop demo, as plain data that a web worker sends to
+// the page.
 import type { Millis } from '../../engine/index.ts';
 import type { Deed } from '../../grader/shop/index.ts';
 import type { ContainerKind, ContainerState } from '../art/containers.ts';
 import type { Film } from '../board/film.ts';
 
 export interface ContainerShown {
-  /** 'pod/tickets-c' */
+  /** The container's Pod, such as 'pod/tickets-c'. */
   readonly pod: string;
   readonly name: string;
   readonly kind: ContainerKind;
-  /** States by the time from which each holds. */
+  /** The container's states, each with the time at which it began. */
   readonly changes: (readonly [t: Millis, state: ContainerState])[];
 }
 
 export interface Done {
   readonly deed: Deed;
   readonly at: Millis;
-  /** Time since that which it was done about. */
+  /** The time between the triggering event and this action. */
   readonly after: Millis;
-  /** 'pod/tickets-c', 'node/node-2' */
+  /** The affected object, such as 'pod/tickets-c' or 'node/node-2'. */
   readonly object: string;
   readonly isYours: boolean;
 }
 
 export interface ShopRun {
-  /** 'kubelet' */
+  /** The component's display name, such as 'kubelet'. */
   readonly name: string;
-  /** Tells what it did, with blanks that the run fills. */
+  /** A caption about what the component did, with placeholders filled from the
+   *  run. */
   readonly says: string;
-  /** 'kubelet/node-2' */
+  /** The slot that the learner's component runs in, such as
+   *  'kubelet/node-2'. */
   readonly yours: string;
-  /** Time at which the picture begins. */
+  /** The simulated time at which the animation starts. */
   readonly from: Millis;
   readonly film: Film;
   readonly done: readonly Done[];
-  /** Filled only where the component is a kubelet. */
+  /** Empty unless the learner's component is a kubelet. */
   readonly containers: readonly ContainerShown[];
-  /** Fragment that opens the run's end on /cluster/. */
+  /** The URL fragment that opens the end of the run on /cluster/. */
   readonly hash: string;
 }

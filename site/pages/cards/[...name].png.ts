@@ -1,5 +1,5 @@
-// Cards as PNG files. Without the course's address no page can name them, and
-// the build leaves them out.
+// Serves link preview cards as PNG files. The build skips them if the site's
+// URL is not configured, because pages could not refer to them.
 import type { APIRoute } from 'astro';
 import { cardSvg } from '../../cards/card.ts';
 import type { Card } from '../../cards/card.ts';

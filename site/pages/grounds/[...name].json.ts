@@ -44,6 +44,6 @@ export async function getStaticPaths() {
 
 export const GET: APIRoute<Props> = async ({ params, props }) => {
   if (!import.meta.env.DEV) return jsonOfBuild(props.content);
-  // The dev server caches the props, which would hide an author's edits.
+  // The dev server caches the props, so recompile to pick up an author's edits.
   return jsonOfBuild((await groundFiles()).get(params['name']!)!);
 };
