@@ -1,5 +1,5 @@
-// Tells in a sentence what a component did in the ferry shop. The exercise has
-// written it with blanks, and the run fills them.
+// Builds the caption that says what the learner's component did in the demo, by
+// filling the exercise's template with facts from the run.
 import type { Blank } from '../../grader/shop/index.ts';
 import type { Millis } from '../../engine/index.ts';
 import type { Reel } from '../board/reel.ts';
@@ -15,7 +15,8 @@ interface Place {
   readonly machine: Machine;
 }
 
-/** Finds a Pod at a moment, or right before it was deleted there. */
+/** Finds the booth and node of the Pod that an action affected, looking just
+ *  before the action if it deleted the Pod. */
 function placeOf(reel: Reel, { object, at }: Done): Place | undefined {
   const { to } = reel.film;
   return [at, at - 1, to].flatMap((t) => (
@@ -30,7 +31,8 @@ function listed(words: readonly string[]): string {
     : `${words.slice(0, -1).join(', ')} and ${last}`;
 }
 
-/** 'counters A and B to machine 1, and counter C to machine 2' */
+/** Describes Pod placements, such as 'counters A and B to machine 1, and
+ *  counter C to machine 2'. */
 function placesOf(places: readonly Place[]): string {
   const machines = [...new Set(places.map(({ machine }) => machine.number))];
   const groups = machines.sort().map((number) => {
@@ -42,7 +44,8 @@ function placesOf(places: readonly Place[]): string {
   return groups.join(', and ');
 }
 
-/** Counts requests from a moment on, at one Pod or anywhere. */
+/** Counts the successful or failed requests sent from `since` on, optionally
+ *  only those to the Pod `at`. */
 function asksSince(
   { film }: Reel, since: Millis, isAnswered: 0 | 1, at?: string,
 ): number {
@@ -55,13 +58,14 @@ function people(count: number): string {
   return `${count} passenger${count === 1 ? '' : 's'}`;
 }
 
-/** Rounds up, because sentences say "within". */
+/** Formats a duration in whole seconds, rounded up because captions say
+ *  "within". */
 function secondsText(ms: Millis): string {
   const seconds = Math.max(1, Math.ceil(ms / 1_000));
   return seconds === 1 ? 'a second' : `${seconds} seconds`;
 }
 
-/** '0.5 and 11.5 seconds' */
+/** Lists the actions' delays, such as '0.5 and 11.5 seconds'. */
 function waitsOf(done: readonly Done[]): string {
   return `${listed(done.map(({ after }) => (
     String(Math.round(after / 100) / 10))))} seconds`;

@@ -1,4 +1,4 @@
-// Only a reader who comes back has something to continue with.
+// Loads the "Continue" link's script, but only for returning readers.
 import { lastPlace } from '../client/read-lessons.ts';
 
 if (lastPlace() !== undefined) void import('./continue-link.ts');

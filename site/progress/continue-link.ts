@@ -26,7 +26,7 @@ async function show(link: HTMLAnchorElement): Promise<void> {
 
 const link = document.querySelector<HTMLAnchorElement>('[data-steps]');
 if (link) void show(link);
-// A page that the back button brings back has not seen what was read since.
+// A page restored from the back/forward cache may show stale progress.
 addEventListener('pageshow', ({ persisted }) => {
   if (persisted && link) void show(link);
 });

@@ -1,11 +1,12 @@
-// Where a reader who comes back goes on, and how far they have come.
+// Works out where a returning reader should continue and how far they have
+// come.
 import type { StepStates } from './states.ts';
 
-/** Its key, title and address. */
+/** A lesson or exercise, as its ID, title and URL. */
 export type StepLink = readonly [step: string, title: string, href: string];
 
-/** The first step that is not done, from the one opened last on; if all
- *  later ones are done, the first that was left out. */
+/** Returns the first unfinished step at or after `place`, the step opened last.
+ *  If there is none, wraps around to the first skipped step. */
 export function goingOn(
   steps: readonly StepLink[], states: StepStates, place: string | undefined,
 ): StepLink | undefined {
@@ -16,7 +17,8 @@ export function goingOn(
   });
 }
 
-/** '2 of 6 lessons read, 1 of 5 exercises passed' */
+/** Summarizes progress, such as '2 of 6 lessons read, 1 of 5 exercises
+ *  passed'. */
 export function howFar(
   steps: readonly StepLink[], states: StepStates,
 ): string {

@@ -1,6 +1,5 @@
-// A lesson or an exercise loads its cards and its read marks with the first
-// sign of a reader: a mouse that moves, a key, a touch or a scroll. Until
-// then, and if they do not load, a term is a link.
+// Defers loading the glossary cards and read tracking until the first mouse
+// move, key press, touch or scroll. Until they load, terms are plain links.
 
 import { lastPlace } from '../client/read-lessons.ts';
 
@@ -13,5 +12,5 @@ function load(): void {
 }
 
 for (const sign of SIGNS) addEventListener(sign, load);
-// A reader who comes back sees at once what is read.
+// For returning readers, show the read marks immediately.
 if (lastPlace() !== undefined) void import('./step-page.ts');

@@ -1,19 +1,18 @@
-// In which order a part of the course is taken. Lessons stand in the order of
-// their numbers, and so do exercises, because a later stage builds on an
-// earlier one. Each exercise comes as soon as the lessons that lead to it are
-// read.
+// Orders the lessons and exercises of one part of the course. Both keep their
+// numeric order, since later ones build on earlier ones. Each exercise comes
+// right after its last prerequisite lesson.
 
 interface OrderedLesson {
   readonly slug: string;
   readonly number: number;
-  /** Slugs of the exercises that it leads to. */
+  /** The slugs of the exercises that this lesson prepares for. */
   readonly leads: readonly string[];
 }
 
 interface OrderedExercise {
   readonly slug: string;
   readonly number: number;
-  /** Slugs of the lessons that it builds on. */
+  /** The slugs of the lessons that this exercise builds on. */
   readonly needs: readonly string[];
 }
 

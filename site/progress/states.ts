@@ -1,10 +1,11 @@
-// What this device knows of each step: which lessons are read, and which
-// exercises are begun or passed. A page's lists of steps show it.
+// Reads the progress stored in this browser (lessons read, exercises started or
+// passed) and shows it in the page's lists of steps.
 import { readMarks } from '../client/read-lessons.ts';
 
 export type StepState = 'read' | 'passed' | 'started';
 
-/** By step: 'lesson/one-command', 'exercise/first-loop'. */
+/** Progress keyed by step ID, such as 'lesson/one-command' or
+ *  'exercise/first-loop'. */
 export type StepStates = ReadonlyMap<string, StepState>;
 
 export async function stepStates(): Promise<StepStates> {
@@ -21,7 +22,8 @@ export async function stepStates(): Promise<StepStates> {
   return states;
 }
 
-/** Marks every element that stands for a step. */
+/** Updates the progress indicator of every element with a `data-step`
+ *  attribute. */
 export function showStates(states: StepStates): void {
   for (const item of document.querySelectorAll<HTMLElement>('[data-step]')) {
     const state = states.get(item.dataset['step'] ?? '');

@@ -1,5 +1,5 @@
-// On the page of a lesson or an exercise: remembers that the reader is here,
-// and marks a lesson as read once its end has been on the screen.
+// Runs on lesson and exercise pages. Records the page as the last one visited,
+// and marks a lesson as read once its end scrolls into view.
 import { keepPlace, markRead, readMarks } from '../client/read-lessons.ts';
 import { showStates, stepStates } from './states.ts';
 
@@ -17,7 +17,7 @@ function showMark(slug: string): void {
 
 function watchEnd(slug: string): void {
   const set = (isRead: boolean): void => {
-    // What the reader has chosen on this page is not overruled by scrolling.
+    // Stop observing, so that scrolling cannot override the reader's choice.
     observer.disconnect();
     markRead(slug, isRead);
     showMark(slug);

@@ -1,6 +1,6 @@
-// The component's door, read for its readers: each name that engine/realm.ts
-// exports, and each type that such a name mentions, with its signature and
-// the sentences of its doc comment.
+// Extracts the API reference with the TypeScript compiler. It covers every
+// export of engine/realm.ts and every type that these mention, with signatures
+// and doc comments.
 import { resolve } from 'node:path';
 import ts from 'typescript';
 import type { Entry, Member, Piece } from './entry.ts';
@@ -12,10 +12,11 @@ import { memberSignature, signatureOf } from './signature.ts';
 
 const DOOR = 'engine/realm.ts';
 
-/** How each symbol is called: 'keyOf', 'v1.Pod'. */
+/** Maps each symbol to its display name, such as 'keyOf' or 'v1.Pod'. */
 type Names = Map<ts.Symbol, string>;
 
-/** What the door exports; what a namespace such as v1 holds is 'v1.Pod'. */
+/** Returns the exports of engine/realm.ts. Namespace members get qualified
+ *  names, such as 'v1.Pod'. */
 function exportedNames(program: ts.Program, checker: ts.TypeChecker): Names {
   const names: Names = new Map();
   const module = checker.getSymbolAtLocation(
@@ -39,15 +40,16 @@ function exportedNames(program: ts.Program, checker: ts.TypeChecker): Names {
   return names;
 }
 
-/** A class comes before the interface of its name, which only adds to it. */
+/** Returns a symbol's main declaration, preferring a class to an interface that
+ *  merges with it. */
 function declarationOf(symbol: ts.Symbol): ts.Declaration {
   const all = symbol.declarations ?? [];
   return all.find(ts.isClassDeclaration) ?? all[0]!;
 }
 
-/** Adds every type that a known name mentions, and what those mention. */
+/** Adds all types that the known names mention, transitively. */
 function addMentioned(names: Names, checker: ts.TypeChecker): void {
-  // A Map visits what is added while it is gone through.
+  // Iterating over a Map also visits entries that are added during the loop.
   for (const symbol of names.keys()) {
     const mentioned = typesMentioned(declarationOf(symbol), checker);
     for (const type of mentioned.values()) {
@@ -57,15 +59,14 @@ function addMentioned(names: Names, checker: ts.TypeChecker): void {
   }
 }
 
-/** A comment's lines are as long as the source is wide, and so are joined;
- *  an empty line stays between paragraphs. */
+/** Returns a symbol's doc comment as paragraphs, with wrapped lines joined. */
 function wordsOf(symbol: ts.Symbol, checker: ts.TypeChecker): string[] {
   return ts.displayPartsToString(symbol.getDocumentationComment(checker))
     .split(/\n\s*\n/).map((text) => text.replace(/\s+/g, ' ').trim())
     .filter((text) => text !== '');
 }
 
-/** The text of a type in one declaration -> the name that it leads to. */
+/** Maps each type name, as written in a declaration, to its reference entry. */
 export type Links = ReadonlyMap<string, string>;
 
 function linksIn(
@@ -88,7 +89,8 @@ function membersOf(
   const members: readonly ts.NamedDeclaration[] = declaration.members;
   return members.flatMap((node) => {
     const { name } = node;
-    // `yield*` and `for` use a computed name, and nobody writes it.
+    // Hide computed names such as [Symbol.iterator], which only `yield*` and
+    // `for` use.
     const isHidden = name === undefined || isPrivate(node)
       || ts.isComputedPropertyName(name);
     const symbol = isHidden ? undefined : checker.getSymbolAtLocation(name);
@@ -122,20 +124,21 @@ function isKind(extended: readonly Piece[]): boolean {
   ));
 }
 
-/** What one holds comes first, then functions and values, then types. */
+/** The sort rank: objects such as `ctx` first, then functions and values, then
+ *  other types. */
 function rankOf({ declaredAs, kind }: Entry): number {
   const held = Object.keys(HELD_AS).indexOf(declaredAs);
   if (held >= 0) return held;
   return Object.keys(HELD_AS).length + (kind === 'type' ? 1 : 0);
 }
 
-/** Each kind of object is followed by what it consists of: the Pod by its spec
- *  and its status, and those by their parts. */
+/** Orders API types so that each kind is followed by the types that it
+ *  contains, breadth first: Pod, then its spec and status, and so on. */
 function byMention(entries: readonly Entry[]): ReadonlySet<Entry> {
   const byName = new Map(entries.map((entry) => [entry.name, entry]));
   const ordered = new Set<Entry>();
   for (const kind of ['v1.Pod', 'v1.Node', ...SERVED]) {
-    // A Set visits what is added while it is gone through.
+    // Iterating over a Set also visits elements that are added during the loop.
     const parts = new Set([byName.get(kind)]);
     for (const part of parts) {
       if (part === undefined || ordered.has(part)) continue;
@@ -184,8 +187,8 @@ function read(): readonly Entry[] {
 
 let entries: readonly Entry[] | undefined;
 
-/** Everything that a component's author may name or meet. Reading takes some
- *  seconds, so it is done once for all pages. */
+/** Returns all entries of the API reference. Extraction takes seconds, so the
+ *  result is cached. */
 export function doorEntries(): readonly Entry[] {
   return entries ??= read();
 }

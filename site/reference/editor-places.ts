@@ -1,19 +1,20 @@
-// The reference's addresses for the editor: by the file that declares a name,
-// as the editor's declarations are called.
+// Builds the table that links names in the editor to the API reference. It is
+// keyed by the .d.ts paths that the editor uses.
 import { link } from '../client/link.ts';
 import { doorEntries } from './door.ts';
 import { memberName } from './entry.ts';
 
-/** Where the reference tells of a type, and how it calls the members. */
+/** The reference URLs for a declaration and its members. */
 export interface Place {
   readonly href: string;
-  /** 'ctx.' before 'log'. */
+  /** The URL prefix for members, such as '…#ctx.' for `log`. */
   readonly members: string;
-  /** Of a function, in the reference's words. */
+  /** A function's signature as the reference shows it. */
   readonly signature?: string;
 }
 
-/** '/engine/machinery/api/key.d.ts keyOf' -> its place. */
+/** Reference URLs keyed by file and name, such as
+ *  '/engine/machinery/api/key.d.ts keyOf'. */
 export type Places = Readonly<Record<string, Place>>;
 
 export function editorPlaces(): Places {

@@ -1,7 +1,7 @@
-// What the reference holds of one name.
+// The data model of an entry in the API reference.
 import { HELD_AS } from './rooms.ts';
 
-/** A piece of a signature; `to` is the name that it leads to. */
+/** A fragment of a signature. `to` names the entry that it links to. */
 export interface Piece {
   readonly text: string;
   readonly to?: string;
@@ -10,30 +10,31 @@ export interface Piece {
 export interface Member {
   readonly name: string;
   readonly signature: readonly Piece[];
-  /** Paragraphs. */
+  /** The paragraphs of the doc comment. */
   readonly words: readonly string[];
 }
 
 export interface Entry extends Member {
-  /** 'keyOf', 'v1.Pod'; what cannot be imported has its bare name. */
+  /** The name to import, such as 'keyOf' or 'v1.Pod'. Unexported types use
+   *  their declared name. */
   readonly name: string;
-  /** The slug of its page. */
+  /** The slug of the reference page that shows the entry. */
   readonly room: string;
-  /** Below engine/: 'machinery/api/pod.ts'. */
+  /** The declaring file relative to engine/, such as 'machinery/api/pod.ts'. */
   readonly file: string;
-  /** As the file names it: 'Pod'. */
+  /** The unqualified name in the declaration, such as 'Pod'. */
   readonly declaredAs: string;
   readonly kind: 'function' | 'value' | 'type';
-  /** Types whose members it has, too. */
+  /** The types in the interface's `extends` clause. */
   readonly extended: readonly Piece[];
   readonly members: readonly Member[];
   readonly isExported: boolean;
-  /** Of objects that are stored, such as Pods. */
+  /** True for Kubernetes kinds, such as Pod. */
   readonly isKind: boolean;
 }
 
-/** 'ctx.log' of ComponentContext's log, 'v1.Pod.spec' of a Pod's spec: what
- *  the member is called, and its place on the page. */
+/** Returns a member's display name and page anchor, such as 'ctx.log' for
+ *  ComponentContext's `log`, or 'v1.Pod.spec'. */
 export function memberName(
   { name, declaredAs }: Pick<Entry, 'name' | 'declaredAs'>, member: string,
 ): string {

@@ -1,5 +1,5 @@
-// The examples of the reference as text, by name. They are functions in
-// examples/, which a test runs; a page shows what stands between the braces.
+// Extracts the API reference's examples. Each is a method in examples/ that a
+// test runs, and pages show its body.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
@@ -7,12 +7,14 @@ import ts from 'typescript';
 const FOLDER = 'examples';
 
 export interface ExampleText {
-  /** 'ctx.log' */
+  /** The name that the example demonstrates, such as 'ctx.log'. */
   readonly name: string;
   readonly lines: readonly string[];
-  /** What it uses beside its ctx: 'pod', 'queue'. */
+  /** The variables that the example uses besides `ctx`, such as 'pod' or
+   *  'queue'. */
   readonly given: readonly string[];
-  /** The comments: what ctx.log says, in this order. */
+  /** The expected ctx.log output in order, taken from the example's
+   *  comments. */
   readonly says: readonly string[];
 }
 
@@ -58,7 +60,8 @@ export function exampleTexts(): readonly ExampleText[] {
     .flatMap((name) => readFile(join(FOLDER, name)));
 }
 
-/** The example of a name; a type may share one that mentions it. */
+/** Returns a name's example. A type without one falls back to an example that
+ *  mentions it. */
 export function exampleFor(name: string): ExampleText | undefined {
   const all = exampleTexts();
   const own = all.find((example) => example.name === name);

@@ -1,14 +1,15 @@
-// Which types of the engine a declaration mentions to those who use it.
+// Finds the engine types that appear in a declaration's public signature.
 import { relative, resolve } from 'node:path';
 import ts from 'typescript';
 
-/** The path from the top of the tree. */
+/** Returns the path of a node's source file, relative to the repository
+ *  root. */
 export function pathOf(node: ts.Node): string {
   return relative(resolve('.'), node.getSourceFile().fileName)
     .replaceAll('\\', '/');
 }
 
-/** What an import or a re-export stands for. */
+/** Resolves an import or re-export to the original symbol. */
 export function targetOf(
   symbol: ts.Symbol, checker: ts.TypeChecker,
 ): ts.Symbol {
@@ -21,19 +22,21 @@ function isOfEngine(node: ts.Node): boolean {
     && pathOf(node).startsWith('engine/');
 }
 
-/** Of a class its private fields are nobody's business. */
+/** Returns true for a class's #private members. */
 export function isPrivate(node: ts.Node): boolean {
   return ts.isClassElement(node) && node.name !== undefined
     && ts.isPrivateIdentifier(node.name);
 }
 
-/** `const parseTime = remembering(…)` names no types itself. */
+/** Returns true for a variable such as `const parseTime = remembering(…)`,
+ *  whose type has to be inferred. */
 function isMade(node: ts.Node): boolean {
   return ts.isVariableDeclaration(node) && node.initializer !== undefined
     && !ts.isArrowFunction(node.initializer);
 }
 
-/** By the text with which the declaration names them: 'v1.Pod', 'Pod'. */
+/** Returns the engine types that a declaration mentions, keyed by how it spells
+ *  them, such as 'v1.Pod' or 'Pod'. */
 export function typesMentioned(
   declaration: ts.Node, checker: ts.TypeChecker,
 ): ReadonlyMap<string, ts.Symbol> {
@@ -47,7 +50,7 @@ export function typesMentioned(
     note(name.getText(), checker.getSymbolAtLocation(name));
   };
   const look = (node: ts.Node): void => {
-    // A function's body says nothing to its callers.
+    // Function bodies and private members are not part of the public signature.
     if (ts.isBlock(node) || isPrivate(node)) return;
     if (ts.isTypeReferenceNode(node)) noteName(node.typeName);
     if (ts.isExpressionWithTypeArguments(node)) noteName(node.expression);

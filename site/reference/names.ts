@@ -1,10 +1,11 @@
-// The names that readers look for, page by page.
+// Selects the names to list in each API reference page's table of contents.
 import { doorEntries } from './door.ts';
 import { memberName } from './entry.ts';
 import { HELD_AS } from './rooms.ts';
 
-/** Of ctx and its like the members, of the API's types the kinds; with
- *  `parts` also what kinds consist of, if there is something to say of it. */
+/** Returns the names to list for a page: members of objects such as `ctx`,
+ *  top-level exports and Kubernetes kinds. With `parts`, also includes the
+ *  documented types that kinds contain. */
 export function namesIn(room: string, parts?: 'parts'): string[] {
   return doorEntries().flatMap((entry) => {
     if (entry.room !== room || !entry.isExported) return [];

@@ -1,4 +1,5 @@
-// Where the reference tells of a name, and its texts as markup.
+// Resolves names to API reference URLs, and renders signatures and doc comments
+// with links.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { link } from '../client/link.ts';
@@ -8,7 +9,7 @@ import { memberName } from './entry.ts';
 
 let known: ReadonlyMap<string, string> | undefined;
 
-/** 'keyOf', 'v1.Pod', 'ctx.log' -> its address on the site. */
+/** Maps names such as 'keyOf', 'v1.Pod' and 'ctx.log' to their URLs. */
 function places(): ReadonlyMap<string, string> {
   if (known !== undefined) return known;
   const found = new Map<string, string>();
@@ -35,8 +36,8 @@ export function signatureMarkup(signature: readonly Piece[]): Html {
   return html`${signature.map(({ text, to }) => linked(text, to))}`;
 }
 
-/** A sentence of a doc comment: what stands between backticks is code, and
- *  leads on where the reference tells of it. */
+/** Renders doc comment text. Text in backticks becomes code, and is linked if
+ *  the reference has an entry for it. */
 export function wordsMarkup(text: string): Html {
   return html`${text.split('`').map((part, index) => (
     index % 2 === 0 ? html`${part}`

@@ -1,7 +1,7 @@
-// Reads a component's sources with the compiler, for the reference.
+// Creates the TypeScript programs from which the API reference is extracted.
 import ts from 'typescript';
 
-/** As a component is compiled: without the DOM and Node. */
+/** The options with which components are compiled: no DOM or Node types. */
 const OPTIONS: ts.CompilerOptions = {
   target: ts.ScriptTarget.ES2023,
   lib: ['lib.es2023.d.ts'],
@@ -15,7 +15,8 @@ const OPTIONS: ts.CompilerOptions = {
 
 const sources = new Map<string, ts.SourceFile | undefined>();
 
-/** Programs share what they have read: the engine is most of each. */
+/** Creates a program. Parsed files are cached across programs, because each
+ *  consists mostly of the engine. */
 export function componentProgram(
   files: readonly string[], overrides: ts.CompilerOptions = {},
 ): ts.Program {

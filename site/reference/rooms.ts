@@ -1,23 +1,26 @@
-// Which page of the reference tells of which names. A name's page follows
-// from the file that declares it, so that nobody keeps a list of names.
+// Defines the pages of the API reference. A name is assigned to a page by the
+// file that declares it, so no list of names needs to be maintained.
 
 export interface Room {
   /** The page is /reference/SLUG/. */
   readonly slug: string;
   readonly title: string;
-  /** What a reader finds there, as one sentence. */
+  /** A one-sentence description of the page. */
   readonly about: string;
-  /** Whether it tells of objects, whose fields Kubernetes has named. */
+  /** Set if the page describes Kubernetes objects, whose fields have upstream
+   *  names. */
   readonly isAboutObjects?: boolean;
-  /** Files below engine/, each a file or a folder that ends in a slash. */
+  /** The files that the page covers, relative to engine/. Folders end in a
+   *  slash. */
   readonly files: readonly string[];
-  /** Names of the contract, which are not on its own page. */
+  /** Names declared in the CONTRACT file that belong on this page. */
   readonly names?: readonly string[];
 }
 
-/** It declares what all other files need, so its names are told apart. */
+/** This file declares types for several pages, so its names are assigned
+ *  individually. */
 const CONTRACT = 'machinery/contract/component.ts';
-/** It declares what a kind is. */
+/** The file that defines resources. Constants such as `pods` go on its page. */
 const RESOURCE = 'machinery/api/kind.ts';
 
 export const ROOMS: readonly Room[] = [
@@ -94,8 +97,8 @@ export const ROOMS: readonly Room[] = [
   },
 ];
 
-/** The room of a name: by the name itself, else by its file. Beside the type
- *  Pod stands `pods`, which a client is asked for. */
+/** Returns the page for a declaration, by name or else by file. Resource
+ *  constants such as `pods` go on the client's page instead of their kind's. */
 export function roomOf(file: string, name: string): Room {
   const byFile = ROOMS.find(({ files }) => files.includes(file))
     ?? ROOMS.find(({ files }) => files.some((folder) => (
@@ -112,7 +115,8 @@ export function roomOf(file: string, name: string): Room {
   return room;
 }
 
-/** What a learner holds of a type, and so writes before a member's name. */
+/** Maps a type to the expression through which learners access its members,
+ *  such as 'ctx.clock' for Clock. */
 export const HELD_AS: Readonly<Record<string, string>> = {
   ComponentContext: 'ctx',
   Client: 'ctx.client',
@@ -131,8 +135,8 @@ export const HELD_AS: Readonly<Record<string, string>> = {
   ApiError: 'error',
 };
 
-/** The second half of component.ts: what only components that serve are
- *  given. No exercise's context has it. */
+/** Types in component.ts that only server components use. No exercise provides
+ *  them, so the reference omits them. */
 export const NOT_GIVEN: readonly string[] = [
   'Address', 'Message', 'Network', 'Serve', 'StreamOptions', 'Stream', 'Peer',
   'ServerStream', 'ServerContext', 'Awaiting', 'Recording',

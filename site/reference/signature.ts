@@ -1,13 +1,12 @@
-// Signatures as a reader wants them: as the source has them, but without
-// `readonly` before each field, without bodies, and with a name where the
-// source takes a parameter apart.
+// Formats signatures for the API reference. They follow the source, but omit
+// `readonly` and bodies, and give destructured parameters a name.
 import ts from 'typescript';
 import type { Links } from './door.ts';
 import type { Piece } from './entry.ts';
 
 const COLUMNS_MAX = 64;
 
-/** Text whose type names lead to their places. */
+/** Splits text into fragments, with a link on each known type name. */
 function linked(text: string, links: Links): Piece[] {
   return text.split(/([A-Za-z_$][\w$]*(?:\.[A-Z]\w*)?)/)
     .filter((part) => part !== '').map((part) => {
@@ -16,19 +15,21 @@ function linked(text: string, links: Links): Piece[] {
     });
 }
 
-/** A node on one line. */
+/** Returns a syntax node's source text on one line, without comments. */
 function plain(node: ts.Node): string {
   return node.getText()
     .replace(/\/\*[\s\S]*?\*\/|\/\/.*$/gm, '')
     .replace(/\s+/g, ' ')
     .replace(/\breadonly (?=[\w$]+\??:)/g, '')
     .replace(/^\| /, '')
-    // A brand keeps texts of two meanings apart; nobody writes it.
+    // Drop type brands, which only keep string types apart and are never
+    // written by users.
     .replace(/ & \{ readonly \[brand\][^}]*\}/g, '')
     .replace(/; \}/g, ' }');
 }
 
-/** `{ metadata }: Named` is `named: Named` to a caller. */
+/** Returns a parameter's name. A destructured one is named after its type: `{
+ *  metadata }: Named` becomes `named`. */
 function parameterName({ name, type }: ts.ParameterDeclaration): string {
   if (ts.isIdentifier(name)) return name.text;
   const isNamed = type && ts.isTypeReferenceNode(type)
@@ -52,7 +53,8 @@ function genericText(
     : `<${typeParameters.map(plain).join(', ')}>`;
 }
 
-/** On one line if it fits, else each parameter on a line of its own. */
+/** Formats a call signature on one line if it fits, or else with one parameter
+ *  per line. */
 function callText(
   name: string, node: ts.SignatureDeclaration, arrow = ': ',
 ): string {
@@ -65,7 +67,7 @@ function callText(
   return `${head}(\n${rows})${result}`;
 }
 
-/** A union of many is read line by line. */
+/** Formats a type alias. A long union gets one member per line. */
 function aliasText(name: string, type: ts.TypeNode): string {
   const line = `${name} = ${plain(type)}`;
   if (line.length <= COLUMNS_MAX || !ts.isUnionTypeNode(type)) return line;
@@ -85,7 +87,7 @@ function constructorText(node: ts.ClassDeclaration): string {
   return made === undefined ? name : `new ${callText(name, made)}`;
 }
 
-/** How the name is called or written. */
+/** Returns a declaration's signature, with its types linked. */
 export function signatureOf(
   symbol: ts.Symbol,
   declaration: ts.Declaration,
@@ -105,7 +107,7 @@ export function signatureOf(
   if (ts.isInterfaceDeclaration(declaration)) {
     return linked(name + genericText(declaration), links);
   }
-  // What a function has made: its type is known to the checker alone.
+  // The source has no type annotation, so use the inferred type.
   const type = checker.getTypeOfSymbol(symbol);
   const [call] = type.getCallSignatures();
   return linked(call === undefined

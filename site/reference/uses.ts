@@ -1,5 +1,5 @@
-// Which names of the reference an exercise needs: those that its contract and
-// its solution use. The compiler says what each name stands for.
+// Finds the API reference entries that an exercise needs, by resolving the
+// identifiers in its contract.ts and solution.ts with the TypeScript compiler.
 import { resolve } from 'node:path';
 import ts from 'typescript';
 import { doorEntries } from './door.ts';
@@ -10,7 +10,8 @@ import { pathOf, targetOf } from './mentioned.ts';
 import { componentProgram } from './program.ts';
 import { HELD_AS } from './rooms.ts';
 
-/** 'machinery/api/key.ts keyOf' -> 'keyOf', for members as well. */
+/** Maps declaration keys such as 'machinery/api/key.ts keyOf' to display names
+ *  such as 'keyOf'. Includes members. */
 function knownNames(): ReadonlyMap<string, string> {
   return new Map(doorEntries().flatMap((entry) => {
     const { file, declaredAs, name, members } = entry;
@@ -23,7 +24,8 @@ function knownNames(): ReadonlyMap<string, string> {
   }));
 }
 
-/** How a declaration is known: a member by its type's name and its own. */
+/** Returns a declaration's key: 'FILE NAME', or 'FILE TYPE.NAME' for a
+ *  member. */
 function keyOf(declaration: ts.Declaration): string {
   const { name, parent } = declaration as ts.NamedDeclaration;
   const own = name?.getText() ?? '';
@@ -34,7 +36,8 @@ function keyOf(declaration: ts.Declaration): string {
   return `${file} ${isMember ? `${parent.name?.text}.` : ''}${own}`;
 }
 
-/** What an identifier stands for; in `{ clock } = ctx` that is ctx's clock. */
+/** Resolves an identifier to its symbol. In `{ clock } = ctx`, that is the
+ *  `clock` property of ctx. */
 function symbolAt(
   node: ts.Identifier, checker: ts.TypeChecker,
 ): ts.Symbol | undefined {
@@ -55,7 +58,7 @@ function namesUsedIn(
 ): Set<string> {
   const found = new Set<string>();
   const look = (node: ts.Node): void => {
-    // What is imported but not used says nothing.
+    // Skip imports, so that unused ones do not count.
     if (ts.isImportDeclaration(node)) return;
     const symbol = ts.isIdentifier(node) ? symbolAt(node, checker) : undefined;
     for (const declaration of symbol?.declarations ?? []) {
@@ -68,7 +71,8 @@ function namesUsedIn(
   return found;
 }
 
-/** Fields of objects are left out: whoever knows the kind finds them. */
+/** Returns true if an entry deserves a link. Types nested in a kind do not,
+ *  because readers find them from the kind's entry. */
 function isLookedUp(entry: Entry): boolean {
   const { name, kind, declaredAs } = entry;
   return kind !== 'type' || SERVED.has(name)
@@ -88,8 +92,8 @@ type Uses = ReadonlyMap<string, readonly string[]>;
 
 let uses: Uses | undefined;
 
-/** For each folder of an exercise the names that it needs. All are read at
- *  once, and once for all pages. */
+/** Returns the reference names that each exercise folder uses. All folders are
+ *  analyzed on the first call, and the result is cached. */
 export function namesUsed(folders: readonly string[]): Uses {
   return uses ??= read(folders);
 }

@@ -1,12 +1,12 @@
-// Makes the index of the search when the course is built: one file that the
-// page loads when a reader opens the search.
+// An Astro integration that builds the search index, a single file that is
+// loaded when a reader opens the search.
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { AstroIntegration } from 'astro';
 import MiniSearch from 'minisearch';
 import { OPTIONS } from './options.ts';
 import { sectionsOf } from './sections.ts';
 
-/** Pages that only lead to others. */
+/** Pages that are not indexed, because they only link to other pages. */
 const LISTS = new Set(['', 'course/', 'exercises/', '404/', 'grader/']);
 const SHORT = /^[qx]\//;
 

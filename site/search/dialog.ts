@@ -1,5 +1,5 @@
-// The search: a dialog over the page, loaded when it is opened first. It reads
-// one index that was made with the course, so it works without a network.
+// The search dialog, loaded on first use. It searches a prebuilt index, so it
+// also works offline.
 import MiniSearch from 'minisearch';
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
@@ -40,7 +40,7 @@ async function load(): Promise<MiniSearch<Section>> {
 }
 
 function index(): Promise<MiniSearch<Section>> {
-  // A load that failed is tried again with the next key.
+  // If loading fails, the next keystroke retries it.
   loading ??= load().catch((error: unknown) => {
     loading = undefined;
     throw error;
@@ -73,15 +73,15 @@ async function search(): Promise<void> {
   }
 }
 
-/** Up and down lead through the results, and back to the words. */
+/** Moves the focus up or down through the input and the results. */
 function move(by: number): void {
   const stops = [input, ...list.querySelectorAll('a')];
   const at = stops.indexOf(document.activeElement as HTMLAnchorElement);
   stops[Math.min(stops.length - 1, Math.max(0, at + by))]?.focus();
 }
 
-/** Browsers leave the focus in the field until they draw again, and a key "/"
- *  that comes sooner would be taken for typed. */
+/** Closes the dialog and blurs the input. Browsers otherwise keep it focused
+ *  until the next paint, and a quick "/" would count as typing. */
 function close(): void {
   dialog.close();
   input.blur();
@@ -94,7 +94,8 @@ dialog.querySelector('form')!.addEventListener('submit', (event) => {
 });
 dialog.addEventListener('keydown', (event) => {
   if (event.key === 'Escape') {
-    // Some browsers would empty the field first, and close at the second key.
+    // By default, some browsers clear the field and only close on a second
+    // Escape.
     event.preventDefault();
     close();
   }
@@ -104,13 +105,14 @@ dialog.addEventListener('keydown', (event) => {
   move(by);
 });
 dialog.addEventListener('click', ({ target }) => {
-  // A result may stand on this very page, so the dialog makes way.
+  // Also close on a result, because it may link to the current page.
   const isDone = target === dialog
     || (target as Element).closest('a, .button') !== null;
   if (isDone) close();
 });
 
-/** The dialog would flash in the colours of the page without its styles. */
+/** Resolves when the stylesheet has loaded, to avoid a flash of unstyled
+ *  content. */
 const styled = new Promise((done) => {
   sheet.onload = done;
   sheet.onerror = done;

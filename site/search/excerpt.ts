@@ -1,4 +1,4 @@
-// The part of a text in which the words of a search stand, with these marked.
+// Builds the excerpt for a search result, with the matching words highlighted.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { stemOf } from './options.ts';
@@ -6,7 +6,7 @@ import { stemOf } from './options.ts';
 const LENGTH = 150;
 const BEFORE = 40;
 
-/** Marks the words whose stems the search has found. */
+/** Wraps each word whose stem is in `stems` in a <mark> element. */
 export function marked(text: string, stems: ReadonlySet<string>): Html {
   const pieces = text.split(/([\p{L}\p{N}]+)/u);
   return html`${pieces.map((piece) => (
@@ -18,7 +18,7 @@ export function excerpt(text: string, stems: ReadonlySet<string>): Html {
   const words = [...text.matchAll(/[\p{L}\p{N}]+/gu)];
   const found = words.find(([word]) => stems.has(stemOf(word)));
   const from = Math.max(0, (found?.index ?? 0) - BEFORE);
-  // Neither end cuts a word in two.
+  // Cut at word boundaries on both ends.
   const start = from === 0 ? 0 : text.indexOf(' ', from) + 1;
   const end = text.length <= start + LENGTH ? text.length
     : text.lastIndexOf(' ', start + LENGTH);

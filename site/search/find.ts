@@ -1,4 +1,4 @@
-// What a reader's words find, best first.
+// Runs a search query and ranks the results.
 import type MiniSearch from 'minisearch';
 import type { SearchResult } from 'minisearch';
 import { isStopWord, stemOf, wordsOf } from './options.ts';
@@ -6,17 +6,18 @@ import type { Section } from './options.ts';
 
 export type Found = SearchResult & Section;
 
-/** The words that say what is looked for: 'tolerates' of 'what does tolerates
- *  do'. Where there is none, the last may be the beginning of one. */
+/** Returns a query's words without stop words, such as 'tolerates' for 'what
+ *  does tolerates do'. If all are stop words, keeps the last, which may be a
+ *  prefix. */
 function tellingWords(query: string): string[] {
   const words = wordsOf(query);
   const telling = words.filter((word) => !isStopWord(word));
   return telling.length > 0 ? telling : words.slice(-1);
 }
 
-/** Sections with all words, or where there are none, with some of them. A
- *  term of the glossary comes first for whoever types that term, though it be
- *  mistyped, and a page for whoever types its name. */
+/** Returns the sections that match all words or, failing that, any word. A
+ *  glossary term that the query names ranks first, even if mistyped, followed
+ *  by a page that it names. */
 export function find(index: MiniSearch<Section>, query: string): Found[] {
   const words = tellingWords(query);
   const wanted = words.join(' ');

@@ -1,7 +1,7 @@
-// Opens the search by its button and by the key "/". Until then nothing of it
-// is loaded.
+// Opens the search dialog from its button or the "/" key, loading its code on
+// first use.
 
-// Makes this a module, whose names are its own.
+// Marks this file as a module, so that its declarations are not global.
 export {};
 
 const button = document.querySelector<HTMLElement>('.search-button');
@@ -18,8 +18,8 @@ async function open(): Promise<void> {
 button?.addEventListener('click', () => void open());
 document.addEventListener('keydown', (event) => {
   const { key, ctrlKey, metaKey, altKey } = event;
-  // What is typed in the editor comes from within its shadow tree, of which
-  // the event's target says nothing.
+  // Use composedPath(), because `target` does not reveal the editor's shadow
+  // DOM.
   const isTyping = event.composedPath().some((at) => at instanceof Element
     && at.matches('input, select, textarea, [role=textbox]'));
   if (key !== '/' || isTyping || ctrlKey || metaKey || altKey) return;

@@ -1,35 +1,41 @@
-// How texts become words, and how much each field counts. The build makes the
-// index with these options, and the page has to read it with the same.
+// Tokenization and field weights for the search index. The build and the page
+// must use the same options.
 import type { Options } from 'minisearch';
 
 /** A heading of a page with the text below it. */
 export interface Section {
-  /** Below the site's base: 'course/filter/#booked-not-used' */
+  /** The URL relative to the site's base, such as
+   *  'course/filter/#booked-not-used'. */
   readonly href: string;
   readonly kind: string;
   /** The page's title. */
   readonly title: string;
-  /** The page's title for what stands above its first heading. */
+  /** The section's heading, or the page's title for text above the first
+   *  heading. */
   readonly heading: string;
-  /** 'first-loop', for the top of that page; links and the runner say it. */
+  /** The page's slug as used in URLs and the CLI, such as 'first-loop'. Set
+   *  only for its first section. */
   readonly name: string;
   readonly text: string;
 }
 
-/** Short words are too like each other for a typing error to be guessed. */
+/** The minimum word length for fuzzy matching. Shorter words are too
+ *  similar. */
 const FUZZY_FROM = 5;
 
-/** Splits at all signs, so that kube-scheduler is found by both halves. */
+/** Splits text at all punctuation, so either half of "kube-scheduler"
+ *  matches. */
 export function wordsOf(text: string): string[] {
   return text.split(/[^\p{L}\p{N}]+/u).filter((word) => word !== '');
 }
 
-/** 'Tolerations' and 'toleration' are one word. */
+/** Lowercases a word and strips a plural -s: 'Tolerations' becomes
+ *  'toleration'. */
 export function stemOf(word: string): string {
   return word.toLowerCase().replace(/(?<=\w\w[^su])s$/, '');
 }
 
-/** Words that hold a sentence together and say nothing of its subject. */
+/** Common words that are left out of the index. */
 const STOP_WORDS = new Set((
   'a an and are as at be been but by can could did do does for from had has '
   + 'have how i if in into is it its me my of on or should so than that the '
@@ -48,7 +54,7 @@ export const OPTIONS: Options<Section> = {
   tokenize: wordsOf,
   processTerm: (word) => (isStopWord(word) ? null : stemOf(word)),
   searchOptions: {
-    // The last word may be the beginning of another: 'in' of 'informer'.
+    // Keep stop words in queries, since 'in' may be a prefix of 'informer'.
     processTerm: stemOf,
     boost: { heading: 4, name: 4, title: 0.5 },
     combineWith: 'AND',

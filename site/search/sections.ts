@@ -1,5 +1,5 @@
-// Takes a built page apart into its sections, so that every page can be found
-// whatever made it.
+// Splits a page's built HTML into sections for the search index, so that any
+// page is searchable however it was generated.
 import { defaultTreeAdapter as tree, parse } from 'parse5';
 import type { DefaultTreeAdapterTypes } from 'parse5';
 import type { Section } from './options.ts';
@@ -12,8 +12,8 @@ const SKIPPED_TAGS = new Set([
   'style', 'svg',
 ]);
 
-/** Rows of events, answers that a reader has yet to guess, and what repeats
- *  other pages. */
+/** Classes that are not indexed: event rows, quiz answers and content that
+ *  repeats other pages. */
 const SKIPPED_CLASSES = new Set([
   'answer', 'code-panel', 'hidden', 'idea', 'kicker', 'more', 'outcome',
   'on-this-page', 'read-mark', 'result', 'snippet', 'term-card', 'timeline',
@@ -57,8 +57,8 @@ interface Draft {
   text: string;
 }
 
-/** Reads on where a heading has an address: its own, or that of what it
- *  stands in. */
+/** Collects text into `drafts`, starting a new section at each h2 or h3 that
+ *  has a new anchor, either its own id or an ancestor's. */
 function collect(parent: Parent, id: string, drafts: Draft[]): void {
   for (const child of parent.childNodes) {
     if (tree.isTextNode(child)) drafts.at(-1)!.text += child.value;

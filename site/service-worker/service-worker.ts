@@ -1,8 +1,8 @@
-// Keeps the whole course, so that after one visit it works without a network.
+// Caches the whole course, so that it works offline after one visit.
 //
-// Each build has a cache of its own. Pages that are open keep the files of the
-// build that they are of: the browser starts the next service worker, which
-// deletes the older caches, only when the last of those pages is closed.
+// Each build has its own cache, and open pages keep using their build's files.
+// The browser activates the next service worker, which deletes the older
+// caches, only after the last of those pages is closed.
 //
 // Browsers store a cached response uncompressed, however it was sent. The
 // course is mostly repetitive text, so this worker stores each file with gzip,
@@ -10,27 +10,29 @@
 
 declare const self: ServiceWorkerGlobalScope;
 
-/** These three are written above this text when the course is built. */
+/** The build prepends the definitions of BUILD, FILES and MARKED to this
+ *  file. */
 declare const BUILD: string;
-/** Addresses below the scope, first of files that pages load, then of the
- *  pages and others that say in their text of which build they are. */
+/** URLs relative to the scope. FILES lists the assets, and MARKED the pages and
+ *  other files that contain the build ID. */
 declare const FILES: readonly string[];
 declare const MARKED: readonly string[];
 
 const FETCHED_AT_ONCE = 4;
-/** A network that has not answered by then is treated as none. */
+/** After this long without a response, fall back to the cache. */
 const ANSWER_MS_MAX = 5_000;
 
 const { scope } = self.registration;
-/** Another course may lie on the same origin, below another path. */
+/** Cache names include the scope, because an origin may host several
+ *  courses. */
 const PREFIX = `clusterwright ${scope} `;
 
-/** True if the address changes with the content, so that any copy is right. */
+/** Returns true if a URL is versioned, so that any cached copy is valid. */
 function isLasting(url: string): boolean {
   return url.startsWith(`${scope}_astro/`) || url.includes('?v=');
 }
 
-/** From the network, or from what the browser knows to be the same. */
+/** Fetches a URL, revalidating the HTTP cache unless the URL is versioned. */
 function ask(url: string): Promise<Response> {
   return fetch(url, { cache: isLasting(url) ? 'default' : 'no-cache' });
 }
@@ -50,7 +52,8 @@ function piped(
   return new Response(body?.pipeThrough(stream), { headers });
 }
 
-/** The copy of the newest build that has one. */
+/** Returns the decompressed copy of a URL from the newest cache that has
+ *  one. */
 async function copyOf(url: string): Promise<Response | undefined> {
   const names = await caches.keys();
   const ours = names.filter((name) => name.startsWith(PREFIX));
@@ -62,23 +65,24 @@ async function copyOf(url: string): Promise<Response | undefined> {
   return undefined;
 }
 
-/** Hosts lead from /a/index.html to /a/, from there to /a, and from /a.html to
- *  /a: all of these are one page. */
+/** Normalizes a page URL. Servers redirect among /a/index.html, /a/, /a.html
+ *  and /a, which are all the same page. */
 function pageAt(url: string): string {
   const { origin, pathname } = new URL(url);
   return origin + pathname.replace(/(?:\/(?:index)?)?(?:\.html)?$/, '');
 }
 
-/** An answer from elsewhere cannot be read, and looks like no network. */
+/** Returns true if a URL redirects. A cross-origin redirect makes fetch() fail
+ *  just like a network error, so this tells the two apart. */
 async function leadsAway(url: string): Promise<boolean> {
   const { type } = await fetch(url, { redirect: 'manual' });
   return type === 'opaqueredirect';
 }
 
-/** Whether this is the page, or what else says of which build it is. False if
- *  the host has its own way with it: it refuses it, asks who is there, or leads
- *  elsewhere. Then the others are kept all the same. Throws if a later visit
- *  will find it: the host is busy, or about to get another build. */
+/** Returns true if the response is the requested file from this build. Returns
+ *  false if the server refused, asked for a login or redirected, so that only
+ *  this file is skipped. Throws if a retry may succeed, because the server is
+ *  busy or is serving another build. */
 async function isPage(response: Response, url: string): Promise<boolean> {
   const { ok, status } = response;
   const isBusy = status === 429 || status >= 500;
@@ -90,12 +94,13 @@ async function isPage(response: Response, url: string): Promise<boolean> {
   return ok && isOurs && pageAt(response.url) === pageAt(url);
 }
 
-/** A page in the place of a script is how some hosts say that it is gone. */
+/** Returns true for a valid asset. Some servers answer a missing file with
+ *  HTML. */
 function isFile({ ok, headers }: Response): boolean {
   return ok && !headers.get('content-type')?.startsWith('text/html');
 }
 
-/** Nothing if the course is to be kept without it. */
+/** Fetches a page. Returns undefined if it should be left out of the cache. */
 async function pageFrom(url: string): Promise<Response | undefined> {
   const response = await ask(url).catch(async (error: unknown) => {
     if (await leadsAway(url)) return undefined;
@@ -113,7 +118,7 @@ async function fileFrom(url: string): Promise<Response> {
 
 async function keep(cache: Cache, address: string): Promise<void> {
   const url = new URL(address, scope).href;
-  // An install that broke off goes on where it was.
+  // Skip cached files, so that an interrupted install resumes.
   if (await cache.match(keyOf(url)) !== undefined) return;
   const response = MARKED.includes(address)
     ? await pageFrom(url) : await fileFrom(url);
@@ -124,7 +129,8 @@ async function keep(cache: Cache, address: string): Promise<void> {
   await cache.put(keyOf(url), new Response(gzipped, { headers }));
 }
 
-/** Some at a time: a reader may load a page meanwhile. */
+/** Caches the URLs a few at a time, leaving bandwidth for the reader's page
+ *  loads. */
 async function keepAll(addresses: readonly string[]): Promise<void> {
   const cache = await caches.open(PREFIX + BUILD);
   const left = addresses.values();
@@ -145,8 +151,8 @@ async function lasting(request: Request): Promise<Response> {
   return await copyOf(request.url) ?? fetch(request);
 }
 
-/** Short addresses are not kept, only what they lead to. The browser takes
- *  along what stands behind the #. */
+/** Redirects a short link, which is not cached, to its target page. The browser
+ *  preserves the fragment. */
 function ledOn(page: string): Response | undefined {
   const [, kind, exercise]
     = /^(?:(q)|x\/([^/]+))\/[^/]+\/$/.exec(page.slice(scope.length)) ?? [];
@@ -155,8 +161,8 @@ function ledOn(page: string): Response | undefined {
   return Response.redirect(scope + path);
 }
 
-/** What the network says, so that a new build is seen at once; or else our
- *  copy, whatever the address has behind its path. */
+/** Tries the network first, so that a new build shows up immediately. Falls
+ *  back to the cached copy, ignoring the query string. */
 function newest(request: Request): Promise<Response> {
   const { origin, pathname } = new URL(request.url);
   const answer = fetch(request);
@@ -171,7 +177,7 @@ function newest(request: Request): Promise<Response> {
 }
 
 self.addEventListener('install', (event) => {
-  // A page that is there has all that it loads, because pages come last.
+  // Cache the pages last, so that every cached page has all of its assets.
   event.waitUntil(keepAll(FILES).then(() => keepAll(MARKED)));
 });
 

@@ -1,5 +1,5 @@
-// Reads from the etcd of a lesson's run what each of its revisions changed.
-// This file needs the engine, so only the build and tests read it.
+// Reads the changes in each etcd revision of a lesson's simulated run. This
+// file imports the engine, so only the build and tests may use it.
 import { columnsOf, formatTime, parseTime } from '../../../engine/index.ts';
 import type { Cluster } from '../../../engine/index.ts';
 import type {
@@ -9,7 +9,7 @@ import { lessonCluster } from '../../client/lesson-run.ts';
 import { ask } from '../panel/ask.ts';
 import type { History, Write } from './look.ts';
 
-/** Range of all keys of Kubernetes; '0' is the character after '/'. */
+/** The range of all Kubernetes keys. '0' is the character after '/'. */
 const REGISTRY = { from: '/registry/', to: '/registry0' };
 const NO_EPOCH = '1970-01-01T00:00:00Z';
 
@@ -22,7 +22,8 @@ async function keysAt(
   return new Map(ok.found.map((each) => [each.key, each]));
 }
 
-/** Lists the run's writes, and the last one before it began. */
+/** Lists the scenario's writes, preceded by the last write of the cluster's
+ *  startup. */
 function writesOf(cluster: Cluster, epoch: string): readonly Write[] {
   const stored = [...cluster.entries()]
     .filter((entry) => entry.kind === 'stored');

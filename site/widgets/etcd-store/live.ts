@@ -1,4 +1,5 @@
-// Answers a reader's looks into the store, and compacts it when asked.
+// The interactive part of the etcd browser widget: handles key selection, the
+// revision slider and compaction.
 import { chosen, renew, storyView } from '../panel/panel.ts';
 import type { Panel, Told } from '../panel/panel.ts';
 import { firstValueOf, lookInto, refusalOf, storeOf } from './look.ts';

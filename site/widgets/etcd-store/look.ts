@@ -1,20 +1,21 @@
-// One look into a store: a key, a revision, and etcd's answer. The store is the
-// engine's own, filled with the history of the keys that a run has written.
+// Reads one key at one revision for the etcd browser widget. It uses the
+// engine's real MVCC store, loaded with the history of a lesson's run.
 import { createStore, StoreError } from '../../../engine/entry/store.ts';
 import type {
   Change, EtcdKey, KeyValue, Revision, SnapshotStore,
 } from '../../../engine/entry/store.ts';
 
-/** Journal's words about a revision; etcd itself keeps no names or times. */
+/** Who wrote a revision and when, taken from the run's journal. etcd stores
+ *  neither. */
 export interface Write {
   readonly revision: Revision;
-  /** 'kubectl patched configmap/timetable' */
+  /** A description, such as 'kubectl patched configmap/timetable'. */
   readonly deed: string;
-  /** '12:05:01' */
+  /** The time of day, such as '12:05:01'. */
   readonly clock: string;
 }
 
-/** Plain data, so that a page can hold it. */
+/** The history of the keys that a run wrote, as JSON that a page can embed. */
 export interface History {
   /** Revision at which the run began. */
   readonly first: Revision;
@@ -30,13 +31,13 @@ export interface Look {
   readonly history: History;
   readonly key: EtcdKey;
   readonly at: Revision;
-  /** Absent if the key was not there then, or if etcd refuses. */
+  /** The value read. Absent if the key did not exist or the read failed. */
   readonly found?: KeyValue | undefined;
-  /** Sentence with which etcd refuses. */
+  /** etcd's error message, if the read failed. */
   readonly error?: string;
   /** Revision up to which the store is compacted; 0 if it never was. */
   readonly compacted: Revision;
-  /** Changes of the history that the store no longer has. */
+  /** The changes that compaction has removed. */
   readonly forgotten: readonly Change[];
 }
 
@@ -44,7 +45,7 @@ export function storeOf({ last, changes }: History): SnapshotStore {
   return createStore({ revision: last, compactedRevision: 0, changes });
 }
 
-/** Gives the sentence with which a store refuses, if it does. */
+/** Runs a store operation and returns its error message, if it fails. */
 export function refusalOf(request: () => void): string | undefined {
   try {
     request();

@@ -1,6 +1,6 @@
-// Draws the life of a key from left to right, a column for each revision. A
-// value is a card that reaches up to the key's next change. Compacted revisions
-// are dark, and a forgotten value leaves its outline there.
+// Draws a key's history as a horizontal strip with a column per revision. Each
+// value is a card that spans until the key's next change. Compacted revisions
+// are dark, and removed values are outlines.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { Change, EtcdKey, Revision } from '../../../engine/entry/store.ts';
@@ -9,13 +9,13 @@ import { gistOf } from './telling.ts';
 
 export const STRIP_HEIGHT = 48;
 
-/** Percent of a strip's width that the handle's way leaves free at each end;
- *  store.css has the same number. */
+/** The margin at each end of the slider, in percent of the strip's width. It
+ *  must match store.css. */
 const MARGIN = 4;
 /** Distance from a card's end to the middle of its outer column, in columns. */
 const REACH = 0.45;
 
-/** Gives the place of a revision, or of a point between two, in percent. */
+/** Returns the x position of a possibly fractional revision, in percent. */
 function placeOf({ first, last }: History, revision: number): number {
   const share = (revision - first) / Math.max(1, last - first);
   return Math.max(0, Math.min(100, MARGIN + share * (100 - 2 * MARGIN)));
@@ -29,13 +29,14 @@ function middleOf(history: History, revision: Revision): string {
   return percent(placeOf(history, revision));
 }
 
-/** Draws the dark stretch before the compacted revision, if there is one. */
+/** Shades the revisions before the compaction point, if there are any. */
 function darkView({ history, compacted }: Look, y: number, height: number) {
   return compacted > history.first && html`<rect class="compacted" y="${y}"
     height="${height}" width="${middleOf(history, compacted - 0.5)}"/>`;
 }
 
-/** `until`: the revision of the key's next change. */
+/** Draws a value or a tombstone. `until` is the revision of the key's next
+ *  change. */
 function changeView(look: Look, change: Change, until: Revision): Html {
   const { history, found, forgotten } = look;
   const { key, now, revision } = change;
@@ -64,7 +65,7 @@ export function stripView(look: Look, key: EtcdKey): Html {
   ))}`;
 }
 
-/** Draws the track of the handle, with each revision's number below it. */
+/** Draws the slider's track, labeled with revision numbers. */
 export function rulerView(look: Look): Html {
   const { history, at, compacted } = look;
   const { first, last } = history;

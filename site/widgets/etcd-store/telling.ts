@@ -1,9 +1,9 @@
-// Words about a look into the store.
+// Captions for the etcd browser widget.
 import type { KeyValue } from '../../../engine/entry/store.ts';
 import type { Told } from '../panel/panel.ts';
 import type { Look } from './look.ts';
 
-/** Finds what a ConfigMap says in its first entry. */
+/** Returns the first value in a ConfigMap's data. */
 export function gistOf({ value }: KeyValue): string | undefined {
   const { data = {} } = value as { readonly data?: Record<string, string> };
   return Object.values(data)[0];
@@ -33,7 +33,7 @@ export function readingTold(look: Look): Told {
   };
 }
 
-/** `refusal`: etcd's sentence, if it did not compact. */
+/** Describes a compaction. `refusal` is etcd's error message if it failed. */
 export function compactionTold(look: Look, refusal?: string): Told {
   const { history, at, forgotten } = look;
   if (refusal !== undefined) {

@@ -1,5 +1,5 @@
-// Writes a look into the store as markup: keys with their lives, a handle for
-// the revision, and etcd's answer. The build does it, and live.ts renews parts.
+// Renders the etcd browser widget: each key's history, the revision slider and
+// etcd's response. The build renders it first, and live.ts updates it.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { EtcdKey } from '../../../engine/entry/store.ts';
@@ -46,7 +46,7 @@ function keyRow(look: Look, key: EtcdKey, index: number): Html {
     aria-hidden="true">${stripView(look, key)}</svg></label>`;
 }
 
-/** Shows a key as it is at the end of the run. */
+/** Renders the widget with `key` selected at the latest revision. */
 export function storeFrame(history: History, key: EtcdKey): Html {
   const { first, last, keys } = history;
   const look = lookInto(storeOf(history), history, key, last);
@@ -63,7 +63,8 @@ export function storeFrame(history: History, key: EtcdKey): Html {
     <div class="reading">${answerView(look)}</div>`;
 }
 
-/** Tells what readers with scripts find out: the past, and its end. */
+/** Renders the fallback without JavaScript: a read of an old revision, and the
+ *  error that it gets after a compaction. */
 export function withoutScripts(history: History, key: EtcdKey): Html {
   const store = storeOf(history);
   const at = firstValueOf(history, key);

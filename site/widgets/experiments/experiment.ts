@@ -1,14 +1,15 @@
-// Contract of an experiment: a few runs of the engine that differ by what the
-// reader chooses. The build plays them all, and a page holds this plain data.
+// The data model of an experiment: a few simulation runs that differ by options
+// that the reader picks. The build computes them all and embeds them in the
+// page.
 
-/** State right after one event. `S` is what its picture is drawn from. */
+/** The state right after one event. `S` is the data for its picture. */
 export interface Moment<S> {
-  /** One sentence; what stands between asterisks is a name. */
+  /** A one-sentence caption. Names are enclosed in asterisks. */
   readonly says: string;
   readonly because: string;
-  /** Name of its stretch on the handle's track. */
+  /** The label of the slider segment that this step belongs to. */
   readonly stretch: string;
-  /** Set for one of many that are alike, through which playing hurries. */
+  /** Set for repetitive steps, which playback goes through quickly. */
   readonly isQuick?: boolean;
   readonly scene: S;
 }
@@ -16,7 +17,7 @@ export interface Moment<S> {
 export interface Variant<S> {
   /** Index of the chosen option, for each of the experiment's choices. */
   readonly chosen: readonly number[];
-  /** Result in a few words, which fit on a tile. */
+  /** A summary of the result, short enough for an option's tile. */
   readonly outcome: string;
   readonly isTrouble: boolean;
   readonly moments: readonly Moment<S>[];
@@ -24,7 +25,7 @@ export interface Variant<S> {
 
 export interface Choice {
   readonly legend: string;
-  /** Words of each option, line by line. */
+  /** Each option's label, as a list of lines. */
   readonly options: readonly (readonly string[])[];
 }
 
@@ -32,9 +33,9 @@ export type ExperimentName = 'turnstiles' | 'gap' | 'storm' | 'sale';
 
 export interface Experiment<S = unknown> {
   readonly name: ExperimentName;
-  /** Options of the last choice show their outcomes. */
+  /** The groups of options. The last group also shows each option's outcome. */
   readonly choices: readonly Choice[];
-  /** One for each combination of options. Pages begin with the first. */
+  /** One run per combination of options. The first is selected initially. */
   readonly variants: readonly Variant<S>[];
 }
 

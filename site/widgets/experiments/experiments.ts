@@ -1,5 +1,5 @@
-// Lists the experiments that lessons may show. This file needs the engine, so
-// only the build and tests read it.
+// The experiments that lessons can show. This file imports the engine, so only
+// the build and tests may use it.
 import type { Experiment, ExperimentName } from './experiment.ts';
 import { gap } from './gap/story.ts';
 import { sale } from './sale/story.ts';

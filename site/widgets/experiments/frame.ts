@@ -1,5 +1,5 @@
-// Writes an experiment as markup: the choices, a sentence, the picture and a
-// handle. The build does it, and the page renews what changes at each step.
+// Renders an experiment's options, caption, picture and slider. The build
+// renders it first, and the page updates it at each step.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { trackView } from '../figure/track.ts';
@@ -12,13 +12,14 @@ import { salePicture } from './sale/picture.ts';
 import { stormPicture } from './storm/picture.ts';
 import { turnstilesPicture } from './turnstiles/picture.ts';
 
-/** Pictures by the name of the experiment whose scenes they draw. */
+/** Each experiment's drawing function. */
 const PICTURES: Readonly<Record<ExperimentName, (scene: never) => Html>> = {
   turnstiles: turnstilesPicture, gap: gapPicture, storm: stormPicture,
   sale: salePicture,
 };
 
-/** Stands on a tile until the reader has seen its run to the end. */
+/** Shown on an option in place of its outcome until its run has been
+ *  watched. */
 export const UNSEEN = 'try it';
 
 export function pictureView(
@@ -76,7 +77,8 @@ export function experimentFrame(experiment: Experiment): Html {
     <p class="hidden says" role="status"></p>`;
 }
 
-/** Shows how the first run ends, and lists the outcomes of all. */
+/** Renders the fallback without JavaScript: the first run's final state and a
+ *  table of all outcomes. */
 export function stillView({ name, choices, variants }: Experiment): Html {
   const last = variants[0]!.moments.at(-1)!;
   const rows = variants.map(({ chosen, outcome }) => html`<tr>${

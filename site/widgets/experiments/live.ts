@@ -1,5 +1,5 @@
-// Steps through the run of an experiment that the reader has chosen. Pages load
-// this file with the first use.
+// Plays and steps through the selected run of an experiment. Loaded on first
+// interaction.
 import { chosen, renew, storyView } from '../panel/panel.ts';
 import type { Attach, Panel } from '../panel/panel.ts';
 import { variantOf } from './experiment.ts';
@@ -15,7 +15,7 @@ class Stepper implements Panel {
   readonly #frame: HTMLElement;
   readonly #experiment: Experiment;
   readonly #range: HTMLInputElement;
-  /** Runs whose end the reader has seen. */
+  /** The runs that the reader has watched to the end. */
   readonly #seen = new Set<Variant<unknown>>();
   #variant: Variant<unknown>;
   #step = 0;
@@ -44,7 +44,7 @@ class Stepper implements Panel {
     else this.#pause();
   }
 
-  /** Plays by itself, unless the reader wants no motion. */
+  /** Starts autoplay, unless the reader prefers reduced motion. */
   #open(): void {
     if (!reduced.matches) this.#play();
   }
@@ -66,12 +66,13 @@ class Stepper implements Panel {
   #choose(variant: Variant<unknown>): void {
     this.#variant = variant;
     this.#range.max = String(this.#last);
-    // Readers who want no motion get the answer, and can step back from it.
+    // With reduced motion, jump to the result. The reader can step back from
+    // it.
     this.#go(reduced.matches ? this.#last : 0);
     this.#open();
   }
 
-  /** Goes to a step by hand, and announces it. */
+  /** Pauses at a step and announces it to screen readers. */
   #go(step: number): void {
     this.#pause();
     this.#show(step);

@@ -1,5 +1,5 @@
-// Looks ahead in a journal: what takes a while stands there where it ends. A
-// picture of the time before needs to know that it had begun, and its end.
+// Scans a journal in advance for image pulls and container starts. The journal
+// records an operation when it ends, but a figure has to show it in progress.
 import type { JournalEntry, Millis } from '../../../engine/index.ts';
 import type { Ahead } from './machines.ts';
 import { machineOf } from './names.ts';
@@ -13,13 +13,13 @@ export interface Pull {
 }
 
 export interface Foreseen extends Ahead {
-  /** Sorted by their begin. */
+  /** All image pulls, sorted by start time. */
   readonly pulls: readonly Pull[];
 }
 
 export function foreseen(entries: readonly JournalEntry[]): Foreseen {
   const pulls: Pull[] = [];
-  /** Times of both by machine, Pod and container, in the order of time. */
+  /** Pulls and start times in order, keyed by node, Pod and container. */
   const images = new Map<string, Pull[]>();
   const starts = new Map<string, Millis[]>();
   for (const entry of entries) {

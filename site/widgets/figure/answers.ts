@@ -1,19 +1,21 @@
-// Tells the provider's news from its repetitions. Loops ask the same question
-// every few seconds, and a story has one step for as long as the answer stays.
+// Filters out repeated cloud provider responses. Controllers poll every few
+// seconds, but a figure should only get a new step when the answer changes.
 import type { JournalEntry } from '../../../engine/index.ts';
 
-/** Pause after which a question about a silent node begins a new story: the
- *  loop asks every 5 s, so the node was ready meanwhile. */
+/** After a gap this long, a query about a node counts as new. The controller
+ *  polls unready nodes every 5 s, so the node must have recovered in
+ *  between. */
 const PAUSE_MICROS = 30_000_000;
 
 export class Answers {
   readonly #last = new Map<string, readonly [answer: string, at: number]>();
-  /** Last call that has failed. */
+  /** The most recent failed cloud API call. */
   #failed: JournalEntry | undefined;
 
-  /** Reads an entry; to be called with each one of a run, in order. */
+  /** Returns true if an entry repeats an earlier one. Must be called with every
+   *  entry of a run, in order. */
   isRepeated(entry: JournalEntry): boolean {
-    // Loops log each failed call, which has an entry of its own.
+    // Skip the log message about a failed call, which has its own entry.
     if (entry.kind === 'says') {
       const failed = this.#failed;
       return entry.at === failed?.at && entry.actor === failed.actor;

@@ -1,22 +1,24 @@
-// Requests of the app's users, each with the machine that it went to.
+// Extracts user requests from a journal, each with the node that it was routed
+// to.
 import type { JournalEntry, Millis } from '../../../engine/index.ts';
 import type { v1 } from '../../../engine/index.ts';
 import type { Ask } from './figure.ts';
 
-/** Time before the first step from which requests are of interest. */
+/** Requests are included from this long before the figure's first step. */
 const BEFORE_MS = 5_000;
-/** Time within which requests that fare alike are kept as one. */
+/** Requests within this interval that have the same node and outcome are
+ *  merged. */
 const ALIKE_MS = 1_000;
 
-/** Finds the requests in a journal whose entries are handed in in order. */
+/** Extracts requests from journal entries, which must be passed in order. */
 export class AskReader {
-  /** Machines by the key of the Pod that runs there. */
+  /** Maps each Pod's key to its node. */
   readonly #nodes = new Map<string, string>();
 
   read(entry: JournalEntry): Ask | undefined {
     if (entry.kind === 'stored' && entry.resource === 'pods') {
       const { nodeName } = (entry.after as v1.Pod | undefined)?.spec ?? {};
-      // Requests may still go to a Pod that has just been deleted.
+      // Keep deleted Pods in the map, because requests may still go to them.
       if (nodeName !== undefined) this.#nodes.set(entry.key, nodeName);
     }
     if (entry.kind !== 'routed') return undefined;
@@ -31,8 +33,8 @@ export class AskReader {
   }
 }
 
-/** Joins requests that fare alike, so that a page does not grow with their
- *  rate. None are joined across a step, at which the count has to be exact. */
+/** Merges similar requests, so that page size does not grow with the request
+ *  rate. Never merges across a step, where counts must be exact. */
 function joined(asks: readonly Ask[], steps: readonly Millis[]): Ask[] {
   const alike = new Map<string, Ask>();
   let passed = 0;
@@ -47,7 +49,8 @@ function joined(asks: readonly Ask[], steps: readonly Millis[]): Ask[] {
   return [...alike.values()];
 }
 
-/** `steps`: times of the figure's steps, in order. */
+/** Returns the requests for a figure. `steps` holds its steps' times, in
+ *  order. */
 export function asksIn(
   entries: readonly JournalEntry[], steps: readonly Millis[],
 ): readonly Ask[] {

@@ -1,4 +1,4 @@
-// Words for writes that change to whom a Pod belongs, or how it is found.
+// Captions for writes that change a Pod's owner or labels.
 import { controllerOf } from '../../../engine/index.ts';
 import type { v1 } from '../../../engine/index.ts';
 

@@ -1,4 +1,4 @@
-// Words for what becomes of a disruption budget when somebody is evicted.
+// Captions for PodDisruptionBudget updates caused by an eviction.
 import type { EntryOf } from '../../../engine/index.ts';
 import type { Telling } from './figure.ts';
 
@@ -6,8 +6,9 @@ interface Budget {
   readonly status?: { readonly disruptionsAllowed?: number };
 }
 
-/** Tells what the API server writes down for whoever asks. Gives undefined for
- *  other kinds, and where a controller has counted anew. */
+/** Returns the caption for a budget update made on behalf of kubectl's
+ *  eviction. Returns undefined for other resources and for the controller's own
+ *  updates. */
 export function budgetTelling(
   { resource, before, after, by, key }: EntryOf<'stored'>,
 ): Telling | undefined {

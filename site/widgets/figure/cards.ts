@@ -1,5 +1,5 @@
-// Words on the card of an object: its kind and name, and the two or three facts
-// that decide what comes next.
+// Chooses the text on an object's card in a figure: its kind, its name and the
+// two or three fields that determine what happens next.
 import { fitted } from '../../../engine/entry/drawing.ts';
 import {
   conditionOf, groupResource, isFinished, isTerminating, keyOf, readyStatus,
@@ -13,19 +13,19 @@ import { podsText } from './names.ts';
 
 export const SLICES = 'endpointslices.discovery.k8s.io';
 export const CONFIG_MAPS = 'configmaps';
-/** Letters of a ConfigMap's key or value that its card has room for. */
+/** The most characters of a ConfigMap key or value that fit on a card. */
 const ENTRY_MAX = 14;
 const KINDS: ReadonlyMap<string, Resource> = new Map(
   RESOURCES.map((kind) => [groupResource(kind), kind]));
-/** Waiting for these reasons is what every new container does. */
+/** Waiting reasons that are normal for any new container. */
 const EXPECTED = new Set(['ContainerCreating', 'PodInitializing']);
 
-/** 'ferry/web', and 'web' in the default namespace. */
+/** Drops the default namespace from a key: 'default/web' becomes 'web'. */
 export function shortKey(key: string): string {
   return key.replace(/^default\//, '');
 }
 
-/** Finds a container that waits for a reason nobody hopes for. */
+/** Finds a container that is waiting for an abnormal reason. */
 function stuckContainer({ status }: v1.Pod): v1.ContainerStatus | undefined {
   const inits = status?.initContainerStatuses ?? [];
   return [...inits, ...status?.containerStatuses ?? []].find(({ state }) => {
@@ -34,7 +34,7 @@ function stuckContainer({ status }: v1.Pod): v1.ContainerStatus | undefined {
   });
 }
 
-/** Sums up what is written about a Pod's containers. */
+/** Summarizes a Pod's container statuses in a few words. */
 function containersText(pod: v1.Pod): string {
   const { spec, status } = pod;
   const inits = status?.initContainerStatuses ?? [];
@@ -47,8 +47,8 @@ function containersText(pod: v1.Pod): string {
   }
   const running = apps.filter(({ state }) => state?.running);
   if (running.length > 0) {
-    // Controllers that miss a node take back the readiness of its Pods, not
-    // that of their containers.
+    // When a node stops responding, the controller marks its Pods as not ready
+    // but leaves their container statuses unchanged.
     const isTakenBack = conditionOf(pod, 'Ready')?.status === 'False'
       && apps.every((each) => each.ready);
     if (isTakenBack) return 'not ready';
@@ -100,8 +100,8 @@ const READY: Readonly<Record<string, string>> = {
 
 export const CLOUD_TAINTS = 'node.cloudprovider.kubernetes.io/';
 
-/** Names a node's taints. Beside one of the cloud the others are only counted,
- *  so that a phone has room for it. */
+/** Lists a node's taints. If one is a cloud provider taint, the others are only
+ *  counted, so that the text fits on a phone. */
 function marksOf({ spec }: v1.Node): string {
   const keys = [...new Set((spec.taints ?? []).map(({ key }) => (
     key.replace('node.kubernetes.io/', ''))))];
@@ -142,8 +142,8 @@ function sliceCard(slice: EndpointSlice): Omit<Card, 'kind' | 'resource'> {
 
 export const PENDING = '<pending>';
 
-/** Finds the address outside of a LoadBalancer Service; undefined for one of
- *  another type. */
+/** Returns a LoadBalancer Service's external address or '<pending>'. Returns
+ *  undefined for other Service types. */
 export function addressOf({ spec, status }: v1.Service): string | undefined {
   if (spec.type !== 'LoadBalancer') return undefined;
   const [first] = status?.loadBalancer?.ingress ?? [];
@@ -158,13 +158,14 @@ function serviceCard(service: v1.Service): Omit<Card, 'kind' | 'resource'> {
   return { fields: [name, ['node port', String(port)], ['address', address]] };
 }
 
-/** Kinds that lie on the counter as long as they are there. */
+/** Returns true for resources whose cards are shown for as long as the object
+ *  exists. */
 export function staysOnCounter(resource: string): boolean {
   return resource === 'pods' || resource === 'nodes' || resource === SLICES
     || KINDS.get(resource)?.workload !== undefined;
 }
 
-/** Shows the first entry, and the number that its last write was given. */
+/** Shows a ConfigMap's first entry and its resourceVersion. */
 function configMapCard(map: v1.ConfigMap): Omit<Card, 'kind' | 'resource'> {
   const entries = Object.entries(map.data ?? {}).slice(0, 1)
     .map(([name, value]): Written => (

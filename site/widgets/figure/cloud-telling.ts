@@ -1,5 +1,5 @@
-// Words for a cluster in a cloud: what the provider is asked and answers, what
-// the cloud-controller-manager writes of it, and the Pods of a deleted Node.
+// Captions for cloud clusters: provider API calls, the
+// cloud-controller-manager's writes, and the cleanup of a deleted Node's Pods.
 import { conditionOf } from '../../../engine/index.ts';
 import type { EntryOf, v1 } from '../../../engine/index.ts';
 import { addressOf, CLOUD_TAINTS, PENDING, shortKey } from './cards.ts';
@@ -217,7 +217,8 @@ function orphanWords(entry: Stored, name: string): Words | undefined {
   ] : undefined;
 }
 
-/** Gives undefined for a write that a cluster without a cloud tells as well. */
+/** Returns the caption for a cloud-specific write, or undefined for any other
+ *  write. */
 export function cloudWriteTelling(entry: Stored): Telling | undefined {
   const name = shortKey(entry.key);
   const { resource, before, after } = entry;

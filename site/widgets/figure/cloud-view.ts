@@ -1,6 +1,6 @@
-// Draws the provider as a cloud above the figure. Its cards say what the
-// provider knows, which is neither what is written nor all that there is: it
-// lists a crashed machine as running.
+// Draws the cloud provider above the figure. Its cards show the provider's own
+// view, which can differ from both the API and reality. For example, it lists a
+// crashed VM as running.
 import { fitted, html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { BILLOW, cloud } from '../../art/cloud.ts';
@@ -17,7 +17,8 @@ import type { Places } from './places.ts';
 import { isInTrouble, roomsOf } from './scene.ts';
 import type { Named, Scene } from './scene.ts';
 
-/** Room between the cloud and the heads of those who ask it. */
+/** The vertical gap between the cloud and the components below it, in
+ *  pixels. */
 const SKY = 34;
 const MACHINES_MAX = 4;
 
@@ -29,7 +30,7 @@ function isAway({ things }: Scene): boolean {
   return things.has(`absent/${PROVIDER}`);
 }
 
-/** Gives the fields of each load balancer, the latest first. */
+/** Returns the card fields of each load balancer, newest first. */
 function balancersOf(
   scene: Scene, isNarrow = false,
 ): readonly (readonly Written[])[] {
@@ -47,7 +48,8 @@ function machinesOf(scene: Scene): readonly Written[] {
   return roomsOf(scene).map(([name, room]) => [name, listed(room)]);
 }
 
-/** Chooses the machine that is drawn whole, and then those in trouble. */
+/** Picks up to `max` machines to list: the one in focus first, then those with
+ *  problems. */
 function chosenMachines(scene: Scene, max: number): readonly string[] {
   const focus = focusOf(scene);
   const rank = ([name, room]: Named<Room>): number => (
@@ -89,7 +91,8 @@ function cardsView(scene: Scene, { width, isNarrow }: Places): Html {
     && words(x - 8, top + 29, `${rest.length} more`, 't12 faint end')}`;
 }
 
-/** Draws a question from its desk up to the cloud, and the answer's way. */
+/** Draws the arrows for a component's call to the provider and for the
+ *  response. */
 function askView(scene: Scene, places: Places, bottom: number): Html {
   const { who, travel, sheet = '' } = scene.step;
   const x = places.people.get(who);
@@ -107,7 +110,8 @@ function askView(scene: Scene, places: Places, bottom: number): Html {
       said}`;
 }
 
-/** Gives the cloud and its height; undefined for a cluster without one. */
+/** Returns the provider's drawing and its height, or undefined if the cluster
+ *  has no provider. */
 export function cloudView(
   scene: Scene, places: Places,
 ): { readonly view: Html; readonly height: number } | undefined {
@@ -136,7 +140,8 @@ export function cloudView(
   };
 }
 
-/** Says the same in words; undefined for a cluster without a cloud. */
+/** Describes the provider for screen readers. Returns undefined if the cluster
+ *  has none. */
 export function cloudWords(scene: Scene): string | undefined {
   const provider = scene.things.get(PROVIDER) as Provider | undefined;
   if (provider === undefined) return undefined;

@@ -1,5 +1,5 @@
-// Draws the API server with its Pods and its row of recent changes, the line,
-// and the controller with its cache and the calls of its handlers.
+// Draws the watch gap experiment: the API server with its Pods and recent
+// changes, the connection, and the controller with its cache and handler calls.
 import { html } from '../../../../engine/entry/drawing.ts';
 import type { Html } from '../../../../engine/entry/drawing.ts';
 import { card, counter } from '../../../art/counter.ts';
@@ -12,7 +12,8 @@ import type { Change, Copies, GapScene } from './story.ts';
 
 const HEIGHT = 222;
 const SHELF = 96;
-/** Pods keep their places on both sides, so that the eye can compare them. */
+/** Each Pod has the same position on both sides, which makes them easy to
+ *  compare. */
 const PLACES = ['web', 'crew', 'guest', 'shop'];
 const SLIP = 61;
 const LINES: Readonly<Record<GapScene['line'], string>> = {
@@ -20,7 +21,7 @@ const LINES: Readonly<Record<GapScene['line'], string>> = {
   expired: '✕ expired',
 };
 
-/** Marks each copy that differs from the `truth`. */
+/** Draws a card per Pod, flagging those whose version differs from `truth`. */
 function cards(copies: Copies, truth: Copies): readonly Html[] {
   return Object.entries(copies).map(([name, version]) => card(
     12 + PLACES.indexOf(name) * 90, 37, [{

@@ -1,5 +1,5 @@
-// Plays a controller with the engine's informer, while Pods come and go. Its
-// line to the API server may be cut for ten minutes meanwhile.
+// Simulates a controller that uses the engine's informer while Pods are created
+// and deleted. Its connection to the API server can be cut for ten minutes.
 import { createCluster } from '../../../../engine/index.ts';
 import type { JournalEntry } from '../../../../engine/index.ts';
 import {
@@ -9,13 +9,14 @@ import type { Component, New, v1 } from '../../../../engine/realm.ts';
 
 export interface Weather {
   readonly isCut: boolean;
-  /** Number of further changes of `web`, after all else has happened. */
+  /** The number of extra updates to the Pod `web` after all other changes. */
   readonly flood: number;
 }
 
 export interface GapRun {
   readonly entries: readonly JournalEntry[];
-  /** Answer to a watch from the controller's place, if that has expired. */
+  /** The error for a watch from the controller's last resourceVersion, if that
+   *  version has expired. */
   readonly refusal: Refusal | undefined;
 }
 
@@ -28,10 +29,12 @@ export const CONTROLLER = 'controllers/sleeper';
 const SECOND = 1_000;
 const CUT_AT = 5 * SECOND;
 const AWAY_MS = 600 * SECOND;
-/** Informers wait for up to a minute before they try again. */
+/** How long to keep running afterward. Informers back off for up to a
+ *  minute. */
 const RETURN_MS = 150 * SECOND;
 
-/** Makes a Pod that no scheduler takes, so that only the story changes it. */
+/** Returns a Pod that no scheduler picks up, so only the experiment modifies
+ *  it. */
 function pod(name: string): New<v1.Pod> {
   const containers = [{ name, image: 'nginx:1.27' }];
   return {
@@ -40,8 +43,9 @@ function pod(name: string): New<v1.Pod> {
   };
 }
 
-/** Logs calls of its handlers: 'onAdd web 19'. Deleting a Pod marks it first,
- *  and the story tells both writes as one. */
+/** A controller that logs its handler calls, such as 'onAdd web 19'. It skips
+ *  the update that marks a Pod as terminating, so that a deletion shows as one
+ *  event. */
 const sleeper: Component = (ctx) => {
   const log = (handler: string, { metadata }: v1.Pod): void =>
     ctx.log(`${handler} ${metadata.name} ${metadata.resourceVersion}`);
@@ -55,8 +59,9 @@ const sleeper: Component = (ctx) => {
   });
 };
 
-/** Journals hold no ERROR events. So this component, which makes the changes,
- *  also asks for the watch that the controller is about to ask for. */
+/** The component that modifies the Pods. The journal does not record watch
+ *  ERROR events, so it also repeats the controller's watch to capture the
+ *  error. */
 function people(flood: number, refused: (by: Refusal) => void): Component {
   return ({ client, clock, spawn }) => spawn('work', function* () {
     const change = (round: number) => client.pods.patch('default/web', {

@@ -1,19 +1,21 @@
-// Tells from a journal what the API server had, and what a controller's cache
-// had, while the line between them was whole, cut, and whole again.
+// Turns the watch gap experiment's journal into captioned steps that compare
+// the API server with the controller's cache before, during and after a
+// disconnection.
 import { isTerminating } from '../../../../engine/index.ts';
 import type { EntryOf, JournalEntry } from '../../../../engine/index.ts';
 import type { Experiment, Moment, Variant } from '../experiment.ts';
 import { CONTROLLER, playGap } from './run.ts';
 import type { GapRun, Weather } from './run.ts';
 
-/** Versions of Pods, by their names. */
+/** Maps Pod names to resourceVersions. */
 export type Copies = Readonly<Record<string, number>>;
 
-/** Change that the API server has made, or several alike in a row. */
+/** A change in the API server, or several consecutive changes of the same
+ *  kind. */
 export interface Change {
   readonly name: string;
   readonly what: 'born' | 'changed' | 'gone';
-  /** Version after the last of them. */
+  /** The resourceVersion after the last of these changes. */
   readonly version: number;
   readonly times: number;
 }
@@ -22,14 +24,16 @@ export interface GapScene {
   readonly store: Copies;
   /** Changes since the controller's first list. */
   readonly changes: readonly Change[];
-  /** Version up to which the API server has forgotten its changes. */
+  /** The resourceVersion up to which the API server has dropped its watch
+   *  history. */
   readonly forgotten: number;
   readonly cache: Copies;
-  /** Version up to which the controller knows all; 0 before its first list. */
+  /** The last resourceVersion that the controller has seen, or 0 before its
+   *  first list. */
   readonly place: number;
-  /** Calls of the controller's handlers so far: 'onAdd web'. */
+  /** The controller's handler calls so far, such as 'onAdd web'. */
   readonly calls: readonly string[];
-  /** Number of those calls that this moment has brought. */
+  /** How many of those calls are new in this step. */
   readonly fresh: number;
   readonly line: 'whole' | 'list' | 'watch' | 'cut' | 'expired';
 }
@@ -134,7 +138,8 @@ class Story {
   }
 
   #listed({ index }: EntryOf<'request'>): void {
-    // Journals do not hold a list's version. The next watch begins at it.
+    // The journal does not record a list's resourceVersion, so take it from the
+    // watch that follows.
     const next = this.#run.entries.find((each): each is EntryOf<'request'> => (
       each.index > index && isAnswered(each, 'watch')));
     if (next === undefined) throw new Error('no watch follows the list');
@@ -172,7 +177,7 @@ class Story {
         cache, name, handler === 'onDelete' ? undefined : Number(version)),
     };
     if (line === 'list') {
-      // Calls that a list causes belong to the list's moment.
+      // Merge handler calls caused by a list into that list's step.
       const { says, because } = this.moments.pop()!;
       this.tell(says, because, { ...change, fresh: fresh + 1 });
       return;

@@ -1,5 +1,5 @@
-// Draws two shops, each with its provider, what is written and its machines,
-// and below them their waits as bars on one scale of time.
+// Draws the VM loss experiment: two clusters, each with its cloud provider, API
+// objects and machines, above bars that compare their recovery times.
 import { html } from '../../../../engine/entry/drawing.ts';
 import type { Html } from '../../../../engine/entry/drawing.ts';
 import { cloud, lot, shutter, soldSign } from '../../../art/cloud.ts';
@@ -15,20 +15,20 @@ const HEIGHT = 222;
 const GROUND = 216;
 const HOUSE = { width: 108, height: 68 };
 const BOOTH_SCALE = 0.4;
-/** Time that the whole width stands for. */
+/** The time that the chart's full width represents. */
 const SCALE_MS = 372_000;
 const MINUTES = [0, 1, 2, 3, 4, 5, 6];
-/** Shortest wait whose bar has room for words on a phone. */
+/** The shortest wait whose bar is wide enough for a label on a phone. */
 const NAMED_MS = 38_000;
 const ROW = 68;
-/** Fill and edge of each wait's bar. */
+/** The fill and stroke colors for each kind of wait. */
 const PAINTS: Readonly<Record<Wait[0], readonly [string, string]>> = {
   silence: [CHANGED, EDGE], question: [INK, INK],
   orphan: ['var(--trouble-bg)', TROUBLE],
   toleration: ['var(--trouble-bg)', TROUBLE],
 };
 
-/** '5 min 52 s' */
+/** Formats a duration, such as '5 min 52 s'. */
 export function minutesText(ms: number): string {
   const seconds = Math.round(ms / 1_000);
   return seconds < 60 ? `${seconds} s`
@@ -114,7 +114,7 @@ function waitBar([name, from, until]: Wait): Html {
 
 function row({ title, waits, replaced }: Shop, now: number): Html {
   const [after = now] = replaced ?? [];
-  // Late times stand left of the bar's end, so that they stay in the picture.
+  // Put late times to the left of the bar's end, so that they are not clipped.
   const isLate = after > SCALE_MS / 2;
   const time = html`<text x="${share(after)}" dx="${isLate ? 0 : 12}" y="${
     isLate ? 18 : 48}" class="${replaced ? 't20 bold ok' : 't14 soft'}${

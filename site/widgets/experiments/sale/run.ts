@@ -1,24 +1,26 @@
-// Plays a shop on three rented machines that loses one of them, and notes when
-// each step towards the replacement of its Pod is taken.
+// Simulates an application on three cloud VMs that loses one of them, and
+// records the time of each step toward replacing its Pod.
 import { conditionOf, createCluster, readyStatus }
   from '../../../../engine/index.ts';
 import type { JournalEntry, Millis, v1 } from '../../../../engine/index.ts';
 
-/** 'sold unheard': sold while the provider's API is away. */
+/** How the VM is lost. 'sold' means deleted, and 'sold unheard' means deleted
+ *  while the provider's API is down. */
 export type Loss = 'crashed' | 'sold' | 'stopped' | 'sold unheard';
 
-/** Times are counted from the loss. */
+/** The timeline of the recovery. Times are measured from the loss of the VM. */
 export interface Course {
   readonly loss: Loss;
   readonly provider: string;
   /** Time at which the Node became Unknown. */
   readonly missed: Millis;
-  /** Time of the provider's first whole answer, or of the first error. */
+  /** The time of the provider's first conclusive answer about the VM, or of its
+   *  first error. */
   readonly asked: Millis;
   readonly answer: 'runs' | 'stopped' | 'gone' | 'no answer';
   /** Time at which the Node was deleted; undefined if it stays. */
   readonly deleted: Millis | undefined;
-  /** Time at which its Pod was given up, and the one who did it. */
+  /** When the Pod was deleted. `by` is the component that deleted it. */
   readonly givenUp: Millis;
   readonly by: string;
   /** Time at which the new Pod was ready, and its node. */
@@ -31,7 +33,8 @@ const SHOP = 'kubectl create deployment web --image=nginx:1.27 --replicas=3';
 const OPEN_MS = 60_000;
 const RUN_MS = 380_000;
 
-/** Gives undefined for an entry that settles nothing about the machine. */
+/** Returns what a cloud API call says about the lost VM, or undefined if the
+ *  entry is unrelated or inconclusive. */
 function answerIn(entry: JournalEntry): Course['answer'] | undefined {
   if (entry.kind !== 'cloud' || entry.target !== LOST) return undefined;
   const { op, result, detail } = entry;

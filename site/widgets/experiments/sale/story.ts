@@ -1,12 +1,14 @@
-// Tells of two shops on one clock: one has a machine that crashed, the other
-// one that its provider has taken away or stopped.
+// Builds the captioned steps of the VM loss experiment. It compares two
+// clusters on one clock: in one a VM crashes, and in the other it is deleted or
+// stopped.
 import type { Millis } from '../../../../engine/index.ts';
 import type { Experiment, Moment, Variant } from '../experiment.ts';
 import { minutesText } from './picture.ts';
 import { LOST, playLoss } from './run.ts';
 import type { Course, Loss } from './run.ts';
 
-/** Wait on the way to the replacement, as far as it is over. */
+/** One phase of waiting before the Pod is replaced, clipped to the current
+ *  time. */
 export type Wait = readonly [
   name: 'silence' | 'question' | 'orphan' | 'toleration',
   from: Millis, until: Millis,
@@ -16,7 +18,7 @@ export interface Shop {
   readonly title: string;
   readonly provider: string;
   readonly machine: 'runs' | 'dark' | 'stopped' | 'gone';
-  /** Words of the provider about the machine; absent until it is asked. */
+  /** The provider's answer about the VM. Absent until it has been asked. */
   readonly answer?: Course['answer'];
   readonly isProviderAway: boolean;
   readonly node: 'Ready' | 'Unknown' | 'deleted';
@@ -37,8 +39,8 @@ interface Told {
   readonly says: string;
   readonly because: string;
   readonly stretch: string;
-  /** Set if each shop is shown at its own answer, which comes some
-   *  milliseconds before or after the other's. */
+  /** Set to show each cluster at the time of its own provider response. The two
+   *  are a few milliseconds apart. */
   readonly isAnswer?: true;
 }
 
@@ -46,7 +48,7 @@ interface Way {
   readonly title: string;
   readonly machine: Shop['machine'];
   readonly option: readonly string[];
-  /** Words for what becomes of the machine. */
+  /** A verb phrase for what happens to the VM, such as 'crashes'. */
   readonly is: string;
 }
 
@@ -71,7 +73,7 @@ const ANSWERS: Readonly<Record<Course['answer'], readonly [string, string]>> = {
   'no answer': ['no answer', 'No answer is not “gone”. So the Node stays.'],
 };
 const CHOICES: readonly Loss[] = ['sold', 'stopped', 'sold unheard'];
-/** Time between two of the moments at which only the clock moves. */
+/** The interval between filler steps, in which only the clock advances. */
 const TICK_MS = 15_000;
 const BEFORE: Millis = -1;
 
@@ -162,7 +164,7 @@ function variant(
     .flatMap((tell) => tell(crashed, other));
   const moments = told.flatMap(({ at, isAnswer, ...words }, index) => {
     const next = told[index + 1]?.at ?? at;
-    // Sentences stay while the clock runs on to the next one.
+    // Repeat the caption in filler steps until the next caption is due.
     const ticks = Array.from(
       { length: Math.max(1, Math.round((next - at) / TICK_MS)) },
       (_, tick) => at + tick * TICK_MS);

@@ -1,5 +1,5 @@
-// Draws a sheet for each change that comes down the watch, and beside them the
-// queue, its two workers, and a mark for each pass.
+// Draws the workqueue experiment: a sheet per watch event, next to the queue,
+// its two workers and a mark for each sync.
 import { html } from '../../../../engine/entry/drawing.ts';
 import type { Html } from '../../../../engine/entry/drawing.ts';
 import { card, counter } from '../../../art/counter.ts';
@@ -13,10 +13,10 @@ import type { StormScene } from './story.ts';
 
 const HEIGHT = 216;
 const PER_ROW = 17;
-/** Pixels for each millisecond of a wait. */
+/** The width of a backoff bar, in pixels per millisecond. */
 const WAIT_SCALE = 0.19;
 
-/** Draws a key, 36 wide; (x, y) is its middle. */
+/** Draws a key icon, 36 pixels wide, centered on (x, y). */
 function key(x: number, y: number): Html {
   const line = { stroke: INK, width: 3, isRound: true };
   return moved(x, y, [disc(-11, 0, 6, line), path('M-5 0H17v7M10 0v5', line)]);
@@ -62,7 +62,8 @@ function worker(index: number, scene: StormScene): Html {
       isOld ? 't13 trouble' : 't13 soft')}`);
 }
 
-/** Draws a cross and a bar for each failure, and a stroke for each success. */
+/** Draws a cross and a backoff bar for each failed sync, and a stroke for each
+ *  successful one. */
 function tally({ passes, waits }: StormScene): Html {
   let x = 4;
   const failures = waits.map((ms) => {

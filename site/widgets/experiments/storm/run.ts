@@ -1,26 +1,27 @@
-// Plays a controller with two slow workers on the engine's workqueue, while one
-// ConfigMap changes again and again.
+// Simulates a controller with two slow workers on the engine's workqueue while
+// one ConfigMap is updated repeatedly.
 import { createCluster } from '../../../../engine/index.ts';
 import { configmaps, keyOf } from '../../../../engine/realm.ts';
 import type { Component, v1 } from '../../../../engine/realm.ts';
 
 export interface Trouble {
-  /** Number of changes that come during the first pass. */
+  /** The number of updates that arrive during the first sync. */
   readonly changes: number;
-  /** Number of passes that fail before one goes well. */
+  /** The number of syncs that fail before one succeeds. */
   readonly failures: number;
-  /** Set if each change gets an entry of its own, instead of the key. */
+  /** Set to enqueue each change separately instead of the object's key. */
   readonly queuesChanges: boolean;
 }
 
-/** `change` counts the object's changes, from 0 for its creation. */
+/** An event in the controller. `change` numbers the object's versions, starting
+ *  at 0 for its creation. */
 type Doing = { readonly change: number } & (
   | { readonly what: 'heard' }
   | { readonly what: 'took' | 'ended' | 'failed'; readonly worker: number });
 
 export type Happening = Doing & {
   readonly ms: number;
-  /** Length of the queue right afterwards. */
+  /** The queue's length right after the event. */
   readonly length: number;
 };
 

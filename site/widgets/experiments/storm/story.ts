@@ -1,22 +1,24 @@
-// Tells what a queue and its workers did with many changes of one object, and
-// with one whose passes fail.
+// Builds the captioned steps of the workqueue experiment, which shows how a
+// queue handles a burst of updates to one object, and repeated sync failures.
 import type { Experiment, Moment, Variant } from '../experiment.ts';
 import { playStorm, WORKERS } from './run.ts';
 import type { Happening, Trouble } from './run.ts';
 
 export interface StormScene {
   readonly queuesChanges: boolean;
-  /** Last change that the controller has heard of; -1 before the first. */
+  /** The latest change that the controller has observed, or -1 before the
+   *  first. */
   readonly heard: number;
   /** Number of entries in the queue. */
   readonly waiting: number;
-  /** Change that each worker works with; null if it has nothing in hand. */
+  /** The change that each worker is processing, or null if the worker is
+   *  idle. */
   readonly hands: readonly (number | null)[];
-  /** Set while a key in a worker's hand has been added again. */
+  /** Set if the key was added again while a worker was processing it. */
   readonly isDirty: boolean;
-  /** Number of passes that went well. */
+  /** The number of successful syncs. */
   readonly passes: number;
-  /** Milliseconds that the key had to wait after each failed pass. */
+  /** The key's backoff delay after each failed sync, in milliseconds. */
   readonly waits: readonly number[];
 }
 
@@ -33,7 +35,7 @@ const TROUBLES: readonly (readonly [Trouble, readonly string[]])[] = [
     ['a key that fails,', 'and waits'],
   ],
 ];
-/** Number of moments of a kind that are played slowly enough to be read. */
+/** How many steps of each kind are played slowly enough to read. */
 const SLOW = 3;
 
 function isBusy({ hands }: StormScene): boolean {
@@ -43,8 +45,8 @@ function isBusy({ hands }: StormScene): boolean {
 function after(
   scene: StormScene, now: Happening, next: Happening | undefined,
 ): StormScene {
-  // Queues hand an entry straight to a worker that waits. The picture lets it
-  // lie in the queue for one moment.
+  // A queue passes an item directly to an idle worker, but show it in the queue
+  // for one step anyway.
   const isHandedOn = now.what !== 'took' && next?.what === 'took'
     && next.ms === now.ms;
   const waiting = Math.max(now.length, Number(isHandedOn));

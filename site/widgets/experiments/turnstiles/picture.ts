@@ -1,5 +1,5 @@
-// Draws the turnstiles at the counter, with what is written, and beside them
-// the ferry with those who really are on board.
+// Draws the lost update experiment: two turnstiles and the count stored in the
+// API server, next to the ferry with the actual passengers.
 import { html } from '../../../../engine/entry/drawing.ts';
 import type { Html } from '../../../../engine/entry/drawing.ts';
 import { card, counter } from '../../../art/counter.ts';
@@ -98,7 +98,7 @@ function ship(): readonly Html[] {
   ];
 }
 
-/** Circles the passenger whom the count lacks. */
+/** Circles the passenger who is missing from the stored count. */
 function uncounted(place: number): Html {
   const [x, y] = seat(place);
   const line = { stroke: TROUBLE, width: 2 };

@@ -1,13 +1,14 @@
-// Plays two turnstiles that each add one passenger to the same ConfigMap, in a
-// given order of their reads and writes.
+// Simulates two clients (turnstiles) that each increment a passenger count in
+// the same ConfigMap, with their reads and writes in a given order.
 import { createCluster } from '../../../../engine/index.ts';
 import { ApiError, isConflict } from '../../../../engine/realm.ts';
 import type { Component, v1 } from '../../../../engine/realm.ts';
 
 export type Turnstile = 'A' | 'B';
 
-/** 'blind' leaves the version out. The others send it: after a conflict
- *  'careful' reads again, and 'stubborn' sends the same once more. */
+/** How a client writes. 'blind' omits the resourceVersion. The others send it;
+ *  after a conflict, 'careful' reads again and 'stubborn' resends the same
+ *  update. */
 export type Manner = 'blind' | 'careful' | 'stubborn';
 
 /** Count of passengers, with the resourceVersion that goes with it. */
@@ -44,7 +45,8 @@ const purser: Component = (ctx) => ctx.spawn('list', function* () {
   });
 });
 
-/** Reads at its first place in the order, and writes at its second. */
+/** A client that reads at its first position in `order` and writes at its
+ *  second. */
 function turnstile(
   who: Turnstile, order: string, manner: Manner, deeds: Deed[],
 ): Component {
@@ -77,7 +79,8 @@ function turnstile(
   };
 }
 
-/** `order` names who moves: 'ABAB' is two reads, and then two writes. */
+/** Runs both clients in the given order. 'ABAB' means two reads, then two
+ *  writes. */
 export function playTurnstiles(order: string, manner: Manner): readonly Deed[] {
   const deeds: Deed[] = [];
   createCluster({

@@ -1,16 +1,17 @@
-// Tells the runs of two turnstiles: all orders of two reads and two writes, for
-// each manner of writing.
+// Builds the captioned steps of the lost update experiment, for every
+// interleaving of two reads and two writes and for each write strategy.
 import type { Experiment, Moment, Variant } from '../experiment.ts';
 import { playTurnstiles } from './run.ts';
 import type { Count, Deed, Manner, Turnstile } from './run.ts';
 
 export interface TurnstileScene {
-  /** Passengers who were on board before. */
+  /** The number of passengers on board at the start. */
   readonly before: number;
   readonly stored: Count;
-  /** Counts that the turnstiles have read last. */
+  /** The value that each turnstile read most recently. */
   readonly notes: Readonly<Partial<Record<Turnstile, Count>>>;
-  /** Turnstiles whose write was taken, so that their passenger is on board. */
+  /** The turnstiles whose write succeeded, so that their passenger has
+   *  boarded. */
   readonly passed: readonly Turnstile[];
   readonly deed?: Deed;
 }
@@ -36,7 +37,7 @@ function after(scene: TurnstileScene, deed: Deed): TurnstileScene {
   }
 }
 
-/** `scene` is the one before the deed. */
+/** Returns the caption for a read or write. `scene` is the state before it. */
 function told(deed: Deed, scene: TurnstileScene): Told {
   const { who } = deed;
   const { stored } = scene;
