@@ -1,5 +1,5 @@
-// Keeps the provider of a cluster in a cloud up to date: its name, and what its
-// load balancers do. What became of its machines is said by their rooms.
+// Tracks the cloud provider's name and load balancers while a journal is read.
+// The state of its VMs is tracked in machines.ts.
 import { PROVIDERS } from '../../../engine/index.ts';
 import type { EntryOf, JournalEntry, v1 } from '../../../engine/index.ts';
 import { shortKey } from './cards.ts';
@@ -11,7 +11,7 @@ export class Cloud {
   readonly #put: Put;
   readonly #machines: Machines;
   readonly #balancers = new Map<string, Balancer>();
-  /** Provider of the machines; undefined until a Node names one. */
+  /** The cloud provider. Undefined until a Node's providerID identifies one. */
   provider: (typeof PROVIDERS)[keyof typeof PROVIDERS] | undefined;
 
   constructor(put: Put, machines: Machines) {
@@ -37,7 +37,7 @@ export class Cloud {
   }
 
   #answered({ op, target, detail }: EntryOf<'cloud'>): void {
-    // Health checks begin before the provider hands a balancer over.
+    // Health checks can start before the load balancer has been provisioned.
     const known = this.#balancers.get(target)
       ?? { service: shortKey(target), address: 'being built', avoids: [] };
     if (op === 'ensureLoadBalancer') {

@@ -1,9 +1,10 @@
-// Words for a write of a ConfigMap: they name the number that it was given.
+// Captions for ConfigMap writes, which mention the new resourceVersion.
 import type { EntryOf } from '../../../engine/index.ts';
 import { CONFIG_MAPS, shortKey } from './cards.ts';
 import type { Telling } from './figure.ts';
 
-/** `who`: 'the scheduler'. Gives undefined for other kinds. */
+/** Returns the caption for a ConfigMap write, or undefined for other resources.
+ *  `who` names the writer, such as 'the scheduler'. */
 export function configMapTelling(
   { resource, key, before, rv }: EntryOf<'stored'>, who: string,
 ): Telling | undefined {

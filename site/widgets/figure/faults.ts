@@ -1,4 +1,5 @@
-// Follows what faults do to machines and to those who work above the counter.
+// Tracks the effects of injected faults on the machines and components in a
+// figure.
 import { machineOfReplica, REPLICATED, standingAfter, withoutMachine }
   from '../../../engine/index.ts';
 import type { EntryOf } from '../../../engine/index.ts';
@@ -11,7 +12,7 @@ export class Faults {
   readonly #machines: Machines;
   readonly #cut = new Set<string>();
   readonly #frozen = new Set<string>();
-  /** Tells whether the last fault has found its target paused. */
+  /** True if the target of the most recent fault was paused before it. */
   wasFrozen = false;
 
   constructor(put: Put, machines: Machines) {
@@ -35,7 +36,8 @@ export class Faults {
       if (what === 'shut-down') {
         this.#machines.room(target, { fate: 'stopped' });
       }
-      // Components of a machine go and come with its power.
+      // A machine's components follow its power state, so clear their own
+      // faults.
       for (const name of hits) {
         if (homeOf(name) !== undefined) this.#absent(name, undefined);
       }
@@ -43,7 +45,7 @@ export class Faults {
     }
     const why = what === 'pause' ? 'paused' : 'crashed';
     if (target === CLOUD_MANAGER) {
-      // Loops of the cloud-controller-manager share one desk.
+      // The cloud-controller-manager's controllers are drawn as one component.
       for (const name of hits) this.#absent(name, undefined);
       this.#absent(target, standing === 'up' ? undefined : why);
       return;
@@ -70,7 +72,8 @@ export class Faults {
   }
 
   #absent(name: string, why: Absent['why'] | undefined): void {
-    // Controllers have one desk for all replicas; the others have their seats.
+    // Replicas of control plane components are tracked individually in
+    // plane.ts. For other controllers, all replicas are drawn as one.
     const slot = withoutMachine(name);
     const hasSeat = REPLICATED.some((each) => each === slot);
     if (hasSeat && machineOfReplica(name) !== undefined) return;
@@ -78,7 +81,7 @@ export class Faults {
       ? null : { kind: 'absent', why });
   }
 
-  /** Drawn on the side with fewer names, which is the one cut off. */
+  /** Marks the smaller side of a partition as cut off. */
   #partition(target: string): void {
     const sides = target.split(' | ').map((side) => side.split(', '));
     const isStore = (side: string[]): number => (

@@ -1,5 +1,5 @@
-// Makes a figure from a journal. This file needs the engine, so only the build
-// and workers read it.
+// Builds the data for a step-by-step figure from a run's journal. This file
+// imports the engine, so only the build and web workers may use it.
 import { withoutMachine } from '../../../engine/index.ts';
 import type {
   JournalEntry, LaneEvent, Millis,
@@ -13,12 +13,12 @@ import { stretchesOf } from './stretches.ts';
 import { tellingOf } from './telling.ts';
 
 export interface FigureOptions {
-  /** Steps, as lanes have them. */
+  /** The timeline events that become the figure's steps. */
   readonly events: readonly LaneEvent[];
   readonly yours?: string;
-  /** People in their order; a prefix stands for all with it. */
+  /** The order in which to show components. A prefix matches several. */
   readonly actors?: readonly string[];
-  /** Beginnings of the names of objects that have a card on the counter. */
+  /** Name prefixes of the objects that get a card on the API server. */
   readonly objects?: readonly string[];
 }
 
@@ -33,12 +33,14 @@ const COUNTER = new Set([
   'load-balancer',
 ]);
 
-/** Tells whether somebody stands above the counter. */
+/** Returns true for components that are drawn above the API server, such as
+ *  controllers, as opposed to those on a node. */
 export function isAbove(name: string): boolean {
   return (machineOf(name) ?? homeOf(name)) === undefined && !COUNTER.has(name);
 }
 
-/** `away`: components that do not work at this moment. */
+/** Converts a journal entry to a step with its caption. `away` holds the
+ *  components that are down at that time. */
 export function stepOf(
   entry: JournalEntry, { yours, ...rest }: Around,
 ): Step {
@@ -52,11 +54,12 @@ export function stepOf(
   };
 }
 
-/** Keeps only the last state of what changed before the first step. */
+/** Trims the changes to the first `count` steps, keeping only each item's last
+ *  state before the first step. */
 function shown(all: readonly Change[], count: number): readonly Change[] {
   const first = new Map<string, Change>();
   const rest: Change[] = [];
-  // Logs grow with each write, and only their state at each step is seen.
+  // An etcd member's log changes with every write, so keep one state per step.
   const seats = new Map<string, Change>();
   for (const change of all) {
     const [step, name, thing] = change;
@@ -70,7 +73,8 @@ function shown(all: readonly Change[], count: number): readonly Change[] {
   return [...first.values(), ...later];
 }
 
-/** Finds who does something above the counter, or should and cannot. */
+/** Returns the components to draw above the API server: the learner's, and
+ *  those that act or fail during the run. */
 function peopleIn(
   steps: readonly Step[], changes: readonly Change[],
   { actors = [], yours }: FigureOptions,
@@ -90,7 +94,8 @@ function peopleIn(
   return [...all].sort((a, b) => order(a) - order(b));
 }
 
-/** `entries` are in order and from the start of the run. */
+/** Builds a figure from journal entries, which must be in order and begin at
+ *  the start of the run. */
 export function figureOf(
   entries: readonly JournalEntry[], options: FigureOptions,
 ): FigureData {

@@ -1,37 +1,39 @@
-// Contract of the figure: a run as a story, in plain JSON, so that the build, a
-// worker or a verdict can make it. Above the counter stands who works, on it
-// lies what is written, and the rooms below hold what there is. figure-of.ts
-// makes it from a journal; scene.ts says what there is at a step.
+// The data format of the step-by-step cluster figure. It is plain JSON, so it
+// can come from the build, a web worker or a grading result. The figure shows
+// components at the top, the API server's objects as cards in the middle, and
+// what actually runs on each machine at the bottom. figure-of.ts builds it from
+// a journal, and scene.ts computes the state at a step.
 import type { Millis } from '../../../engine/index.ts';
 import type { ContainerKind, ContainerState } from '../../art/containers.ts';
 import type { Strips } from '../requests/strips.ts';
 
-/** One field of a card: its label, and what is written there. */
+/** One field of an object's card, as a label and a value. */
 export type Written = readonly [label: string, value: string];
 
-/** Card with what is written about one object. */
+/** A card that shows one object as stored in the API server. */
 export interface Card {
   readonly kind: 'card';
-  /** 'pods', 'nodes', 'deployments.apps' */
+  /** The object's resource, such as 'pods' or 'deployments.apps'. */
   readonly resource: string;
   readonly fields: readonly Written[];
-  /** Node of the Pod, or the machine that a Node object is about. */
+  /** The node that a Pod is bound to, or a Node object's own name. */
   readonly node?: string;
-  /** Set if it needs a node, and has none. */
+  /** Set for a Pod that has not been scheduled. */
   readonly isWaiting?: true;
-  /** Set for a state that somebody has to look after. */
+  /** Set if the object is unhealthy, such as a failed Pod or an unready
+   *  Node. */
   readonly isTrouble?: true;
 }
 
-/** Machine, as it is. */
+/** The actual state of a machine, which the figure draws as a room. */
 export interface Room {
   readonly kind: 'room';
   readonly zone?: string;
-  /** Time since which it has no power. */
+  /** When the machine lost power. Absent while it is on. */
   readonly darkSince?: Millis;
-  /** Set if its provider has switched it off, or has it no more. */
+  /** Set if the cloud provider has stopped or deleted the VM. */
   readonly fate?: 'stopped' | 'gone';
-  /** Set while nothing that it says arrives. */
+  /** Set while the machine is cut off by a network partition. */
   readonly isCutOff?: true;
   readonly kubelet: 'works' | 'crashed' | 'paused';
 }
@@ -40,56 +42,58 @@ export interface Container {
   readonly name: string;
   readonly kind: ContainerKind;
   readonly state: ContainerState;
-  /** Begin and end of what takes time: an image, or a wait. The end may lie
-   *  after the run. */
+  /** The start and end of the current image pull or restart backoff. The end
+   *  may be after the run's end. */
   readonly from?: Millis;
   readonly until?: Millis;
-  /** Waits between each failure and the next start, in ms; the present one is
-   *  the last. */
+  /** The delays between each failure and the next start, in milliseconds. The
+   *  current one is last. */
   readonly waits?: readonly Millis[];
 }
 
-/** Pod on a machine: what runs there, whatever is written about it. */
+/** A Pod as it actually runs on a machine, regardless of its API object. */
 export interface MachinePod {
   readonly kind: 'pod';
   readonly node: string;
-  /** 'web', 'ferry/web' */
+  /** The Pod's name, such as 'web', or 'ferry/web' outside the default
+   *  namespace. */
   readonly name: string;
   readonly containers: readonly Container[];
-  /** Set if no Pod is written for it any more, or one of another machine. */
+  /** Set if the Pod's API object has been deleted or replaced by a new one. */
   readonly isOrphan?: true;
 }
 
-/** Component that does not work: above the counter, or beside a kubelet. */
+/** Marks a component other than a kubelet as not working. */
 export interface Absent {
   readonly kind: 'absent';
   readonly why: 'crashed' | 'paused' | 'cut off' | 'has no leader';
 }
 
-/** Replica on a machine of the control plane, named 'seat/etcd/cp-1'. */
+/** A replica of a control plane component, stored under a name such as
+ *  'seat/etcd/cp-1'. */
 export interface Seat {
   readonly kind: 'seat';
   readonly slot: string;
   readonly machine: string;
-  /** 'follows', 'is down' */
+  /** The replica's status text, such as 'follows' or 'is down'. */
   readonly says: string;
-  /** Set while it believes that it leads. */
+  /** Set while the replica believes that it is the leader. */
   readonly isLeading?: true;
-  /** Set while it is down, frozen or cut off. */
+  /** Set while the replica is down, paused or cut off. */
   readonly isAway?: true;
   readonly isTrouble?: true;
   readonly log?: readonly [term: number, lastIndex: number, commit: number];
 }
 
-/** Load balancer that a provider keeps for a Service. */
+/** A cloud load balancer for a Service. */
 export interface Balancer {
   readonly service: string;
   readonly address: string;
-  /** Nodes that have failed its health checks. */
+  /** The nodes that failed the load balancer's health checks. */
   readonly avoids: readonly string[];
 }
 
-/** Provider of a cluster's machines, named 'cloud'. */
+/** The cloud provider, stored under the name 'cloud'. */
 export interface Provider {
   readonly kind: 'provider';
   readonly name: string;
@@ -98,66 +102,67 @@ export interface Provider {
 
 export type Thing = Card | Room | MachinePod | Absent | Seat | Provider;
 
-/** Way of what travels at a step. 'alone': nothing does. 'asks' and
- *  'unanswered' lead to the provider, all others to the counter. */
+/** The kind of arrow drawn for a step. 'alone' has none. 'asks' and
+ *  'unanswered' point to the cloud provider, and the others to or from the API
+ *  server. */
 export type Travel =
   | 'writes' | 'hears' | 'refused' | 'times out' | 'lost' | 'alone' | 'fault'
   | 'asks' | 'unanswered';
 
-/** Right after one event. */
+/** One step of the figure, which shows the state right after one event. */
 export interface Step {
-  /** Index of the journal's entry. */
+  /** The index of the event's journal entry. */
   readonly index: number;
   readonly t: Millis;
-  /** One sentence; what stands between asterisks is a name. */
+  /** A one-sentence caption. Names are enclosed in asterisks. */
   readonly says: string;
-  /** One line more: why, or who is next. */
+  /** A second caption line that gives the reason or says what comes next. */
   readonly because?: string;
   readonly travel: Travel;
-  /** Component that acts or hears: 'kube-scheduler', 'kubelet/node-1'. */
+  /** The component involved, such as 'kube-scheduler' or 'kubelet/node-1'. */
   readonly who: string;
-  /** Words on the sheet of paper: 'shop goes to node-1'. */
+  /** The label on the message, such as 'shop goes to node-1'. */
   readonly sheet?: string;
-  /** Words for what the person does: 'has chosen a node'. */
+  /** The label next to the component, such as 'has chosen a node'. */
   readonly doing: string;
-  /** Set if it tells of one request, whose way can be followed. */
+  /** Set if the step is a single request whose route can be traced. */
   readonly isRequest?: true;
 }
 
-/** Words for a step, and the way of what travels. */
+/** A step's captions and the kind of its arrow. */
 export type Telling =
   Pick<Step, 'says' | 'because' | 'sheet' | 'doing' | 'travel'>;
 
-/** Change of a thing: from a step on it is this, or gone. Cards are named by
- *  their objects, 'pod/web'; others 'room/node-1', 'on/node-1/UID' and
- *  'absent/kube-scheduler'. */
+/** Sets an item's state from a step on, or removes the item if the state is
+ *  null. Cards are named after their objects, as in 'pod/web'. Other names look
+ *  like 'room/node-1', 'on/node-1/UID' and 'absent/kube-scheduler'. */
 export type Change =
   readonly [step: number, name: string, thing: Thing | null];
 
-/** Takes note that a thing is this from now on, or gone. */
+/** Records an item's new state, or its removal if `thing` is null. */
 export type Put = (name: string, thing: Thing | null) => void;
 
-/** Request of the app's users: when it was sent and when it was over, the
- *  machine that it went to ('' for none), and 1 if it was answered. With a
- *  count it stands for so many that fared alike within a second. */
+/** A user request: when it was sent and finished, the node that it went to (''
+ *  for none), and 1 if it succeeded. With a count, it represents that many
+ *  similar requests within one second. */
 export type Ask = readonly [
   sent: Millis, over: Millis, node: string, isAnswered: 0 | 1, count?: number,
 ];
 
-/** Stretch of the story: its first step, and its name on the track. */
+/** A segment of the slider, as its first step and its label. */
 export type Stretch = readonly [step: number, name: string];
 
 export interface FigureData {
-  /** Components above the counter, in this order. */
+  /** The components drawn above the API server, in order. */
   readonly people: readonly string[];
-  /** Component of the learner. */
+  /** The name of the learner's component. */
   readonly yours?: string;
   readonly steps: readonly Step[];
-  /** Sorted by step; what was there before has step 0. */
+  /** The changes, sorted by step. The initial state has step 0. */
   readonly changes: readonly Change[];
   readonly stretches: readonly Stretch[];
-  /** Sorted by the time of sending; absent where nobody asks. */
+  /** User requests, sorted by send time. Absent if the run has no traffic. */
   readonly asks?: readonly Ask[];
-  /** Requests of each client until now, in a run that goes on. */
+  /** Each client's request history so far. Only set for live runs. */
   readonly strips?: Strips;
 }

@@ -1,5 +1,5 @@
-// Keeps what there is up to date while a journal is read: cards on the counter,
-// machines, and who does not work.
+// Tracks a figure's state while a journal is read: object cards, machines, and
+// which components are down.
 import { objectName } from '../../../engine/index.ts';
 import type { EntryOf, JournalEntry, v1 } from '../../../engine/index.ts';
 import { cardOf, CONFIG_MAPS, SLICES, staysOnCounter } from './cards.ts';
@@ -12,9 +12,9 @@ import { Plane } from './plane.ts';
 
 export interface GroundOptions {
   readonly ahead: Ahead;
-  /** Beginnings of names: the counter has a card for each such object, so
-   *  'pod/web' stands for pod/web-x2x, too. By default it has one for each
-   *  object that the cluster does not make for itself. */
+  /** Name prefixes of the objects that get a card, so 'pod/web' also matches
+   *  pod/web-x2x. The default is every object that the cluster does not create
+   *  itself. */
   readonly objects?: readonly string[];
 }
 
@@ -28,7 +28,8 @@ export class Ground {
   readonly #faults: Faults;
   readonly #plane: Plane;
   readonly #cloud: Cloud;
-  /** Components that do not work: 'kube-scheduler', 'kubelet/node-1'. */
+  /** The components that are down, such as 'kube-scheduler' or
+   *  'kubelet/node-1'. */
   readonly away = new Set<string>();
 
   constructor(put: Put, { ahead, objects }: GroundOptions) {
@@ -41,10 +42,11 @@ export class Ground {
     this.#cloud = new Cloud(changed, this.machines);
   }
 
-  /** `isTold`: whether the entry is a step of its own. Gives the name of a card
-   *  that lies there for this step alone. */
+  /** Applies a journal entry. `isTold` is true if the entry is a step of the
+   *  figure. Returns the name of a card that is shown for this step only, if
+   *  any. */
   read(entry: JournalEntry, isTold: boolean): string | undefined {
-    // Machines show the cluster's own DNS Pods only where objects are chosen.
+    // Hide CoreDNS Pods on the machines, unless the figure selects its objects.
     const isOwn = this.#objects === undefined && entry.kind === 'saw'
       && entry.key.startsWith('kube-system/coredns-');
     if (!isOwn) this.machines.read(entry);
@@ -54,7 +56,7 @@ export class Ground {
     return entry.kind === 'stored' ? this.#stored(entry, isTold) : undefined;
   }
 
-  /** Tells of a thing, unless it is as it was. */
+  /** Records an item's state if it has changed. */
   #changed(name: string, thing: Thing | null): void {
     this.#notice(name, thing);
     const text = JSON.stringify(thing);
@@ -76,13 +78,13 @@ export class Ground {
     else this.away.delete(component);
   }
 
-  /** Tells whether the last fault has found its target paused. */
+  /** True if the target of the most recent fault was paused before it. */
   get wasFrozen(): boolean {
     return this.#faults.wasFrozen;
   }
 
-  /** Tells whether a write is about a Service that the provider serves, or has
-   *  served: its card is on the counter then. */
+  /** Returns true for a write to a Service that has or had a cloud load
+   *  balancer. Such Services keep their card. */
   #hasBalancer({ resource, key, after }: EntryOf<'stored'>): boolean {
     if (resource !== 'services' || !this.#cloud.provider) return false;
     return (after as v1.Service | undefined)?.spec.type === 'LoadBalancer'

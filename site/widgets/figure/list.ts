@@ -1,5 +1,5 @@
-// Says in words what the picture shows, in the same order: for who hears the
-// page, and for who reads it without a picture.
+// Describes a figure as a list for screen readers, in the order in which it is
+// drawn.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { cloudWords } from './cloud-view.ts';
@@ -11,7 +11,7 @@ import { darkWords } from './rooms.ts';
 import { cardsOf, podsOn, roomsOf, seatsOf } from './scene.ts';
 import type { Scene } from './scene.ts';
 
-/** Limits that keep it from being a wall of words. */
+/** The most cards and Pods to describe, which keeps the text short. */
 const CARDS_MAX = 8;
 const PODS_MAX = 8;
 

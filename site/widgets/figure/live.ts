@@ -1,5 +1,5 @@
-// Makes figures of a run that goes on: the last thing that happened, and what
-// there is now. It costs as little after hours as it does at the beginning.
+// Builds the figure for a live run, showing the latest event and the current
+// state. Its cost does not grow with the length of the run.
 import type { JournalEntry } from '../../../engine/index.ts';
 import { StripReader } from '../requests/strip-reader.ts';
 import { AskReader } from './asks.ts';
@@ -9,15 +9,16 @@ import type {
 import { isAbove, stepOf } from './figure-of.ts';
 import { Ground } from './ground.ts';
 
-/** Time for which requests are remembered. */
+/** How long user requests are kept. */
 const REMEMBERED_MS = 60_000;
-/** Foresight of a live run, in which nobody knows what will come. */
+/** A live run cannot look ahead, so the ends of pulls and backoffs are
+ *  unknown. */
 const UNKNOWN = {
   imageUntil: () => undefined, startAfter: () => undefined,
 };
 
 export interface LiveOptions {
-  /** Components above the counter at first. */
+  /** The components initially drawn above the API server. */
   readonly people: readonly string[];
   readonly yours?: string;
 }
@@ -26,16 +27,16 @@ export class LiveFigure {
   readonly #options: LiveOptions;
   readonly #ground: Ground;
   readonly #things = new Map<string, Thing>();
-  /** Things that the last step has changed, as they were before it. */
+  /** The previous state of the items that the last step changed. */
   #old = new Map<string, Thing | undefined>();
   readonly #people: string[];
   readonly #askReader = new AskReader();
   #asks: Ask[] = [];
   readonly #stripReader = new StripReader();
   #step: Step | undefined;
-  /** Cards that lie there for the last step alone. */
+  /** The name of a card that is shown for the last step only. */
   #passing: string | undefined;
-  /** Set while the last data lack something. */
+  /** True if something has changed since data() was last called. */
   hasNews = true;
 
   constructor(options: LiveOptions) {
@@ -46,8 +47,8 @@ export class LiveFigure {
     );
   }
 
-  /** Reads an entry; to be called with each one of a run, in order. `isTold`:
-   *  whether it is a step of the story. */
+  /** Applies a journal entry. Must be called with every entry, in order.
+   *  `isTold` is true if the entry is a step of the figure. */
   note(entry: JournalEntry, isTold: boolean): void {
     if (isTold) this.#begin();
     this.#stripReader.read(entry);
@@ -71,7 +72,7 @@ export class LiveFigure {
     this.hasNews = true;
   }
 
-  /** Two steps: what there was, and the last one. */
+  /** Returns a two-step figure: the previous state and the latest step. */
   data(): FigureData {
     this.hasNews = false;
     const step = this.#step ?? {

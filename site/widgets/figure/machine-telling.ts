@@ -1,5 +1,5 @@
-// Words for what happens on machines and to them: calls of the runtime,
-// processes, probes and faults.
+// Captions for events on a machine: container runtime calls, processes, probes
+// and faults.
 import type { EntryOf } from '../../../engine/index.ts';
 import { capital } from '../../client/capitalize.ts';
 import { shortKey } from './cards.ts';

@@ -1,5 +1,5 @@
-// Follows what there is on each machine. It reads what processes did, and never
-// what is written about them: a Pod may run on after its object is gone.
+// Tracks what actually runs on each machine. It follows process events instead
+// of Pod statuses, because a Pod can keep running after its object is deleted.
 import { keyOf } from '../../../engine/index.ts';
 import type {
   EntryOf, JournalEntry, Millis, v1,
@@ -8,7 +8,7 @@ import { shortKey } from './cards.ts';
 import type { Container, MachinePod, Put, Room } from './figure.ts';
 
 interface Running extends Container {
-  /** Failures in a row, by probe. */
+  /** The number of consecutive probe failures. */
   readonly failures?: number;
 }
 
@@ -19,9 +19,10 @@ interface Held {
   readonly containers: readonly Running[];
 }
 
-/** Foresight of what takes a while, from the entry at its end. */
+/** Looks up when a slow operation will end, from later journal entries. */
 export interface Ahead {
-  /** Finds when an image is there; undefined if not in this run. */
+  /** Returns when an image pull finishes, or undefined if it does not in this
+   *  run. */
   imageUntil(node: string, pod: string, container: string, from: Millis):
     Millis | undefined;
   /** Finds when the container's next process starts. */
@@ -45,7 +46,7 @@ function specOf({ spec }: v1.Pod, name: string): v1.Container | undefined {
     .find((each) => each.name === name);
 }
 
-/** Leaves out what only this file needs to know. */
+/** Strips the internal fields from a container's state. */
 function plain(
   { name, kind, state, from, until, waits }: Running,
 ): Container {
@@ -66,14 +67,15 @@ export class Machines {
   readonly #put: Put;
   readonly #ahead: Ahead;
   readonly #rooms = new Map<string, Room>();
-  /** Machines that are gone with their Nodes. Each keeps its place until a new
-   *  Node needs one. */
+  /** Machines whose VM and Node are both deleted. Each is drawn as an empty lot
+   *  until a new Node joins. */
   readonly #lots = new Set<string>();
-  /** Pods by machine and uid: 'node-1/5f…'. */
+  /** The Pods on all machines, keyed by node and UID, such as 'node-1/5f…'. */
   readonly #held = new Map<string, Held>();
-  /** Names of these by key, oldest first: 'default/web'. */
+  /** Maps a Pod key such as 'default/web' to its keys in #held, oldest
+   *  first. */
   readonly #named = new Map<string, readonly string[]>();
-  /** Pods as they are written, by key. */
+  /** The Pod objects in the API server, by key. */
   readonly #written = new Map<string, v1.Pod>();
 
   constructor(put: Put, ahead: Ahead) {
@@ -106,14 +108,14 @@ export class Machines {
     return [...this.#rooms.keys()];
   }
 
-  /** Forgets what ran on a machine that has got its power back. */
+  /** Clears a machine's Pods after it has rebooted. */
   restarted(node: string): void {
     for (const [name, held] of this.#held) {
       if (held.node === node) this.#forget(name);
     }
   }
 
-  /** Leaves an empty lot where the provider has taken a machine away. */
+  /** Marks a machine's VM as deleted and clears its Pods. */
   gone(node: string): void {
     if (!this.#rooms.has(node)) return;
     this.room(node, { fate: 'gone' });
@@ -156,7 +158,7 @@ export class Machines {
       const { phase } = (after as v1.Pod | undefined)?.status ?? {};
       const isRefused = phase === 'Failed' && this.#isSame(held)
         && held.containers.every(({ state }) => state === 'todo');
-      // Kubelets start nothing of a Pod that they have no room for.
+      // The kubelet rejected this Pod, so none of its containers will start.
       if (isRefused) this.#forget(name);
       else this.#show(name, held);
     }
@@ -198,7 +200,8 @@ export class Machines {
     const name = this.#nameOf(node, pod);
     if (name === undefined) return;
     if (op === 'removePodSandbox') {
-      // Sandboxes may be removed when a new Pod of the same name has come.
+      // Remove the oldest Pod with this key, because a replacement with the
+      // same name may already exist.
       this.#forget(this.#named.get(pod)!.find((each) => (
         this.#held.get(each)!.node === node))!);
     }
@@ -209,7 +212,7 @@ export class Machines {
     }));
   }
 
-  /** Notes that a kubelet begins to fetch an image. */
+  /** Records the start of an image pull. */
   pulls(node: string, pod: string, container: string, from: Millis): void {
     const name = this.#nameOf(node, pod);
     const until = this.#ahead.imageUntil(node, pod, container, from);
@@ -243,7 +246,8 @@ export class Machines {
     });
   }
 
-  /** Tells how a container begins: one that nobody asks is ready at once. */
+  /** Returns a started container's state. App containers and sidecars without a
+   *  readiness or startup probe are ready immediately. */
   #begun({ pod }: Held, { kind, name }: Running): Pick<Running, 'state'> {
     const { readinessProbe, startupProbe } = specOf(pod, name) ?? {};
     const isAsked = readinessProbe !== undefined || startupProbe !== undefined;
@@ -267,7 +271,8 @@ export class Machines {
     });
   }
 
-  /** Finds the newest Pod of that key, to which its processes belong. */
+  /** Finds the newest Pod with this key on a node, which is the one that
+   *  process events refer to. */
   #nameOf(node: string, key: string): string | undefined {
     return this.#named.get(key)?.findLast((name) => (
       this.#held.get(name)!.node === node));

@@ -1,41 +1,45 @@
-// Names that the figure has for who works in a cluster.
+// Display names for the components in a figure.
 import type { Absent } from './figure.ts';
 
-/** 'kube-scheduler' is the scheduler to everybody. */
+/** Returns a component's short name, such as 'scheduler' for
+ *  'kube-scheduler'. */
 export function roleOf(actor: string): string {
   const [role = actor] = actor.replace(/^controllers\//, '').split('/');
   return RESIDENTS.includes(role) ? role : role.replace(/^kube-/, '');
 }
 
-/** Components that work on a machine beside its kubelet, each as ROLE/NODE. */
+/** The components that run on a node besides the kubelet. Instances are named
+ *  ROLE/NODE. */
 export const RESIDENTS: readonly string[] = [
   'kube-proxy', 'dns', 'ingress-controller', 'network-policy',
 ];
 
-/** Finds the machine of such a component; undefined for all others. */
+/** Returns the node of a component in RESIDENTS, or undefined for any other. */
 export function homeOf(actor: string): string | undefined {
   const [role = '', node] = actor.split('/');
   return RESIDENTS.includes(role) ? node : undefined;
 }
 
-/** Words for the slots that have replicas, in the order of pictures. */
+/** Display names of the replicated control plane components, in drawing
+ *  order. */
 export const SEATS: Readonly<Record<string, string>> = {
   etcd: 'etcd', 'kube-apiserver': 'API server', 'kube-scheduler': 'scheduler',
   'kube-controller-manager': 'manager',
 };
 
-/** Actor that is the provider's API. */
+/** The actor name of the cloud provider's API. */
 export const PROVIDER = 'cloud';
 export const CLOUD_MANAGER = 'cloud-controller-manager';
 const CLOUD_LOOP
   = /^(cloud-node(-lifecycle)?|node-route|service-lb)-controller/;
 
-/** Finds who stands for an actor: loops that ask a provider share a desk. */
+/** Returns the name under which an actor is drawn. All cloud controllers appear
+ *  as the cloud-controller-manager. */
 export function deskOf(actor: string): string {
   return CLOUD_LOOP.test(actor) ? CLOUD_MANAGER : actor;
 }
 
-/** Words for those whose name is no noun. */
+/** Display names for components whose role does not read well in a sentence. */
 const TITLES: Readonly<Record<string, string>> = {
   dns: 'name server', 'network-policy': 'policy agent',
 };
@@ -52,7 +56,8 @@ export function runsYours(actor: string, yours?: string): boolean {
   return actor === yours || actor.split('/')[0] === yours;
 }
 
-/** 'the kubelet of node-1', 'your scheduler' */
+/** Names an actor in prose, such as 'the kubelet of node-1' or 'your
+ *  scheduler'. */
 export function called(actor: string, yours?: string): string {
   const machine = machineOf(actor);
   const role = machine === undefined ? roleOf(actor) : 'kubelet';
@@ -65,18 +70,19 @@ export function called(actor: string, yours?: string): string {
   return role === 'kubectl' || role === 'etcd' ? role : `the ${role}`;
 }
 
-/** '1 Pod', '3 Pods' */
+/** Formats a Pod count, such as '1 Pod' or '3 Pods'. */
 export function podsText(count: number): string {
   return `${count} Pod${count === 1 ? '' : 's'}`;
 }
 
-/** Words for why a component does not work. */
+/** Labels for the reasons that a component is not working. */
 export const AWAY: Readonly<Record<Absent['why'], string>> = {
   crashed: 'has crashed', paused: 'stands still', 'cut off': 'is cut off',
   'has no leader': 'has no leader',
 };
 
-/** Letters of a message that stand above a picture; the table has all. */
+/** The most characters of a message to quote in a caption. The event table has
+ *  the full text. */
 const QUOTE_MAX = 70;
 
 export function quoted(text: string): string {

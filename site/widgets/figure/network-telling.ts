@@ -1,5 +1,5 @@
-// Words for the network: the rules that kube-proxy writes, what it hears, and a
-// single request.
+// Captions for network events: kube-proxy's rule updates and watch events, and
+// individual requests.
 import type { EntryOf } from '../../../engine/index.ts';
 import { capital } from '../../client/capitalize.ts';
 import { FATES } from '../requests/fates.ts';
@@ -9,7 +9,7 @@ import { called, podsText } from './names.ts';
 
 type Rules = EntryOf<'rules'>['change']['put'][number];
 
-/** Service that every cluster has, and that no lesson is about. */
+/** The API server's own Service, which captions omit. */
 const OWN = 'default/kubernetes';
 
 function ruleWords({ service, cluster, local, isInternalLocal }: Rules) {
@@ -46,7 +46,8 @@ export function rulesTelling(
   };
 }
 
-/** Tells what kube-proxy hears of a Service or of its endpoints. */
+/** Returns the caption for kube-proxy's watch event about a Service or
+ *  EndpointSlice. */
 export function proxyHearing(
   { actor, resource, key, type, object }: EntryOf<'saw'>, yours?: string,
 ): Telling | undefined {

@@ -1,5 +1,5 @@
-// Lays cards on the counter: first what the step has changed, then what was
-// changed last, as far as there is room.
+// Lays out object cards on the API server. Cards changed by the current step
+// have priority, then recently changed ones, as space allows.
 import { fitted } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { card, cardWidth, counter } from '../../art/counter.ts';
@@ -14,7 +14,8 @@ interface Laid {
   readonly fields: readonly Field[];
   readonly look: CardLook;
   readonly isChanged: boolean;
-  /** Set for a node whose machine is dark or silent: one compares them. */
+  /** Set for a Node whose machine is down or silent. Its card has priority, so
+   *  that readers can compare the two. */
   readonly isDoubtful?: boolean;
   readonly resource: string;
 }
@@ -25,12 +26,13 @@ function isDoubtful({ things }: Scene, { resource, node }: Card): boolean {
 }
 
 const GAP = 10;
-/** Nodes beyond these are counted on one card. */
+/** With more nodes than this, they are summarized on one card. */
 const NODES_MAX = 3;
 const VALUE_MAX = 18;
 const MARK_MAX = 'network-unavailable'.length;
 
-/** Letters of the machine's voice are wider. */
+/** Estimates a field's width in pixels. Monospace values are wider than
+ *  prose. */
 export function widthOf([label, value]: Written, isWords: boolean): number {
   return Math.max(label.length * 6.3, value.length * (isWords ? 7.7 : 8.6))
     + 18;
@@ -78,7 +80,7 @@ function laidCards(scene: Scene): readonly Laid[] {
   }))];
 }
 
-/** Puts many nodes on one card, which says how many are well. */
+/** Replaces many unchanged Node cards with one that counts the Ready nodes. */
 function nodesTogether(all: readonly Laid[]): readonly Laid[] {
   const nodes = all.filter(({ resource }) => resource === 'nodes');
   if (nodes.length <= NODES_MAX) return all;
@@ -98,7 +100,7 @@ function nodesTogether(all: readonly Laid[]): readonly Laid[] {
   ];
 }
 
-/** Takes away fields that say nothing new, until the card has room. */
+/** Drops unchanged fields, last first, until the card fits in `room`. */
 function fitting(each: Laid, room: number): Laid {
   let { fields } = each;
   while (cardWidth(fields) > room) {
@@ -110,7 +112,7 @@ function fitting(each: Laid, room: number): Laid {
   return { ...each, fields };
 }
 
-/** Chooses those for which there is room, in an order that stays. */
+/** Picks the cards that fit in `room` and returns them in a stable order. */
 function chosen(
   all: readonly Laid[], room: number,
 ): { readonly cards: readonly Laid[]; readonly rest: number } {
@@ -152,7 +154,7 @@ export function counterView(scene: Scene, places: Places): readonly Html[] {
   const nodesWidth = nodes.reduce((sum, { fields }) => (
     sum + cardWidth(fields) + GAP), 0);
   const views = cards.map(({ fields, look, resource }, index) => {
-    // Nodes lie at the right, where they stay when Pods come and go.
+    // Right-align Node cards, so that they do not move when Pods come and go.
     if (!isNarrow && resource === 'nodes'
       && cards[index - 1]?.resource !== 'nodes') {
       left = Math.max(left, x + width - 4 - nodesWidth);

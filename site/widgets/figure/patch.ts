@@ -1,8 +1,8 @@
-// Makes an element read as fresh markup does, and leaves alone what is the same
-// in both: a button keeps the focus there, and a press that has begun.
+// Patches the DOM in place to match new markup. Unchanged elements are kept,
+// which preserves the focus and any click in progress.
 
-/** Tells whether one element may be turned into the other. Buttons of different
- *  objects may not, so that a click under way never hits another object. */
+/** Returns true if `old` can be patched into `fresh`. Buttons for different
+ *  objects cannot, so that a click in progress never hits the wrong object. */
 function isSame(old: Node, fresh: Node): boolean {
   if (old.nodeName !== fresh.nodeName) return false;
   return !(old instanceof Element && fresh instanceof Element)
@@ -19,7 +19,8 @@ export function patch(old: Element, fresh: Element): void {
   patchInside(old, fresh);
 }
 
-/** `fresh` is used up. */
+/** Patches the children of `old` to match those of `fresh`, which is
+ *  consumed. */
 export function patchInside(old: ParentNode, fresh: ParentNode): void {
   const nodes = [...fresh.childNodes];
   nodes.forEach((node, index) => {
@@ -34,7 +35,7 @@ export function patchInside(old: ParentNode, fresh: ParentNode): void {
   while (old.childNodes.length > nodes.length) old.lastChild!.remove();
 }
 
-/** Makes what is inside an element read as the markup does. */
+/** Patches an element's children to match an HTML string. */
 export function renew(place: Element, text: string): void {
   const fresh = document.createElement('template');
   fresh.innerHTML = text;

@@ -1,5 +1,5 @@
-// Puts a step into a page: the picture in a wide and in a narrow frame,
-// of which a window shows one, and the same in words.
+// Renders one step of a figure in three forms: wide, narrow (the page shows one
+// of the two) and as text for screen readers.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { FigureData } from './figure.ts';

@@ -1,5 +1,5 @@
-// Places of all that stands in a figure, in a wide frame and in a narrow one.
-// They depend on the run and on who acts, so nothing jumps from step to step.
+// Computes a figure's layout for wide and narrow screens. It depends on the run
+// and the acting component, so that elements do not jump between steps.
 import type { FigureData, Room } from './figure.ts';
 import { homeOf, machineOf } from './names.ts';
 import { absentOn } from './residents.ts';
@@ -14,8 +14,8 @@ export interface Spot {
   readonly height: number;
 }
 
-/** 'whole': with its kubelet and its Pods. 'strip': one line, in a narrow
- *  frame. 'cell': one of many. */
+/** How a machine is drawn: 'whole' with its kubelet and Pods, 'strip' as one
+ *  line on narrow screens, or 'cell' as one of a grid. */
 export type RoomSize = 'whole' | 'strip' | 'cell';
 
 export interface PlacedRoom {
@@ -25,7 +25,7 @@ export interface PlacedRoom {
   readonly size: RoomSize;
 }
 
-/** Name of a zone above its machines. */
+/** A zone's label, drawn above its machines. */
 export interface Zone {
   readonly name: string;
   readonly x: number;
@@ -36,11 +36,11 @@ export interface Places {
   readonly width: number;
   readonly height: number;
   readonly isNarrow: boolean;
-  /** Edge of the desks above the counter. */
+  /** The y coordinate of the components' desks above the API server. */
   readonly base: number;
-  /** Middle of each desk, by name. */
+  /** The x coordinate of each component's center, by name. */
   readonly people: ReadonlyMap<string, number>;
-  /** Number of those who have no room, and do nothing now. */
+  /** The number of idle components that do not fit. */
   readonly others: number;
   readonly counter: Spot;
   readonly rooms: readonly PlacedRoom[];
@@ -52,12 +52,13 @@ export const NARROW = 366;
 const GAP = 14;
 const ROOM_HEIGHT = 188;
 const NARROW_ROOM = 190;
-/** Height of the floor on which the app's users stand. */
+/** The height of the band in which user requests are drawn, in pixels. */
 export const FLOOR = 40;
 const STRIP = 34;
 const STRIPS_MAX = 3;
 
-/** Chooses those who matter now; the others only count. */
+/** Picks at most `max` components, preferring the acting one, the learner's and
+ *  failed ones. */
 function shownPeople(
   { people, yours }: FigureData, { step, things }: Scene, max: number,
 ): readonly string[] {
@@ -69,13 +70,13 @@ function shownPeople(
   return people.filter((name) => chosen.includes(name));
 }
 
-/** Left edges of desks for one to four people. */
+/** The components' x coordinates, indexed by how many are shown. */
 const DESKS: readonly (readonly number[])[] = [
   [], [214], [214, 520], [60, 380, 700], [24, 262, 500, 738],
 ];
 
-/** Chooses the machine that is drawn whole where there is no room for all: the
- *  one on which something happens, else one in trouble, else the first. */
+/** Picks the machine to draw in full when not all fit: the one where the step
+ *  happens, or else one with a problem, or else the first. */
 export function focusOf(scene: Scene): string | undefined {
   const rooms = roomsOf(scene);
   const { who } = scene.step;
@@ -93,7 +94,7 @@ interface Placed {
 
 const ZONE_NAME = 18;
 
-/** Machines of one zone stand together, below its name. */
+/** Lays out machines in groups by zone, each below its label. */
 function byZone(rooms: readonly Named<Room>[], spot: Spot): Placed {
   const zones = new Map<string, Named<Room>[]>();
   for (const each of rooms) {
@@ -162,8 +163,8 @@ function wideRooms(scene: Scene, y: number): Placed {
   return { rooms: placed, zones: [] };
 }
 
-/** Tells whether a run is about the replicas of a control plane alone: at no
- *  step does anybody act or fail in a room, and nobody can press one. */
+/** Returns true if a figure is only about control plane replicas: nothing acts
+ *  or fails on a worker node, and the figure is not interactive. */
 function isAboutPlane({ data, things, press }: Scene): boolean {
   const isInRoom = (who: string): boolean => (
     (machineOf(who) ?? homeOf(who)) !== undefined);
@@ -176,7 +177,8 @@ function isAboutPlane({ data, things, press }: Scene): boolean {
 function narrowRooms(scene: Scene, y: number): Placed {
   const rooms = roomsOf(scene);
   if (rooms.length <= STRIPS_MAX && isAboutPlane(scene)) {
-    // Rooms share one row, right below the counter, since no line leads there.
+    // No arrows point to the machines, so put them in one row below the API
+    // server.
     const width = (NARROW + 8) / rooms.length - 8;
     const row = rooms.map(([name, room], index): PlacedRoom => ({
       name, room, size: 'cell',
@@ -211,7 +213,7 @@ export function placesOf(scene: Scene, isNarrow = false): Places {
   const { data } = scene;
   const shown = shownPeople(data, scene, isNarrow ? 2 : 4);
   const desks = isNarrow ? [28, 206] : DESKS[shown.length]!;
-  // Plates are higher than names.
+  // Interactive nameplates need more height than plain labels.
   const narrowTop = scene.press === undefined ? 86 : 96;
   const top = data.people.length === 0 ? 6 : isNarrow ? narrowTop : 104;
   const height = isNarrow ? 100 : 68;

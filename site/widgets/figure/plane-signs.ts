@@ -1,10 +1,11 @@
-// Draws the signs of the control plane's band, and the line that explains them.
+// Draws the leader dots and log bars of control plane replicas, and their
+// legend.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { box, disc, INK, PAPER, TROUBLE, words } from '../../art/svg.ts';
 import type { Seat } from './figure.ts';
 
-/** Number of a log's last entries that are drawn. */
+/** How many of the latest Raft log entries are drawn. */
 const ENTRIES = 8;
 export const LEGEND_HEIGHT = 28;
 
@@ -29,8 +30,9 @@ function bar(x: number, y: number, isCommitted: boolean): Html {
   });
 }
 
-/** Draws the same places of each member's log, up to the longest one's `end`:
- *  filled if committed, hollow if only stored, and not at all if missing. */
+/** Draws the last entries of an etcd member's log, aligned to `end`, the
+ *  longest log's last index. Committed entries are filled, uncommitted ones are
+ *  hollow, and missing ones are omitted. */
 export function bars(
   [, last, commit]: NonNullable<Seat['log']>, end: number, right: number,
 ): Html {

@@ -1,12 +1,12 @@
-// Names the stretches of a run in which a replica of the control plane is away:
-// how many members of etcd are left, or who has the Lease.
+// Labels the slider segments of a run in which a control plane replica fails,
+// by how many replicas are left or which one holds the Lease.
 import type { FigureData, Seat } from './figure.ts';
 import { SEATS } from './names.ts';
 
 type Told = Pick<FigureData, 'steps' | 'changes'>;
 
-/** Finds the slot that loses a replica first. Where a machine takes several
- *  with it, the story is that of the first in SEATS. */
+/** Returns the first component to lose a replica. If a machine failure hits
+ *  several at once, the order of SEATS decides. */
 function slotHit({ changes }: Told): string | undefined {
   const away = changes.flatMap(([step, , thing]) => (
     thing?.kind === 'seat' && thing.isAway ? [{ step, ...thing }] : []));
@@ -33,7 +33,7 @@ function countWords(
     ? `${count}: no quorum` : `${count} left`;
 }
 
-/** Gives a name for each step; undefined if no replica is ever away. */
+/** Returns a label for each step, or undefined if no replica ever fails. */
 export function planeLife(told: Told): readonly string[] | undefined {
   const slot = slotHit(told);
   if (slot === undefined) return undefined;

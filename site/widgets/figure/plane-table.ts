@@ -1,5 +1,5 @@
-// Draws a control plane on several machines for a phone, as a table: a column
-// for each machine, and a row for each slot, which is named once.
+// Draws a replicated control plane on phones, as a table with a column per
+// machine and a row per component.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { pressable } from '../../art/press.ts';
@@ -11,20 +11,20 @@ import { bars, dot, looksOf } from './plane-signs.ts';
 import { podsOn } from './scene.ts';
 import type { Scene } from './scene.ts';
 
-/** Width of the rows' names. */
+/** The width of the column of row labels, in pixels. */
 const NAMES = 62;
 const GAP = 3;
 const LOG = 18;
-/** Largest number of columns in which 'no leader' has room. */
+/** The most columns at which the text 'no leader' still fits in a cell. */
 export const COLUMNS_MAX = 4;
 
-/** Buttons are higher than words, so that a finger hits them. */
+/** Returns the row height. Interactive rows are taller, to be easy to tap. */
 function lineOf({ press }: Scene): number {
   return press === undefined ? 20 : 28;
 }
 
-/** Shortens 'has no leader' and 'frozen, thinks it leads'; the dot has the rest
- *  of that. */
+/** Shortens a status: 'has no leader' becomes 'no leader', and 'frozen, thinks
+ *  it leads' becomes 'frozen', because the dot shows leadership. */
 function brief(says: string): string {
   return says.replace(/^(is|has) |,.*/g, '');
 }
@@ -58,11 +58,11 @@ function cellView(scene: Scene, seat: Seat, width: number): Html {
 }
 
 export interface Row {
-  /** Seats of each machine that stands in this row. */
+  /** The replicas on each machine in this row. */
   readonly houses: readonly (readonly Seat[])[];
   readonly columns: number;
   readonly width: number;
-  /** Last index of the longest log of all members. */
+  /** The last index of the longest etcd member's log. */
   readonly end: number;
 }
 

@@ -1,4 +1,5 @@
-// Words for what replicas do: members of etcd, and those who hold a Lease.
+// Captions for control plane replicas: etcd's Raft events and Lease-based
+// leader election.
 import { SAID } from '../../../engine/index.ts';
 import type { EntryOf } from '../../../engine/index.ts';
 import { capital } from '../../client/capitalize.ts';
@@ -40,7 +41,8 @@ const SAYINGS: readonly (readonly [string, string, string, string])[] = [
   [SAID.serves, 'serves', '', 'API servers need no leader: all of them work.'],
 ];
 
-/** Gives undefined for a line that is not about a replica's part. */
+/** Returns the caption for a replica's log message about its role, or undefined
+ *  for any other message. */
 export function replicaTelling(
   { actor, text }: EntryOf<'says'>,
 ): Telling | undefined {

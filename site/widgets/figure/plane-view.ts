@@ -1,5 +1,5 @@
-// Draws a control plane on several machines as a band above the figure: a house
-// for each machine, and in it a line for each replica. Phones get a table.
+// Draws a replicated control plane as a band above the figure, with a box per
+// machine and a row per replica. Phones get a table instead.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { pressable } from '../../art/press.ts';
@@ -17,12 +17,13 @@ import type { Scene } from './scene.ts';
 const GAP = 8;
 const HEAD = 28;
 const LINE = 24;
-/** Height of the line with a member's log. */
+/** The height of the row that shows an etcd member's log. */
 const LOG = 20;
-/** Narrowest house in which a replica's name and words share a line. */
+/** The minimum box width at which a replica's name and status fit on one
+ *  line. */
 const WIDTH_MIN = 230;
 
-/** Says how far a member's log is: 'term 2, 58 of 60 committed'. */
+/** Describes an etcd member's log, such as 'term 2, 58 of 60 committed'. */
 export function logWords([term, last, commit]: NonNullable<Seat['log']>) {
   return `term ${term}, ${commit} of ${last} committed`;
 }
@@ -85,7 +86,8 @@ function housesView(scene: Scene, { houses, columns, width, end }: Row) {
   return { view, height };
 }
 
-/** Gives the band and its height; undefined for a cluster without replicas. */
+/** Returns the control plane band and its height, or undefined if the control
+ *  plane is not replicated. */
 export function planeView(
   scene: Scene, width: number,
 ): { readonly view: readonly Html[]; readonly height: number } | undefined {

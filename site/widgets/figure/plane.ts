@@ -1,5 +1,5 @@
-// Keeps the things of a control plane on several machines up to date: a seat
-// for each replica, and who is absent because no replica does the work.
+// Tracks a replicated control plane for the figure: each replica's state, and
+// which components are unavailable because no replica is active.
 import {
   Leaders, machineOfReplica, REPLICATED, replicaWords, withoutMachine,
 } from '../../../engine/index.ts';

@@ -1,5 +1,5 @@
-// Pods in a room: one is drawn with its containers in the order in which they
-// start, several are a tile each, and many are counted.
+// Draws the Pods on a machine. A single Pod is shown with its containers in
+// start order, several get a tile each, and many are shown with a count.
 import { fitted, html, shortTime } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { tile, waits } from '../../art/containers.ts';
@@ -17,7 +17,7 @@ const WORDS: Readonly<Record<ContainerState, string>> = {
   waits: 'starts again',
 };
 
-/** Tells how far something is that takes a while, from 0 to 1. */
+/** Returns the progress of an image pull or backoff, from 0 to 1. */
 function shareOf({ from = 0, until }: Container, now: number): number {
   if (until === undefined) return 0.3;
   return Math.min(1, Math.max(0, (now - from) / Math.max(1, until - from)));
@@ -50,7 +50,8 @@ function sharedTile(
   });
 }
 
-/** Frame of a Pod; broken and ochre if nothing is written about it. */
+/** Draws a Pod's frame, dashed in the warning color if its API object is
+ *  gone. */
 function frame(
   { width, height }: Spot, isOrphan: boolean, isPressable = false,
 ): Html {
@@ -68,7 +69,7 @@ function looksIn(each: Container): string {
   return each.state === 'todo' ? 't13 mono bold faint' : 't13 mono bold';
 }
 
-/** Draws a container that keeps failing, with its growing waits. */
+/** Draws a crash-looping container with its growing backoff delays. */
 function again(
   each: Container, now: number, width: number, longest?: readonly number[],
 ): Html {
@@ -105,7 +106,7 @@ function side(containers: readonly Container[], now: number, width: number) {
   });
 }
 
-/** Draws containers below each other, for a narrow frame. */
+/** Draws containers stacked vertically, for narrow screens. */
 function column(containers: readonly Container[], now: number, height: number) {
   const each = Math.min(42, (height - 34) / containers.length);
   const scale = Math.min(0.8, (each - 6) / 40);
@@ -121,14 +122,14 @@ function column(containers: readonly Container[], now: number, height: number) {
 export interface Look {
   readonly now: number;
   readonly isNarrow: boolean;
-  /** Waits in seconds that the run ends with, so that all are drawn on one
-   *  scale. */
+  /** All backoff delays by the end of the run, in seconds, so that every step
+   *  uses the same scale. */
   readonly longest?: readonly number[];
-  /** Set where a Pod is a button, with a thick lower edge. */
+  /** Set to draw Pods as buttons. */
   readonly isPressable?: boolean;
 }
 
-/** 'running' */
+/** Describes a Pod's state for screen readers, such as 'running'. */
 function said(pod: MachinePod): string {
   return pod.isOrphan ? 'runs on, and no Pod is written for it'
     : WORDS[wholeState(pod)];
@@ -143,7 +144,7 @@ function asButton(
     : what;
 }
 
-/** Draws the whole of one Pod. */
+/** Draws one Pod in full detail. */
 export function podView(
   pod: MachinePod, spot: Spot, look: Look,
 ): Html {
@@ -169,7 +170,7 @@ const WORST: readonly ContainerState[] = [
   'waits', 'failed', 'ending', 'image', 'runs', 'todo', 'ready', 'ended',
 ];
 
-/** Finds the state of a Pod: that of its slowest container. */
+/** Returns a Pod's overall state, which is that of its worst container. */
 function wholeState({ containers }: MachinePod): ContainerState {
   const lasting = containers.filter(({ kind }) => kind !== 'init');
   const states = (lasting.length > 0 ? lasting : containers)
@@ -202,7 +203,7 @@ function smallPod(pod: MachinePod, spot: Spot, look: Look): Html {
 
 const SQUARE = 22;
 
-/** Tiles alone, and a number where even these have no room. */
+/** Draws many Pods as unlabeled tiles, as many as fit, with the total count. */
 function crowd(
   pods: readonly MachinePod[], area: Spot, look: Look,
 ): Html {
@@ -219,10 +220,10 @@ function crowd(
   ]);
 }
 
-/** Number of Pods from which on names appear on focus only. */
+/** With this many Pods or more, names are only shown as tooltips. */
 const CROWD = 9;
 
-/** Draws all Pods of a room, each as large as there is room for. */
+/** Draws all Pods on a machine, as large as the area allows. */
 export function podsView(
   pods: readonly MachinePod[], area: Spot, look: Look,
 ): readonly Html[] {
@@ -242,7 +243,7 @@ export function podsView(
   }, look));
 }
 
-/** Draws what was there when the power went. */
+/** Draws the Pods that were running when the machine lost power. */
 export function darkPods(
   pods: readonly MachinePod[], { x, y, width }: Spot,
 ): Html {

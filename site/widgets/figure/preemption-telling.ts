@@ -1,16 +1,17 @@
-// Words for Pods that leave a node for a more important one, and for the one
-// that waits for their room.
+// Captions for preemption, covering both the victims and the Pod that waits for
+// their resources.
 import { conditionOf, isTerminating } from '../../../engine/index.ts';
 import type { EntryOf, v1 } from '../../../engine/index.ts';
 import type { Telling } from './figure.ts';
 
-/** Tells whether the scheduler has asked the Pod to leave. */
+/** Returns true if the scheduler has preempted this Pod. */
 function leavesForAnother(pod: v1.Pod): boolean {
   const target = conditionOf(pod, 'DisruptionTarget');
   return target?.status === 'True' && target.reason === 'PreemptionByScheduler';
 }
 
-/** Tells what the scheduler writes of both. Gives undefined for all else. */
+/** Returns the caption for a scheduler's write to a preempted or nominated Pod,
+ *  or undefined for any other write. */
 export function preemptionTelling(
   { before, after, by, verb, subresource, resource }: EntryOf<'stored'>,
   name: string,

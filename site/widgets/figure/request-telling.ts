@@ -1,4 +1,4 @@
-// Words for a request that was answered, refused or lost, or that timed out.
+// Captions for API requests that succeed, are rejected, are lost or time out.
 import type { EntryOf } from '../../../engine/index.ts';
 import { capital } from '../../client/capitalize.ts';
 import { shortKey } from './cards.ts';
@@ -34,7 +34,8 @@ export function requestTelling(
       because: quoted(message),
     };
   }
-  // Bindings and preconditions have conflicts of their own, in other words.
+  // Check the message, because bindings and failed preconditions also cause
+  // conflicts.
   if (reason === 'Conflict' && message.includes('has been modified')) {
     return {
       travel: 'refused', sheet: what, doing: 'has an old copy',

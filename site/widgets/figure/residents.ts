@@ -1,5 +1,5 @@
-// Draws the components that work in a machine's room beside its kubelet, such
-// as kube-proxy. One is seen if it acts in the story, or does not work.
+// Draws node components other than the kubelet, such as kube-proxy. Each is
+// shown only if it acts during the run or is down.
 import { fitted, html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { person } from '../../art/people.ts';
@@ -9,14 +9,16 @@ import type { Absent } from './figure.ts';
 import { AWAY, RESIDENTS, runsYours } from './names.ts';
 import type { Scene } from './scene.ts';
 
-/** Middle of the first one's desk; whoever acts sits there. */
+/** The x coordinate of the first component's center. The acting one goes
+ *  there. */
 export const RESIDENT_X = 120;
-/** Width of one with its words, and of the room's name beside them. */
+/** The widths of one component with its label and of the node's name, in
+ *  pixels. */
 const DESK = 132;
 const NAME = 70;
 
 export interface Resident {
-  /** 'kube-proxy' */
+  /** The component's role, such as 'kube-proxy'. */
   readonly role: string;
   readonly doing: Doing;
   readonly says: string;
@@ -24,7 +26,8 @@ export interface Resident {
 
 const ORDER: readonly Doing[] = ['acts', 'hears', 'crashed', 'nothing'];
 
-/** Gives who acts first, then who does not work. */
+/** Returns the components to draw on a node: the acting one, then failed ones,
+ *  then idle ones. */
 export function residentsOn(
   { data, step, things }: Scene, node: string,
 ): readonly Resident[] {
@@ -45,8 +48,8 @@ export function absentOn(scene: Scene, node: string): readonly Resident[] {
   return residentsOn(scene, node).filter(({ doing }) => doing === 'crashed');
 }
 
-/** Draws them along the ceiling of a room that is `width` wide. Those who do
- *  not work and have no desk there are counted below the kubelet. */
+/** Draws a node's components along the top of its box, which is `width` wide.
+ *  Failed ones that do not fit are counted below the kubelet. */
 export function residentsView(
   scene: Scene, node: string, width: number,
 ): Html {

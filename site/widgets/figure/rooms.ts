@@ -1,5 +1,5 @@
-// Draws the machines: a room each, with its kubelet and what runs there. Rooms
-// never show what is written about them.
+// Draws each machine as a room with its kubelet and Pods. Rooms show the actual
+// state, never the state in the API server.
 import { html, shortTime } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { lot, shutter, soldSign } from '../../art/cloud.ts';
@@ -19,7 +19,8 @@ import { isInTrouble, longestWaits, podsOn } from './scene.ts';
 import type { Scene } from './scene.ts';
 import { hasVisitors, visitorsIn } from './visitors.ts';
 
-/** Middle of the kubelet's desk, and the slot above it for its messages. */
+/** The x coordinate of the kubelet's center and of its arrows to the API
+ *  server. */
 export const KUBELET_X = 48;
 const LINE_MAX = 15;
 const LINES_MAX = 3;
@@ -77,7 +78,7 @@ function kubelet(scene: Scene, placed: PlacedRoom): Html {
       doing === 'crashed' ? 't12 mid bold trouble' : 't12 mid soft')))}`;
 }
 
-/** Tells whether a machine stands there without power. */
+/** Returns true if a machine still exists but is powered off. */
 function isUnlit({ darkSince, fate }: Room): boolean {
   return darkSince !== undefined && fate !== 'gone';
 }
@@ -94,7 +95,7 @@ function walls(
     path('M31 -5V4M65 -5V4', { stroke: EDGE })}`}`;
 }
 
-/** Says for how long a machine has had no power. */
+/** Returns a down machine's label, such as 'no power for 31 s'. */
 export function darkWords({ darkSince, fate }: Room, now: number): string {
   const since = now - (darkSince ?? now);
   const state = fate ?? 'no power';
@@ -124,7 +125,8 @@ function wholeRoom(scene: Scene, placed: PlacedRoom, isNarrow: boolean): Html {
       object: `node/${name}`, name, text: name, width: plated, isMono: true,
       isOpen: scene.press.open === `node/${name}`,
     });
-  // Three dark rooms in a row need their ceiling to say since when.
+  // Omit the zone in narrow powered-off rooms, where the downtime label needs
+  // the space.
   const zone = room.zone !== undefined && !isNarrow && !isShared
     && !(isDark && width < WIDE / 3)
     && words(width - (scene.press ? 37 : 30) - name.length * 8.6, 25,
@@ -160,7 +162,8 @@ function wholeRoom(scene: Scene, placed: PlacedRoom, isNarrow: boolean): Html {
   ]);
 }
 
-/** Says in a word or two how a room is that is not drawn whole. */
+/** Summarizes a machine's state in a few words, for when it is not drawn in
+ *  full. */
 function inShort(scene: Scene, placed: PlacedRoom): string {
   const { name, room } = placed;
   if (room.darkSince !== undefined) return room.fate ?? 'no power';
@@ -172,7 +175,8 @@ function inShort(scene: Scene, placed: PlacedRoom): string {
   return count === 0 ? 'nothing runs here' : podsText(count);
 }
 
-/** Makes a small room a button as a whole. */
+/** Wraps a compact machine drawing in a button, if the figure is
+ *  interactive. */
 function maybe(
   { press }: Scene, { name }: PlacedRoom, says: string, what: Html,
 ): Html {
@@ -193,10 +197,11 @@ function strip(scene: Scene, placed: PlacedRoom): Html {
   ]));
 }
 
-/** Cells narrower than this have a number alone. */
+/** Cells narrower than this show only the Pod count. */
 const NAMED = 84;
 
-/** One of many: its name as far as there is room, and how many Pods it has. */
+/** Draws a machine as a grid cell with its Pod count and, if it fits, its
+ *  name. */
 function cell(scene: Scene, placed: PlacedRoom): Html {
   const { name, room, spot: { x, y, width, height } } = placed;
   const isDark = isUnlit(room);

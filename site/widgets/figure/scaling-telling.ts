@@ -1,5 +1,5 @@
-// Words for what an autoscaler writes down: what its Pods use, and why their
-// number stays as it is.
+// Captions for HorizontalPodAutoscaler status updates: the measured utilization
+// and the reason for the replica count.
 import { conditionOf } from '../../../engine/index.ts';
 import type { ApiObject, EntryOf } from '../../../engine/index.ts';
 import type { Telling } from './figure.ts';
@@ -26,7 +26,8 @@ interface Target {
   readonly averageUtilization?: number;
 }
 
-/** Gives undefined for other kinds, and where nothing has been measured. */
+/** Returns the caption for an autoscaler's status update. Returns undefined for
+ *  other writes, or if there is no measurement. */
 export function scalingTelling(
   { resource, after, key, subresource }: EntryOf<'stored'>,
 ): Telling | undefined {

@@ -1,4 +1,4 @@
-// Finds what a figure shows at a step: a pure function of its data.
+// Computes what a figure shows at a given step, as a pure function of its data.
 import type { Millis } from '../../../engine/index.ts';
 import type {
   Card, FigureData, MachinePod, Room, Seat, Step, Thing,
@@ -9,19 +9,20 @@ export interface Scene {
   readonly data: FigureData;
   readonly number: number;
   readonly step: Step;
-  /** Time of the cluster's clock, which runs on to the next step in play. */
+  /** The simulated time. During playback it advances toward the next step. */
   readonly now: Millis;
   readonly things: ReadonlyMap<string, Thing>;
-  /** Things of the step before: what differs has changed. */
+  /** The state at the previous step, used to highlight changes. */
   readonly before: ReadonlyMap<string, Thing>;
-  /** Set where people, rooms and Pods can be pressed. */
+  /** Set if the figure is interactive, so components, machines and Pods are
+   *  buttons. */
   readonly press?: {
-    /** Object whose choices are open; '' for none. */
+    /** The object whose menu is open, or '' for none. */
     readonly open: string;
   };
 }
 
-/** Gives the things in the order of their last changes. */
+/** Returns the figure's items at a step, least recently changed first. */
 function thingsAt({ changes }: FigureData, step: number): Map<string, Thing> {
   const things = new Map<string, Thing>();
   for (const [from, name, thing] of changes) {
@@ -44,10 +45,11 @@ export function sceneAt(
   };
 }
 
-/** Longest rows of waits, by figure. */
+/** A cache for longestWaits(). */
 const waits = new WeakMap<FigureData, readonly number[]>();
 
-/** Finds the longest row of waits of any container, in seconds. */
+/** Returns the longest sequence of restart delays of any container, in
+ *  seconds. */
 export function longestWaits(data: FigureData): readonly number[] {
   let longest = waits.get(data);
   if (longest === undefined) {
@@ -70,7 +72,8 @@ function ofKind<T extends Thing>(
     each[1].kind === kind);
 }
 
-/** Sorts replicas by machine, and then by slot. */
+/** Returns the control plane replicas, sorted by machine and then by
+ *  component. */
 export function seatsOf(scene: Scene): readonly Seat[] {
   const slots = Object.keys(SEATS);
   return ofKind<Seat>(scene, 'seat').map(([, seat]) => seat).sort((a, b) =>
@@ -78,8 +81,8 @@ export function seatsOf(scene: Scene): readonly Seat[] {
       || slots.indexOf(a.slot) - slots.indexOf(b.slot));
 }
 
-/** Sorts machines by name, so that they keep their places. Those of the control
- *  plane are left out: they stand in its band. */
+/** Returns the worker machines, sorted by name so that their positions are
+ *  stable. Control plane machines are drawn in a separate band. */
 export function roomsOf(scene: Scene): readonly Named<Room>[] {
   return ofKind<Room>(scene, 'room')
     .map(([name, room]) => [name.slice('room/'.length), room] as const)
@@ -87,7 +90,8 @@ export function roomsOf(scene: Scene): readonly Named<Room>[] {
     .sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
 }
 
-/** Tells whether a machine is dark, cut off or without its kubelet. */
+/** Returns true if a machine is powered off, cut off or has no working
+ *  kubelet. */
 export function isInTrouble({ darkSince, isCutOff, kubelet }: Room): boolean {
   return darkSince !== undefined || isCutOff === true || kubelet !== 'works';
 }

@@ -1,16 +1,16 @@
-// Writes the sentence above a picture, in the author's voice.
+// Renders the caption above a figure.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { Step } from './figure.ts';
 
-/** Makes names bold, which stand between asterisks. */
+/** Renders a caption, with text between asterisks in bold. */
 export function sentenceView(text: string): Html {
   return html`${text.split('*').map((part, index) => (
     index % 2 === 1 ? html`<b>${part}</b>` : part))}`;
 }
 
-/** Tells how a learner's run first went another way than it should: by a step,
- *  or by one that never came. */
+/** How a learner's run first diverged from the expected one: through a wrong
+ *  step or a missing step. */
 export type Wrong = 'step' | 'missing';
 
 export function toldView(

@@ -1,6 +1,6 @@
-// Names the stretches of the handle's track. They are the life of the first Pod
-// that the run is about, or what is known of a machine or a component that
-// falls silent, or what is left of a control plane.
+// Labels the segments of a figure's slider. The labels follow the run's main
+// subject: a cloud event, a node or component failure, control plane replicas,
+// or the lifecycle of the first Pod.
 import { PENDING } from './cards.ts';
 import type { Card, Change, MachinePod, Step, Stretch } from './figure.ts';
 import { PROVIDER } from './names.ts';
@@ -13,7 +13,8 @@ interface Told {
   readonly changes: readonly Change[];
 }
 
-/** `isOver`: whether the Pod has been there. */
+/** Returns the label for a Pod's lifecycle stage. `isOver` is true if the Pod
+ *  has existed at some point. */
 function lifeOf(
   card: Card | undefined, pod: MachinePod | undefined, isOver: boolean,
 ): string {
@@ -33,7 +34,8 @@ function lifeOf(
     ? 'starting' : 'placed';
 }
 
-/** Finds the first Pod that is written during the run, or that it is about. */
+/** Returns the first Pod that changes during the run, or else the first that
+ *  exists. */
 function heroOf({ changes }: Told): string | undefined {
   const isPod = ([, name, thing]: Change): boolean => (
     name.startsWith('pod/') && thing !== null);
@@ -62,7 +64,8 @@ function podLife(told: Told, hero: string): readonly string[] {
   });
 }
 
-/** 'connected', 'cut off', 'back', for a component above the counter. */
+/** Labels each step 'connected', 'cut off' or 'back', if a component gets
+ *  partitioned. */
 function absenceOf({ steps, changes }: Told): readonly string[] | undefined {
   const cut = changes.find(([, name, thing]) => (
     /^absent\/[^/]+$/.test(name)
@@ -75,7 +78,8 @@ function absenceOf({ steps, changes }: Told): readonly string[] | undefined {
     step < from ? 'connected' : step < back ? 'cut off' : 'back'));
 }
 
-/** 'all is well', 'nobody knows', 'it is known', 'all is well again' */
+/** Labels each step of a node failure: 'all is well', 'nobody knows', 'it is
+ *  known' or 'well again'. */
 function silenceOf({ steps, changes }: Told): readonly string[] | undefined {
   const fault = steps.findIndex(({ travel }) => travel === 'fault');
   if (fault === -1) return undefined;
@@ -98,7 +102,8 @@ function silenceOf({ steps, changes }: Told): readonly string[] | undefined {
   });
 }
 
-/** Tells the lives of the first ConfigMap, for a run that has no Pod. */
+/** Labels each step by the first ConfigMap's lifecycle, for runs without
+ *  Pods. */
 function configMapLife(
   { steps, changes }: Told,
 ): readonly string[] | undefined {
@@ -113,8 +118,8 @@ function configMapLife(
   });
 }
 
-/** Names what follows when a provider takes a machine away, or else the wait
- *  for a load balancer's address. */
+/** Labels each step of a VM's deletion, or else of the wait for a load
+ *  balancer's address. */
 function cloudLife({ steps, changes }: Told): readonly string[] | undefined {
   if (!changes.some(([, name]) => name === PROVIDER)) return undefined;
   const later = changes.filter(([step]) => step > 0);

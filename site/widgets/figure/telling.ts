@@ -1,6 +1,7 @@
-// Words of the figure, kind of event by kind of event: a sentence of at most 16
-// words that says first what changed, a line that says why or who is next, the
-// sheet of paper, and what the person does. Names stand between asterisks.
+// Generates a figure's captions for each kind of journal entry: a sentence of
+// at most 16 words that leads with the change, a line that says why or what
+// comes next, and labels for the message and the component. Names are enclosed
+// in asterisks.
 import {
   columnsOf, conditionOf, doneBy, isTerminating, objectName,
 } from '../../../engine/index.ts';
@@ -29,7 +30,7 @@ import { workloadTelling } from './workload-telling.ts';
 
 const LEASES = 'leases.coordination.k8s.io';
 
-/** Finds what its card says now and did not say before. */
+/** Returns the values on an object's card that this write changed. */
 function newFacts(
   resource: string, before: ApiObject | undefined, after: ApiObject,
 ): readonly string[] {
@@ -43,20 +44,20 @@ function newFacts(
 
 type Stored = EntryOf<'stored'>;
 
-/** Facts that a sentence needs beside its entry. */
+/** The context that a caption needs besides the journal entry. */
 export interface Around {
   readonly yours?: string;
-  /** Components that do not work at this moment. */
+  /** The components that are currently down. */
   readonly away: ReadonlySet<string>;
-  /** Tells whether a fault has found its target paused. */
+  /** True if the fault's target was paused before it. */
   readonly wasFrozen?: boolean;
 }
 
 interface Write extends Around {
   readonly entry: Stored;
-  /** 'the scheduler' */
+  /** The writer's name in prose, such as 'the scheduler'. */
   readonly who: string;
-  /** 'web' */
+  /** The object's short name, such as 'web'. */
   readonly name: string;
 }
 
@@ -126,13 +127,14 @@ function deleted({ entry, who, name }: Write): Telling {
   };
 }
 
-/** Finds the scheduler's own sentence about a Pod that no node takes. */
+/** Returns the scheduler's message about why a Pod is unschedulable, if it
+ *  is. */
 function refusedText(pod: v1.Pod): string | undefined {
   const scheduled = conditionOf(pod, 'PodScheduled');
   return scheduled?.status === 'False' ? scheduled.message : undefined;
 }
 
-/** Facts that have no field on the card. */
+/** Describes a Pod status change that its card does not show. */
 function smallFact(
   before: v1.Pod | undefined, { status }: v1.Pod,
 ): string | undefined {
@@ -190,7 +192,7 @@ interface Marks {
   readonly because?: string;
 }
 
-/** Tells of taints that the card says nothing new of. */
+/** Describes a cordon or taint change that the Node's card does not show. */
 function marksChanged({ before, after }: Stored): Marks | undefined {
   const [old, fresh] = [before, after].map((node) => (
     (node as v1.Node | undefined)?.spec.taints ?? []));
@@ -315,7 +317,7 @@ function storedTelling(entry: Stored, around: Around): Telling {
   const isGoing = after === undefined || (verb === 'delete'
     && isTerminating(after) && !(before && isTerminating(before)));
   if (isGoing) return deleted(write);
-  // Kubelets ask a second time, when nothing runs any more.
+  // The kubelet sends a second delete once the Pod's containers have stopped.
   if (verb === 'delete' && machineOf(entry.by) !== undefined) {
     const { who, name } = write;
     return {
@@ -354,7 +356,7 @@ function heard(entry: EntryOf<'saw'>, yours?: string): Telling {
   };
 }
 
-/** Words for one entry, whoever made it. */
+/** Returns the captions for any journal entry. */
 export function tellingOf(entry: JournalEntry, around: Around): Telling {
   const { yours } = around;
   switch (entry.kind) {

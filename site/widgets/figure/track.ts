@@ -1,14 +1,13 @@
-// Draws the bar on which a reader drags the handle of time. It names the
-// stretches of the story, each as wide as it has steps, and fills those that
-// are over.
+// Draws the track of a figure's slider. Each labeled segment is as wide as its
+// number of steps, and is filled up to the current step.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { FigureData } from './figure.ts';
 
-/** Share of the track that each letter of a name needs. */
+/** The width of one label character, as a fraction of the track's width. */
 const LETTER = 0.017;
 
-/** Parts of a figure that its handle needs. */
+/** The figure data that the slider needs. */
 interface Track extends Pick<FigureData, 'stretches'> {
   readonly steps: readonly unknown[];
 }
@@ -17,19 +16,20 @@ function percent(share: number): string {
   return `${(share * 100).toFixed(2)}%`;
 }
 
-/** `wrong`: the step of a learner's first mistake. */
+/** Draws the track. `wrong` is the step of the learner's first mistake, if
+ *  any. */
 export function trackView(
   { stretches, steps }: Track, step: number, wrong?: number,
 ): Html {
   const last = Math.max(1, steps.length - 1);
-  // Stretches begin half way from the step before, so that the handle of their
-  // first step lies inside.
+  // A segment starts halfway from the previous step, so that the slider's thumb
+  // is inside it at its first step.
   const edge = (at: number): number => (at === 0 ? 0
     : Math.min(1, (at - 0.5) / last));
   const now = stretches.findLastIndex(([from]) => step >= from);
   const [nowFrom = 0, nowName = ''] = stretches[now] ?? [];
-  // Names may be wider than their stretch. That of the present one is seen all
-  // the same: it ends at the track's end, and hides those it would lie on.
+  // A label may be wider than its segment. The current one is always shown: it
+  // is shifted to stay on the track and hides any labels that it overlaps.
   const nowLeft = Math.max(0, Math.min(
     edge(nowFrom), 1 - nowName.length * LETTER,
   ));

@@ -1,5 +1,5 @@
-// Draws one step: who works stands above the counter, what is written
-// lies on it, what there is lies below.
+// Draws one step of a figure: the components at the top, the API server with
+// its objects in the middle, and the machines at the bottom.
 import { fitted, html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { hears, isLost, sheet, silence, writes } from '../../art/lines.ts';
@@ -43,12 +43,12 @@ function peopleView(scene: Scene, places: Places): readonly Html[] {
   const desks = [...people.values()];
   const views = [...people].map(([name, x], place) => {
     const { doing, says } = doingOf(scene, name);
-    // Words end before the next person, or at the picture's edge.
+    // The number of characters that fit before the next component or the edge.
     const room = Math.floor(((desks[place + 1] ?? width + 16) - x - 45) / 6.6);
     const isYours = scene.data.yours === name;
     const isIdle = doing === 'nothing';
     const label = `${isYours ? 'your ' : ''}${roleOf(name)}`;
-    // Two people share the width of a phone, so long names lose their end.
+    // Truncate long names, because two components share a phone's width.
     const letters = isNarrow ? 16 : 30;
     const text = label.length > letters
       ? `${label.slice(0, letters - 1)}…` : label;
@@ -66,7 +66,7 @@ function peopleView(scene: Scene, places: Places): readonly Html[] {
         ? `${says.slice(0, 20)}…` : isNarrow ? says : fitted(says, room),
       doing === 'crashed' ? 't13 bold trouble' : 't13 soft')}`;
   });
-  // Sheets that the last of them hands in lie there.
+  // The rightmost component's message label would overlap the idle count.
   const isTaken = people.get(scene.step.who) === Math.max(...people.values())
     && scene.step.sheet !== undefined;
   const rest = others > 0 && !isTaken && words(width - 4, base + 32,
@@ -79,7 +79,8 @@ interface Way {
   readonly to: Point;
 }
 
-/** Finds the line from whoever acts to the counter. */
+/** Returns the endpoints of the arrow from the acting component to the API
+ *  server. */
 function wayOf(scene: Scene, places: Places): Way | undefined {
   const { counter, base, people, rooms } = places;
   const { who } = scene.step;
@@ -104,7 +105,8 @@ function travelView(scene: Scene, places: Places): Html {
   const { from, to } = way;
   const isUp = from[1] > to[1];
   const colour = scene.step.who === scene.data.yours ? YOURS : INK;
-  // Sheets lie between counter and ceiling, or half way to the desk.
+  // Draw the message just below the API server for a node's component, or else
+  // halfway along the arrow.
   const middle = isUp ? to[1] + 21 : (from[1] + to[1]) / 2 - 2;
   const said = words(from[0] + 18, middle + 5, paper.length > 34
     ? `${paper.slice(0, 33)}…` : paper, 't14 bold');
@@ -123,13 +125,13 @@ function travelView(scene: Scene, places: Places): Html {
   }
 }
 
-/** Draws silence where messages are due and none come. */
+/** Draws a dotted or cut line from each machine that has stopped reporting. */
 function silences(
   { things }: Scene, { rooms, counter }: Places,
 ): readonly Html[] {
   return rooms.flatMap(({ name, size, room, spot }) => {
     if (size !== 'whole' || !isInTrouble(room)) return [];
-    // Words are no longer due from a machine whose Node is deleted.
+    // No heartbeats are expected from a machine whose Node is deleted.
     if (room.fate === 'gone' && !things.has(`node/${name}`)) return [];
     const x = spot.x + KUBELET_X;
     const [from, to]: Way['from'][] = [
@@ -142,7 +144,8 @@ function silences(
   });
 }
 
-/** Draws a whole picture, for the build and for a page that renews it. */
+/** Draws a complete figure as SVG. Used both at build time and in the
+ *  browser. */
 export function figureView(scene: Scene, isNarrow = false): Html {
   const places = placesOf(scene, isNarrow);
   const { width } = places;

@@ -1,14 +1,14 @@
-// Draws the app's users in a room: who was served just now has a ticket, who
-// asked a machine that cannot answer waits in vain.
+// Draws user requests as passengers in a machine's room. Successful ones hold a
+// ticket, and failed ones wait in a queue.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { passenger, QUEUE_MAX, queue } from '../../art/passengers.ts';
 import { words } from '../../art/svg.ts';
 import type { Scene } from './scene.ts';
 
-/** Time for which a request is seen after it was sent. */
+/** How long a successful request stays visible after it was sent. */
 const SEEN_MS = 4_000;
-/** Time for which those who got no answer wait on. */
+/** How long a failed request stays visible after it finished. */
 const IN_VAIN_MS = 60_000;
 const SERVED_MAX = 3;
 const SCALE = 1.15;
@@ -17,7 +17,8 @@ export function hasVisitors({ data }: Scene): boolean {
   return data.asks !== undefined;
 }
 
-/** Place of the users: their feet stand at `y`, from `x` to `right`. */
+/** The area for passengers, who stand on the line `y` between `x` and
+ *  `right`. */
 interface Standing {
   readonly x: number;
   readonly y: number;
@@ -25,7 +26,7 @@ interface Standing {
   readonly isDark: boolean;
 }
 
-/** Lets a press on a passenger open the way of its request. */
+/** Makes a passenger clickable, to trace its request. */
 function asking(fate: string, sent: number, view: Html): Html {
   return html`<g data-ask="${fate}" data-sent="${sent}">${view}</g>`;
 }

@@ -1,5 +1,5 @@
-// Words for writes about those who see to it that there are Pods: what somebody
-// asks for now, and what has become of it.
+// Captions for writes to workloads such as Deployments: changes to the replica
+// count or image, and stalled rollouts.
 import { conditionOf, groupResource, WORKLOADS }
   from '../../../engine/index.ts';
 import type { ApiObject, EntryOf } from '../../../engine/index.ts';
@@ -30,7 +30,8 @@ function imagesOf({ spec }: Like): readonly string[] {
     .map(({ image = '' }) => image);
 }
 
-/** Gives undefined where nothing is asked for anew, and nothing is stuck. */
+/** Returns the caption for a new replica count, a new image or a stalled
+ *  rollout. Returns undefined for any other write. */
 export function workloadTelling(
   { resource, before, after, key }: EntryOf<'stored'>, who: string,
 ): Telling | undefined {

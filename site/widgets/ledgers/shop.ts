@@ -1,9 +1,9 @@
-// Asks the containers of a lesson's ticket shop what they know at the end of
-// its run. This file needs the engine, so only the build and tests read it.
+// Reads the ticket sales from each container at the end of a lesson's run. This
+// file imports the engine, so only the build and tests may use it.
 import type { Cluster, v1 } from '../../../engine/index.ts';
 import { lessonCluster } from '../../client/lesson-run.ts';
 
-/** Line of a database's file: '1 Ada'. */
+/** One line of the ticket database's file, such as '1 Ada'. */
 export interface Sale {
   readonly seat: number;
   readonly passenger: string;
@@ -13,10 +13,11 @@ export interface ShopPod {
   readonly name: string;
   readonly node: string;
   readonly ip: string;
-  /** Sales that its container `tickets` hears of when it asks its database;
-   *  absent if it has no such container. */
+  /** The sales that the Pod's `tickets` container gets from its database.
+   *  Absent if it has no such container. */
   readonly heard?: readonly Sale[];
-  /** Sales in the volume of its container `db`; absent if it has none. */
+  /** The sales stored in the Pod's `db` container. Absent if it has no such
+   *  container. */
   readonly kept?: readonly Sale[];
 }
 
@@ -42,7 +43,7 @@ async function salesIn(
   });
 }
 
-/** Gives the Pods in the order of their nodes. */
+/** Runs the scenario and returns its Pods with their sales, sorted by node. */
 export async function shopOf(scenario: string): Promise<readonly ShopPod[]> {
   const cluster = await lessonCluster(scenario);
   const pods: ShopPod[] = [];

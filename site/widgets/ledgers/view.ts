@@ -1,5 +1,5 @@
-// Draws a ticket shop Pod by Pod: a ticket counter for each container that
-// sells, a book for each database, and each counter's answer to one question.
+// Draws the ticket shop's Pods: a booth for each `tickets` container, a book
+// for each database, and each booth's answer to who holds one seat.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { booth } from '../../art/harbour.ts';
@@ -8,7 +8,7 @@ import { capital } from '../../client/capitalize.ts';
 import { sentenceView } from '../figure/sentence.ts';
 import type { Sale, ShopPod } from './shop.ts';
 
-/** Seat about which every counter is asked. */
+/** The seat number that every replica is asked about. */
 const SEAT = 1;
 const LETTERS = 'ABCDEFGH';
 const NUMBERS = ['no', 'one', 'two', 'three'];
@@ -21,7 +21,7 @@ function holderOf(sales: readonly Sale[] = []): string {
   return sales.find(({ seat }) => seat === SEAT)?.passenger ?? 'nobody';
 }
 
-/** Lists the different answers of the counters. */
+/** Returns the distinct answers that the replicas give. */
 export function answersOf(pods: readonly ShopPod[]): readonly string[] {
   return [...new Set(pods.flatMap(({ heard }) => (
     heard === undefined ? [] : [holderOf(heard)])))];
@@ -49,7 +49,7 @@ function podView({ node, ip, heard, kept }: ShopPod, place: number): Html {
     kept && bookView(kept)}</li>`;
 }
 
-/** Draws a line from each of so many counters to the middle below them. */
+/** Draws a line from each of `count` booths to the center below them. */
 function wiresView(count: number): Html {
   return html`<svg class="wires" width="100%" height="44" aria-hidden="true">${
     Array.from({ length: count }, (_, place) => html`<line x1="${

@@ -1,8 +1,8 @@
-// Sends a request from outside to one component of a lesson's cluster. Only the
-// build and tests do so: a page holds the answers.
+// Sends a request directly to one component of a lesson's cluster. Only the
+// build and tests use this; pages embed the responses.
 import type { Cluster } from '../../../engine/index.ts';
 
-/** Lets time pass until the answer is there. Throws if the call fails. */
+/** Runs the simulation until the response arrives. Throws if the call fails. */
 export async function ask<Answer>(
   cluster: Cluster, component: string, request: unknown,
 ): Promise<Answer> {

@@ -1,5 +1,5 @@
-// <cw-panel>: a figure that readers work with. The page has the markup of its
-// first state, and loads the script of its kind when somebody uses it.
+// The <cw-panel> element, which hosts an interactive lesson widget. Its initial
+// state is prerendered, and its script loads on first use.
 import type { Attach, Panel } from './panel.ts';
 
 const KINDS: Readonly<Record<string, () => Promise<{ attach: Attach }>>> = {
@@ -25,7 +25,8 @@ class PanelElement extends HTMLElement {
     this.dataset['ready'] = '';
   }
 
-  /** Starts the deed that answers a prediction, if the panel names one. */
+  /** Runs the action that reveals a prediction question's answer, if there is
+   *  one. */
   playOnce(): void {
     this.#press(this.dataset['opens']);
   }

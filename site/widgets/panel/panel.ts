@@ -1,20 +1,20 @@
-// Contract between <cw-panel> and the script of one kind of panel, and what
-// such scripts share.
+// The interface between <cw-panel> and each widget's script, and their shared
+// rendering code.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { sentenceView } from '../figure/sentence.ts';
 
 export interface Panel {
-  /** Shows what the inputs say now. */
+  /** Updates the display after an input has changed. */
   changed(): void;
-  /** Performs the deed that a button names in `data-does`. */
+  /** Runs the action named by a button's `data-does` attribute. */
   pressed(deed: string): void;
 }
 
-/** Makes a panel of built markup, and of the data that came with it. */
+/** Makes prerendered markup interactive, given the data embedded with it. */
 export type Attach = (frame: HTMLElement, data: unknown) => Panel;
 
-/** Sentence above a panel, with names between asterisks, and its reason. */
+/** A widget's caption, with names between asterisks, and its explanation. */
 export interface Told {
   readonly says: string;
   readonly because: string;
@@ -30,7 +30,7 @@ export function headView(told: Told): Html {
     storyView(told)}</div><p class="where"><span>simulated</span></p></div>`;
 }
 
-/** Puts markup into the first element that each selector finds. */
+/** Replaces the content of the first element that matches each selector. */
 export function renew(
   frame: HTMLElement, parts: Readonly<Record<string, Html>>,
 ): void {
@@ -39,7 +39,7 @@ export function renew(
   }
 }
 
-/** Gives the place of the chosen radio button in the group of this name. */
+/** Returns the index of the checked radio button in the named group. */
 export function chosen(frame: HTMLElement, name: string): number {
   return Number(frame.querySelector<HTMLInputElement>(
     `[name="${name}"]:checked`)!.value);

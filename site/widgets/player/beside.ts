@@ -1,11 +1,13 @@
-// Finds what our solution did at a moment of a learner's run.
+// Finds the step of the reference solution's run that corresponds to a step of
+// the learner's run.
 import { stopsOf } from '../../../engine/entry/drawing.ts';
 import type { FigureData } from '../figure/figure.ts';
 import type { PlayerData } from './data.ts';
 import { wrongAt } from './stage.ts';
 
-/** Finds the next deed of the component that both have written, where the
- *  learner's run went wrong; elsewhere the last step until then. */
+/** Returns the reference run's step to show. At the learner's mistake, that is
+ *  the reference component's next action; otherwise, its latest step at that
+ *  time. */
 export function besideStep(
   data: PlayerData, beside: FigureData, step: number,
 ): number {

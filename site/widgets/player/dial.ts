@@ -1,13 +1,13 @@
-// Dials of a lesson's cluster: one number of its scenario, which the reader may
-// change. The run is played again with the number that is chosen.
+// A dial is a slider that lets the reader change one number in a lesson's
+// scenario, which is then simulated again.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { LessonRun } from '../../client/lesson-run.ts';
 
 export interface Dial {
-  /** 'Passengers a second' */
+  /** The slider's label, such as 'Passengers a second'. */
   readonly label: string;
-  /** Text of the scenario with one number: 'rate=20/s'. */
+  /** The part of the scenario that contains the number, such as 'rate=20/s'. */
   readonly of: string;
   readonly values: readonly number[];
 }
@@ -16,7 +16,8 @@ function numberOf({ of }: Dial): number {
   return Number(/\d+/.exec(of)?.[0]);
 }
 
-/** Throws where the scenario or the values lack what the dial is of. */
+/** Throws unless the dial's text occurs exactly once in the scenario and its
+ *  number is among the dial's values. */
 export function checkDial(dial: Dial, scenario: string): void {
   if (scenario.split(dial.of).length !== 2) {
     throw new Error(`dial: the scenario has not one "${dial.of}"`);
@@ -26,8 +27,8 @@ export function checkDial(dial: Dial, scenario: string): void {
   }
 }
 
-/** Returns the run with another value in its scenario. It waits at its first
- *  event: the one at which the author's waits may be missing. */
+/** Returns the run with the dial set to `value`. Clears `pauseAt`, because the
+ *  event that it names may not occur with another value. */
 export function dialled(run: LessonRun, dial: Dial, value: number): LessonRun {
   const of = dial.of.replace(/\d+/, String(value));
   return {

@@ -1,5 +1,5 @@
-// Draws the steps of a player. A page loads it with the first step that
-// somebody takes, because the build has drawn the first picture.
+// The player's rendering code. It is loaded on the first step, because the
+// initial frame is prerendered.
 export { pictureView } from '../figure/picture.ts';
 export { toldView } from '../figure/sentence.ts';
 export { trackView } from '../figure/track.ts';

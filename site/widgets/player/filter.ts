@@ -1,4 +1,4 @@
-// Which rows of the event table are seen.
+// Applies the player's filters to the rows of its event table.
 
 export function filterRows(player: HTMLElement): void {
   const [actor = '', object = ''] = [...player

@@ -1,5 +1,5 @@
-// Follows a request of a lesson's run. The page holds no request's way: a
-// worker plays the run once more, and answers from its journal.
+// Traces one request of a lesson's run. Routes are not embedded in the page, so
+// a web worker reruns the scenario and reads the route from its journal.
 import type { LessonRun } from '../../client/lesson-run.ts';
 import { workerFailure } from '../../client/load-failure.ts';
 import { RequestPanel, wantedBy } from '../requests/panel.ts';
@@ -20,7 +20,7 @@ export interface FollowSaid {
   readonly failed?: string;
 }
 
-/** Worker of all players of the page; it keeps the run asked about last. */
+/** The worker shared by all players on the page. It caches the latest run. */
 let worker: Worker | undefined;
 let asked = 0;
 
@@ -52,7 +52,8 @@ export class Following {
     this.#panel = new RequestPanel(player);
   }
 
-  /** Answers a press on a `[data-ask]` of a player that stands at `step`. */
+  /** Handles a click on a `[data-ask]` element while the player is at
+   *  `step`. */
   async press(
     pressed: HTMLElement, event: MouseEvent, data: PlayerData, step: number,
   ): Promise<void> {

@@ -1,4 +1,4 @@
-// Where a key moves the playhead to.
+// Keyboard navigation for the player.
 import type { Stop } from '../../../engine/entry/drawing.ts';
 import type { PlayerData } from './data.ts';
 
@@ -8,8 +8,8 @@ function found(index: number): number | undefined {
   return index === -1 ? undefined : index;
 }
 
-/** The step after a key was pressed at `step`; undefined for keys that move
- *  nothing. In the slider, up means later; in the table, down does. */
+/** Returns the step to move to after a key press, or undefined for other keys.
+ *  The up arrow moves forward in the slider but backward in the table. */
 export function stepFor(
   { key, shiftKey }: KeyboardEvent, isSlider: boolean,
   step: number, stops: readonly Stop[], data: PlayerData,

@@ -1,4 +1,4 @@
-// How to read a player: each sign that its own run has, and no other.
+// Renders the player's legend, with only the symbols that occur in its run.
 import { arrow, diamond, faultMark, html }
   from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
@@ -25,7 +25,7 @@ export function legend({ events, lanes, folds }: PlayerData): Html {
     kind === 'stored' ? 'local' : kind
   )));
   const isYours = lanes.some((lane) => lane.isYours);
-  // Answers of 504 refuse nothing: the write may still be stored.
+  // A 504 is not a rejection, because the write may still be stored.
   const hasTimedOut = events.some(({ code }) => code === 504);
   return html`<ul class="legend" aria-label="Legend">${isYours && item(
     html`<path class="lane yours" d="M1 7H27"/>`, 'your code',

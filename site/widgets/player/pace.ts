@@ -1,14 +1,15 @@
-// How long a player stays at a step while it plays, and where it ends.
+// Playback timing: how long the player shows each step, and where it stops.
 import type { Stop } from '../../../engine/entry/drawing.ts';
 import type { PlayerData } from './data.ts';
 
 const TICK_MS = 100;
 const VIRTUAL_WAIT_MAX = 2_000;
 const QUIET_MS = 20_000;
-/** How long one watches whether the users are served after the last step. */
+/** The wall time for which user traffic keeps playing after the last step. */
 const TAIL_MS = 5_000;
 
-/** `speed`: events a second, or 'time' for virtual time. */
+/** Returns how long to show a step. `speed` is in events per second, or 'time'
+ *  to follow simulated time. */
 export function pauseMs(
   stops: readonly Stop[], step: number, speed: string, hasUsers: boolean,
 ): number {
@@ -17,20 +18,21 @@ export function pauseMs(
   if (speed === 'time') {
     return Math.max(TICK_MS, Math.min(VIRTUAL_WAIT_MAX, gap));
   }
-  // Silence in which people ask lasts long enough to see how they fare.
+  // Linger on long gaps with user traffic, so that its outcome can be seen.
   return (hasUsers && gap > QUIET_MS ? 8_000 : 1_000) / Number(speed);
 }
 
 export interface End {
-  /** Virtual time. */
+  /** The simulated time at which playback ends. */
   readonly at: number;
-  /** The boards run on there for so long; 0 for at once. */
+  /** The wall time over which the figure animates to `at`, or 0 to jump
+   *  there. */
   readonly ms: number;
 }
 
-/** Where play ends with this step: at the run's last stop, or where it first
- *  went wrong. Where people ask, it runs on to the end of the run. Undefined
- *  where another step comes. */
+/** Returns where playback ends if it ends at this step, which is the last one
+ *  or the first mistake. With user traffic it continues to the end of the run.
+ *  Returns undefined if another step follows. */
 export function endsAt(
   data: PlayerData, stops: readonly Stop[], step: number,
 ): End | undefined {

@@ -1,14 +1,15 @@
-// Shows what a real cluster did beside the run: the recording's time for each
-// step that both took, in the row of the run's own event.
+// Adds timings recorded on a real cluster to the event table, next to the
+// matching simulated events.
 import { html, stopsOf, timeText } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { PlayerData, RecordedStep } from './data.ts';
 
-/** Times come from one journal, and only rounding lies between them. */
+/** The tolerance for matching times. Both come from one journal, so they differ
+ *  only by rounding. */
 const SAME_MS = 1;
 
-/** Recorded steps by the event that took them; those without one come after the
- *  event before. */
+/** Recorded steps by event index. `with` holds those that match an event, and
+ *  `after` the unmatched ones that follow it. */
 export interface Beside {
   readonly with: ReadonlyMap<number, RecordedStep>;
   readonly after: ReadonlyMap<number, readonly RecordedStep[]>;
@@ -39,7 +40,8 @@ export function recordedCell(step: RecordedStep | undefined): Html {
     >${timeText(step.t)}</span>`}</td>`;
 }
 
-/** Writes a step that the run's own rows do not have. */
+/** Renders a table row for a recorded step that has no simulated
+ *  counterpart. */
 export function recordedRow(step: RecordedStep): Html {
   return html`<tr class="real-row"><td></td><td colspan="5">in the recording: ${
     step.label}</td><td class="real mono">${timeText(step.t)}</td></tr>`;

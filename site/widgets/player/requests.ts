@@ -1,5 +1,5 @@
-// Writes what a player says about requests at a step: a strip for each client,
-// and the button that opens one request's way.
+// Renders the player's traffic section: a strip of requests per client, and the
+// button that traces one request.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { renew } from '../figure/patch.ts';
@@ -9,7 +9,7 @@ import type { PlayerData } from './data.ts';
 function inside(data: PlayerData, step: number, now: number): Html {
   const { traffic, events, figure, from } = data;
   const { strips } = traffic!;
-  // Counts all requests at the last step, so that it tells the whole price.
+  // At the last step, count all requests, to show the total number of failures.
   const until = step >= events.length - 1 ? Infinity : now;
   return html`<div class="strips">${stripsView(strips, until, from)}</div
     ><button class="button follow" type="button" data-ask="lost">${
@@ -24,7 +24,8 @@ export function requestsView(
     && html`<div class="requests">${inside(data, step, now)}</div>`}`;
 }
 
-/** Renews them in place, so that a press which has begun is not lost. */
+/** Patches the traffic section in place, so that a click in progress is not
+ *  lost. */
 export function showRequests(
   player: Element, data: PlayerData, step: number, now: number,
 ): void {

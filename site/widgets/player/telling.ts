@@ -1,7 +1,6 @@
-// An object without what changes by itself, for a reader who looks for what
-// somebody did: each write has a new version, kubectl notes the whole manifest
-// once more, and a kubelet repeats the time of its last word and the images
-// that it has. The whole object keeps all.
+// Strips noisy fields from an object so that meaningful changes stand out:
+// versions, timestamps, kubectl's last-applied annotation and a node's image
+// list. The full object view keeps them.
 
 const UNTELLING = new Set([
   'creationTimestamp', 'images', 'lastHeartbeatTime', 'lastTransitionTime',
@@ -11,8 +10,8 @@ const UNTELLING = new Set([
 
 const DATE = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z$/;
 
-/** The cluster's clock starts with the epoch, so a date is a moment of the
- *  run: 'at 347 s', as on the ruler. `from` is where the ruler begins. */
+/** Formats a date as a time on the player's ruler, such as 'at 347 s'. The
+ *  simulated clock starts at the Unix epoch, and the ruler at `from`. */
 function momentText(date: string, from: number): string {
   return `at ${Math.round((Date.parse(date) - from) / 1000)} s`;
 }

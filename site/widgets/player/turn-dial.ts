@@ -1,11 +1,12 @@
-// Turns a dial: the cluster runs once more, with the same seed and another
-// number. Players that have one load this.
+// Reruns a scenario with the same seed when the reader moves its parameter
+// slider (dial). Only loaded by players that have one.
 import { runWith } from './again.ts';
 import type { PlayerData } from './data.ts';
 import { dialled } from './dial.ts';
 import type { Player } from './element.ts';
 
-/** Keeps the player from taking the dial for its own handle. */
+/** Handles the dial's events, and stops them so that the player does not
+ *  mistake them for its time slider's. */
 export function listenToDial(player: Player, data: PlayerData): void {
   player.dataset['ready'] = '';
   const { again, seed } = data;

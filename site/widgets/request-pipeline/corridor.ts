@@ -1,6 +1,6 @@
-// Draws the API server from inside: a corridor of guards, each behind a
-// barrier, with the store at its end. A barrier that a request has passed
-// is open, and the sheet lies where the request has ended.
+// Draws the API server's request pipeline as a corridor of stages with
+// barriers, ending at etcd. Barriers that the request passed are open, and a
+// sheet marks where it stopped.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { Guard } from '../../../engine/index.ts';
@@ -18,7 +18,7 @@ const COLOURS: Readonly<Record<State, string>> = {
   idle: IDLE, passed: INK, refuses: TROUBLE,
 };
 const FLOOR = 78;
-/** Point about which a barrier turns. */
+/** The pivot point of a barrier's arm. */
 const HINGE = [78, 56] as const;
 
 function barrier(state: State): Html {
@@ -33,7 +33,7 @@ function barrier(state: State): Html {
   ]}`;
 }
 
-/** Draws the store with the double edge that it has everywhere. */
+/** Draws etcd with the double border that marks stored state in all figures. */
 function store(state: State): Html {
   const stroke = COLOURS[state];
   return html`${[
@@ -48,7 +48,8 @@ function guardAt(state: State): Html {
   return html`${person(102, FLOOR, { doing })}${barrier(state)}`;
 }
 
-/** `hasSheet`: true if the request lies in front of this post. */
+/** Draws one pipeline stage. `hasSheet` is true if the request is waiting
+ *  there. */
 function postView(
   guard: Guard, state: State, hasSheet: boolean, did: string,
 ): Html {
@@ -60,7 +61,8 @@ function postView(
     did}</span></li>`;
 }
 
-/** `reached`: the number of guards that have dealt with the request so far. */
+/** Draws the pipeline. `reached` is the number of stages that have handled the
+ *  request. */
 export function corridorView(visit: Visit, reached: number): Html {
   const refuser = refuserOf(visit);
   const isOver = reached > visit.passed.length;
@@ -75,7 +77,8 @@ export function corridorView(visit: Visit, reached: number): Html {
   })}`;
 }
 
-/** Counts the guards that deal with a request, with the one that refuses. */
+/** Counts the stages that handle a request, including the one that rejects
+ *  it. */
 export function stopsOf({ passed }: Visit): number {
   return Math.min(passed.length + 1, GUARDS.length);
 }

@@ -1,4 +1,5 @@
-// Takes the request that a reader has chosen from guard to guard.
+// Animates the reader's chosen request through the API server's pipeline
+// stages.
 import { chosen, renew, storyView } from '../panel/panel.ts';
 import type { Panel } from '../panel/panel.ts';
 import { corridorView, stopsOf } from './corridor.ts';
@@ -29,7 +30,7 @@ export function attach(frame: HTMLElement, data: unknown): Panel {
     });
   }
 
-  /** Puts the chosen request in front of the first guard. */
+  /** Resets the display, with the chosen request before the first stage. */
   function changed(): void {
     clearTimeout(timer);
     renew(frame, {

@@ -1,17 +1,17 @@
-// Senders and manifests from which readers put a request together. The scenario
-// of the lesson has the accounts and the quota that they meet.
+// The credentials and manifests from which readers compose a request. The
+// lesson's scenario must define the matching accounts and quota.
 
 export interface Sender {
   readonly label: string;
-  /** ServiceAccount whose token it sends. */
+  /** The ServiceAccount whose token is sent. */
   readonly account?: string;
-  /** Text that it sends in the place of a token. */
+  /** An invalid token to send instead. */
   readonly madeUp?: string;
 }
 
 export interface Manifest {
   readonly label: string;
-  /** Path to which it is posted. */
+  /** The API path to POST the manifest to. */
   readonly path: string;
   readonly body: object;
 }

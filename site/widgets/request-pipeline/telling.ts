@@ -1,5 +1,4 @@
-// Words about the guards of the API server, and about what they did with a
-// request.
+// Labels and captions for the stages of the API server's request pipeline.
 import type { Guard } from '../../../engine/index.ts';
 import { capital } from '../../client/capitalize.ts';
 import type { Told } from '../panel/panel.ts';
@@ -7,13 +6,13 @@ import type { Visit } from './visit.ts';
 
 interface Post {
   readonly name: string;
-  /** Question with which it meets every request. */
+  /** The question that the stage answers, such as 'Who are you?'. */
   readonly asks: string;
-  /** Word in the margin of the lines that came into the object there. */
+  /** The margin label for the lines that this stage adds to the object. */
   readonly tag?: string;
 }
 
-/** Posts in the order in which a request comes to them. */
+/** The pipeline's stages, in order. */
 export const POSTS: Readonly<Record<Guard, Post>> = {
   'authentication': { name: 'authentication', asks: 'Who are you?' },
   'authorization': { name: 'authorization', asks: 'May you do that?' },
@@ -35,7 +34,8 @@ export const WAITING: Told = {
   because: 'Choose who sends what. Guess how far it gets, then send it.',
 };
 
-/** Finds the guard that refused; undefined if the object was stored. */
+/** Returns the stage that rejected the request, or undefined if it was
+ *  stored. */
 export function refuserOf({ passed }: Visit): Guard | undefined {
   return GUARDS.find((guard) => !passed.includes(guard));
 }
@@ -50,7 +50,7 @@ function addedBy({ lines }: Visit, guard?: Guard): number {
     guard === undefined ? by !== undefined : by === guard)).length;
 }
 
-/** Tells what a guard did with a request that it let through. */
+/** Summarizes what a stage did with a request that it accepted. */
 export function deedOf(visit: Visit, guard: Guard): string {
   const added = addedBy(visit, guard);
   switch (guard) {

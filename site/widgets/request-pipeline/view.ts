@@ -1,6 +1,5 @@
-// Writes the front door as markup: the choice of a request, the corridor, and
-// what was sent beside what came of it. The build does it, and live.ts renews
-// parts.
+// Renders the request pipeline widget: the options, the stages, and the request
+// next to its result. The build renders it first, and live.ts updates it.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { headView } from '../panel/panel.ts';
@@ -25,14 +24,15 @@ export function sentView({ sent }: Visit): Html {
   return html`${sent.join('\n')}`;
 }
 
-/** Names in the margin who added a line, where the line above is another's. */
+/** Renders a YAML line. The first of the lines that a stage added is labeled
+ *  with that stage. */
 function lineView({ text, by }: Line, above: Line | undefined): Html {
   if (by === undefined) return html`<span class="own">${text}</span>`;
   const tag = by !== above?.by && html`<i>${POSTS[by].tag}</i>`;
   return html`<span class="added">${tag}${text}</span>`;
 }
 
-/** Shows what a request has led to, or a blank while it is not over. */
+/** Renders a request's result, or a placeholder while it is pending. */
 export function resultView(visit?: Visit): Html {
   if (visit === undefined) {
     return html`<p class="name">Answer</p><p class="blank">None yet.</p>`;
@@ -60,7 +60,8 @@ export function doorFrame(visits: Visits): Html {
     <div class="result">${resultView()}</div></div>`;
 }
 
-/** Lists each different answer once, with the first request that gets it. */
+/** Renders the fallback without JavaScript: each distinct response, with the
+ *  first request that gets it. */
 export function withoutScripts(visits: Visits): Html {
   const seen = new Set<string>();
   const rows = visits.flatMap((own, sender) => own.flatMap((visit, at) => {
