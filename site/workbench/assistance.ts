@@ -1,5 +1,5 @@
-// What helps while one writes: brackets that close, completion, the parameters
-// of a call. It is loaded when the editor is first used.
+// Editor assistance: automatic closing brackets, completion and signature help.
+// Loaded when the editor is first used.
 import {
   closeBrackets, closeBracketsKeymap, completionKeymap, startCompletion,
 } from '@codemirror/autocomplete';
@@ -10,13 +10,14 @@ import { callHelpWith } from './call-help.ts';
 import { completionWith } from './completion.ts';
 import type { Language } from './language.ts';
 
-/** `before` is the text as it stood when this file was asked for: whoever has
- *  typed since then may be in the middle of a word that can be completed. */
+/** Enables the assistance. `before` is the text when loading began; if the user
+ *  has since typed part of a word, completion opens immediately. */
 export function assist(
   view: EditorView, language: Language, before: Text,
 ): void {
   view.dispatch({ effects: StateEffect.appendConfig.of([
-    // Enter takes a completion before it breaks the line.
+    // Use high precedence, so that Enter accepts a completion instead of adding
+    // a line.
     Prec.high(keymap.of([...closeBracketsKeymap, ...completionKeymap])),
     closeBrackets(), callHelpWith(language), completionWith(language),
     EditorView.editorAttributes.of({ 'data-ready': '' }),

@@ -1,5 +1,5 @@
-// What the parts of a workbench share: the element, the exercise, the editor
-// and the line in which the page speaks.
+// The context shared by the parts of the exercise workbench: the root element,
+// exercise data, editor and status line.
 import type { WorkbenchData } from '../build/exercise-page.ts';
 import type { Editor } from './editor.ts';
 import type { Language } from './language.ts';
@@ -11,20 +11,21 @@ export interface Bench {
   readonly language: Language;
   /** The first element in the workbench that the selector matches. */
   part<T extends HTMLElement = HTMLElement>(selector: string): T;
-  /** Puts another text in the place of the learner's, which is kept. */
+  /** Replaces the editor's text, keeping the learner's previous version. */
   replace(text: string): void;
-  /** Says one sentence, in the place of the one before, and offers what can
-   *  be done about it; '' says nothing. */
+  /** Shows a message in the status line, optionally with an action button. An
+   *  empty string clears it. */
   notice(text: string, offer?: Offer): void;
 }
 
 export interface Offer {
-  /** What the button says. */
+  /** The button's label. */
   readonly label: string;
   readonly act: () => void;
 }
 
-/** After a text was put in the place of the learner's. */
+/** Returns the Undo action to offer after the learner's text has been
+ *  replaced. */
 export function undoing(editor: Editor): Offer {
   return { label: 'Undo', act: () => editor.undo() };
 }

@@ -1,5 +1,5 @@
-// Inside the brackets of a call: its signature above the line, with the
-// parameter that is being written in bold.
+// Signature help: shows the current call's signature above the line, with the
+// active parameter in bold.
 import { matchBrackets } from '@codemirror/language';
 import { Prec, StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Extension } from '@codemirror/state';
@@ -12,8 +12,8 @@ import { callView } from './told-view.ts';
 
 const setHelp = StateEffect.define<CallHelp | undefined>();
 
-/** Whether the cursor is between the brackets of the call whose arguments
- *  begin at a position; a bracket that nothing closes holds all below it. */
+/** Returns true if the cursor is inside the call whose arguments start at `at`.
+ *  An unclosed call extends to the end of the file. */
 function isInCall(state: EditorState, at: number): boolean {
   const { head } = state.selection.main;
   const end = matchBrackets(state, at - 1, 1)?.end;
@@ -34,7 +34,7 @@ const field = StateField.define<CallHelp | undefined>({
   )),
 });
 
-/** Whether a bracket or a comma has just been typed. */
+/** Returns true if an opening parenthesis or a comma was just typed. */
 function opensCall({ transactions }: ViewUpdate): boolean {
   return transactions.some((transaction) => {
     if (!transaction.isUserEvent('input.type')) return false;
@@ -68,8 +68,8 @@ export function callHelpWith(language: Language): Extension {
     ViewPlugin.define((view) => ({
       update(update) {
         const isOpen = update.state.field(field) !== undefined;
-        // A typed bracket may end the inner of two calls: the help is asked
-        // for anew, because the outer one may go on.
+        // Ask again after every edit, because closing an inner call may put the
+        // cursor in an outer one.
         const isTyping = update.docChanged
           && update.startState.field(field) !== undefined;
         const isMoved = update.selectionSet && isOpen;

@@ -1,4 +1,5 @@
-// The tab with our solution: asked for before a pass, open after it.
+// The tab that compares the learner's code with the reference solution. Until
+// the exercise is passed, it asks for confirmation first.
 import type { Bench } from './bench.ts';
 import type { Saving } from './saving.ts';
 import type { Comparison } from './comparison.ts';
@@ -13,7 +14,7 @@ export class Comparing {
     this.#saving = saving;
   }
 
-  /** The learner chose the tab. */
+  /** Called when the learner selects the tab. */
   async open(): Promise<void> {
     const isAllowed = this.#saving.work.hasPassed === true;
     const isOpen = isAllowed || this.#comparison !== undefined;

@@ -1,4 +1,5 @@
-// Completion: names, and beside the chosen one its signature and its words.
+// Code completion, with the selected name's signature and documentation beside
+// it.
 import { autocompletion } from '@codemirror/autocomplete';
 import type {
   Completion, CompletionContext, CompletionResult,

@@ -1,6 +1,6 @@
-// Lays out the comparison of a learner's scheduler with a real one. The
-// sentences are the terminal's, and may quote the learner's code, so they only
-// ever become text.
+// Renders the comparison of the learner's scheduler with a real one. The
+// messages are the same as the CLI's and may quote the learner's code, so they
+// are always escaped.
 import type {
   ComparisonWords, SumWords, TableProgress, TableWords,
 } from '../../grader/parity/decisions/index.ts';
@@ -9,7 +9,8 @@ import type { Html } from '../../engine/entry/drawing.ts';
 import { capital } from '../client/capitalize.ts';
 import { glyph } from './glyph.ts';
 
-/** Shows how far the comparison is; undefined: it has not begun to ask. */
+/** Renders the progress bar. `progress` is undefined until the comparison
+ *  starts. */
 export function meterView(progress: TableProgress | undefined): Html {
   const { done = 0, of = 1 } = progress ?? {};
   const what = progress === undefined ? 'Preparing.'
@@ -24,7 +25,7 @@ export function headView({ headline, isAllSame }: ComparisonWords): Html {
   return html`${isAllSame && glyph('pass')} <strong>${headline}</strong>`;
 }
 
-/** Shows all that stands below the headline. */
+/** Renders the details below the headline. */
 export function wordsView({ sum, tables }: ComparisonWords): Html {
   return html`${sum && sumView(sum)}${tables.map(tableView)}`;
 }
@@ -34,7 +35,8 @@ function sumView({ pods, lead, causes }: SumWords): Html {
     causes.map((cause) => html`<li>${cause}</li>`)}</ul>`;
 }
 
-/** Folds a table's differences away, unless the file stopped in it. */
+/** Renders one test table's differences, collapsed unless the learner's code
+ *  stopped during it. */
 function tableView(words: TableWords): Html {
   const { table, pods, configured, differences, ended } = words;
   return html`<details${ended !== undefined && ' open'}><summary><b>${

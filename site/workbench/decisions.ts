@@ -1,5 +1,5 @@
-// Runs the part of a workbench that holds the learner's scheduler against the
-// decisions of a real one: its button, its progress and its result.
+// Controls the workbench section that compares the learner's scheduler with
+// decisions recorded from a real one: its button, progress and result.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { isLoadFailure } from '../client/load-failure.ts';
@@ -19,7 +19,7 @@ export class Decisions {
   /** Label of the button while no comparison runs. */
   readonly #label: string;
   #underWay: UnderWay | undefined;
-  /** Text of the file whose finished comparison is shown. */
+  /** The source text for which a finished comparison is shown. */
   #shown: string | undefined;
 
   constructor(bench: Bench, judge: () => Promise<Judge>) {
@@ -29,22 +29,22 @@ export class Decisions {
     this.#label = this.#button.textContent ?? '';
   }
 
-  /** Answers the button. It stays the same element for both uses, so that it
-   *  keeps the focus. */
+  /** Starts or stops the comparison. One button does both, so that it keeps the
+   *  focus. */
   async toggle(): Promise<void> {
     if (this.#underWay === undefined) await this.#compare();
     else this.stop('Stopped before all tables were compared.');
   }
 
-  /** Compares a text that has passed, unless the learner has changed it since
-   *  or its comparison is there already. */
+  /** Starts a comparison for code that has passed, unless it has been edited
+   *  since or is already compared. */
   async passed(text: string): Promise<void> {
     const isKnown = (this.#underWay?.text ?? this.#shown) === text;
     if (!isKnown && text === this.#bench.editor.text) await this.#compare();
   }
 
-  /** Ends a running comparison after an edit, and marks a finished one as being
-   *  about another text. */
+  /** Handles an edit by stopping a running comparison and marking a finished
+   *  one as stale. */
   changed(text: string): void {
     if (this.#underWay?.text !== text) {
       this.stop('Stopped, because you changed your code.');
@@ -79,7 +79,7 @@ export class Decisions {
     }
   }
 
-  /** Takes away what the last comparison left, and shows the new state. */
+  /** Clears the previous result and shows the new state. */
   #enter(underWay: UnderWay | undefined, says: Html): void {
     this.#underWay = underWay;
     this.#shown = undefined;
@@ -95,7 +95,7 @@ export class Decisions {
 }
 
 function failureView(error: unknown): Html {
-  // Gives no reason for a missing file, which load-failure.ts already tells.
+  // Give no reason for a load failure, which already has its own banner.
   if (isLoadFailure(error)) return html`Nothing was compared.`;
   const words = error instanceof Error ? error.message : String(error);
   return html`Nothing was compared: ${words}`;

@@ -1,30 +1,31 @@
-// What was typed right before a page is left. A database write that begins
-// then may be cut off; localStorage is written before the call returns. The
-// next page of the exercise puts such a draft into the database.
+// Saves last-moment edits to localStorage when the page is closed, because an
+// asynchronous IndexedDB write may not finish. The draft is moved to the
+// database the next time that the exercise is opened.
 import type { Typed } from './saved-text.ts';
 
 const PREFIX = 'clusterwright-draft';
 
-/** `tab` is one's own: two tabs that are closed together must not share a
- *  draft. */
+/** Saves a draft. `tab` is the browser tab's ID, so that tabs closed together
+ *  do not overwrite each other. */
 export function keepDraft(slug: string, tab: string, typed: Typed): void {
   try {
     localStorage.setItem(`${PREFIX}/${slug}/${tab}`, JSON.stringify(typed));
   } catch {
-    // It is full or not allowed: the write to the database goes on.
+    // Storage is full or blocked. The database write may still succeed.
   }
 }
 
-/** The database has it. */
+/** Deletes a draft once the database has stored its text. */
 export function dropDraft(slug: string, tab: string): void {
   try {
     localStorage.removeItem(`${PREFIX}/${slug}/${tab}`);
   } catch {
-    // Nothing was kept.
+    // Storage is blocked, so there is no draft to delete.
   }
 }
 
-/** Hands over each draft of an exercise, and drops it once it was taken. */
+/** Passes each of an exercise's drafts to `take`, and deletes it if that
+ *  returns true. */
 export async function takeDrafts(
   slug: string, take: (typed: Typed) => Promise<boolean>,
 ): Promise<void> {

@@ -1,5 +1,5 @@
-// The hints below the task: for the check that failed first, else for the
-// exercise's witness.
+// The hints below the task. They are for the first failed check or, if there is
+// none, for the exercise's default check (its `witness`).
 import { firstFailed } from '../../grader/verdict/verdict.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 import type { Bench } from './bench.ts';
@@ -16,8 +16,8 @@ export class HintPanel {
     this.#saving = saving;
   }
 
-  /** Shows the hints for the check that failed first in the verdict; before any
-   *  verdict, those for the exercise's witness. */
+  /** Shows the hints for the verdict's first failed check, or else for the
+   *  exercise's default check. */
   show(verdict: Verdict | undefined): void {
     this.#failed = verdict && firstFailed(verdict)?.id;
     const check = this.#check;
@@ -34,7 +34,7 @@ export class HintPanel {
     if (this.#failed !== undefined) this.note(0);
   }
 
-  /** The learner opened a tier; the first is 0. */
+  /** Records that the learner opened a hint. Tiers are numbered from 0. */
   note(tier: number): void {
     const check = this.#check;
     const seen = this.#saving.work.hints?.[check] ?? 0;

@@ -1,6 +1,6 @@
-// The last verdict on each exercise and the text that it is about, so that a
-// reload does not take them away. They stay on this device: an exported file
-// says only what failed.
+// Stores each exercise's latest verdict with the code that it graded, so that
+// it survives a reload. Verdicts stay on this device; an export only says what
+// failed.
 import { clear, createStore, get, set } from 'idb-keyval';
 import type { UseStore } from 'idb-keyval';
 import { VERDICT_VERSION } from '../../grader/verdict/verdict.ts';
@@ -19,11 +19,12 @@ function opened(): UseStore {
 
 export async function keepVerdict(slug: string, judged: Judged): Promise<void> {
   await set(slug, judged, opened()).catch(() => {
-    // The result is shown all the same; it is only not there after a reload.
+    // Ignore the error. The result is still shown, but is lost on reload.
   });
 }
 
-/** Undefined if there is none that this page could draw. */
+/** Returns the stored verdict, or undefined if there is none in the current
+ *  format. */
 export async function lastVerdict(slug: string): Promise<Judged | undefined> {
   const judged = await get<Judged>(slug, opened()).catch(() => undefined);
   return judged?.verdict.version === VERDICT_VERSION ? judged : undefined;

@@ -1,5 +1,5 @@
-// What a name means: under the pointer, or at the cursor by F1. A second F1
-// follows the tooltip's link into the reference.
+// Documentation tooltips in the editor, on hover or with F1 at the cursor. A
+// second F1 opens the API reference.
 import { Prec } from '@codemirror/state';
 import type { Extension } from '@codemirror/state';
 import {
@@ -20,8 +20,8 @@ export function lookUpWith(language: Language): Extension {
   const ask = (view: EditorView, at: number): Promise<Hover | undefined> => (
     language.hover(view.state.doc.toString(), at).catch(() => undefined)
   );
-  /** The answer to F1. Whatever happens in the editor while a tooltip is
-   *  waited for cancels it, so it is asked for only once this is here. */
+  /** The result for F1. It is fetched before the tooltip is activated, because
+   *  any editor activity cancels a pending tooltip. */
   let answer: Hover | undefined;
   const hover = hoverTooltip((view, at) => {
     if (answer !== undefined) return tooltipOf(answer);

@@ -1,5 +1,5 @@
-// What the editor tells of a name: its signature, the sentences of its doc
-// comment, and where the reference has more.
+// Formats the language service's information about a name: its signature, doc
+// comment and link to the API reference.
 import ts from 'typescript';
 import type { Place, Places } from '../reference/editor-places.ts';
 import type { CallHelp, Told } from './language.ts';
@@ -10,13 +10,14 @@ function textOf(parts: Parts): string {
   return ts.displayPartsToString(parts === undefined ? [] : [...parts]);
 }
 
-/** Without what only TypeScript's authors want to know: '(alias) …', and the
- *  import that a name came by. */
+/** Strips TypeScript's prefixes such as '(alias) ' and the trailing import
+ *  line. */
 function plain(code: string): string {
   return code.replace(/^\([\w ]+\) /, '').replace(/\nimport .*$/, '');
 }
 
-/** `{ metadata }: Named` is `named: Named` to a caller. */
+/** Formats a parameter. A destructured one is named after its type: `{ metadata
+ *  }: Named` becomes `named: Named`. */
 function parameterText(parts: Parts): string {
   return textOf(parts).replace(/^\{[^]*\}(\??: )(\w)(\w*)/, (
     _all, mark: string, first: string, rest: string,
@@ -55,7 +56,8 @@ export function told(
   };
 }
 
-/** The call around a position, and which of its parameters is written. */
+/** Splits a call's signature into the active parameter and the text around
+ *  it. */
 export function callHelp(
   help: ts.SignatureHelpItems | undefined,
 ): CallHelp | undefined {

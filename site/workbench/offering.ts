@@ -1,5 +1,5 @@
-// Links that carry code: one is copied, or one was followed. Code from a link
-// is shown only when the reader says so.
+// Creates and opens links that contain the learner's code. Code from a link is
+// loaded only after the user confirms.
 import { failureLink } from '../client/link.ts';
 import { undoing } from './bench.ts';
 import type { Bench } from './bench.ts';
@@ -7,10 +7,11 @@ import { pointOf } from './replay-point.ts';
 import type { Running } from './running.ts';
 import type { Shared } from './share.ts';
 
-/** What the usual chats take as one message. */
+/** The longest link, in characters, that common chat apps accept in one
+ *  message. */
 const SHORT = 2_000;
 
-/** The page was opened by a link, which may carry code. */
+/** Offers to load the code in the page's URL fragment, if there is any. */
 export async function arrive(bench: Bench, running: Running): Promise<void> {
   const { LinkError, sharedIn } = await import('./share.ts');
   try {
@@ -42,7 +43,8 @@ function offer(shared: Shared, bench: Bench, running: Running): void {
   dialog.showModal();
 }
 
-/** Copies a link to the code, or to a failed check and the code it is of. */
+/** Copies a link to the current code or, given a failed check, to the code that
+ *  failed it. */
 export async function copyLink(
   bench: Bench, running: Running, check?: string,
 ): Promise<void> {
@@ -53,7 +55,8 @@ export async function copyLink(
   const download = { label: 'Download the file', act: () => save(file, text) };
   const { LinkError, shareHash } = await import('./share.ts');
   try {
-    // Not an arrival: nothing is offered here.
+    // replaceState() does not fire `hashchange`, so the page will not offer to
+    // load this link.
     history.replaceState(null, '', await shareHash({
       exercise: slug, text,
       ...(check ? { check } : {}),

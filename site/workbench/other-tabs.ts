@@ -1,4 +1,4 @@
-// Tabs of the course tell each other which exercises they have saved.
+// Notifies the course's other browser tabs when an exercise has been saved.
 
 const CHANNEL = 'clusterwright-saved';
 

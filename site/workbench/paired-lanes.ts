@@ -1,5 +1,6 @@
-// One of two paired runs as the lanes that are drawn for it. What is drawn is
-// read from the steps' one-line texts: a verdict holds nothing else.
+// Builds the timeline lanes for one of two compared runs, the learner's or the
+// reference. They are parsed from the steps' one-line descriptions, which is
+// all that a verdict contains.
 import type { PairedStep } from '../../grader/verdict/verdict.ts';
 import type {
   Fill, LaneEvent, MarkedLanes, ObjectBar,
@@ -9,28 +10,30 @@ export type Side = 'yours' | 'reference';
 
 const FOLD_MS = 1_500;
 const ACTORS_MAX = 5;
-/** A message takes this long on the picture; texts have only arrivals. */
+/** The travel time with which messages are drawn. Steps only record arrival
+ *  times. */
 const SLANT_MS = 1;
-/** So many steps are drawn after the first wrong one; the table has more. */
+/** How many steps to draw after the first wrong one. The table shows more. */
 const AFTER = 2;
-/** Beside small lanes a longer name has no room. */
+/** The longest object name that fits beside a lane. */
 const NAME_MAX = 15;
 
-/** Where writes go, and the only lane that holds state. */
+/** The lane that receives writes, and the only one drawn as holding state. */
 const STORE = 'kube-apiserver';
 
-/** 'scheduler', 'keep-one', 'kubelet/node-1': as players call them. */
+/** Returns a lane's label as the player shows it, such as 'scheduler' or
+ *  'kubelet/node-1'. */
 export function laneName(actor: string): string {
   return actor.replace(/^(kube-|controllers\/)/, '')
     .replace(/^shim\//, 'containers/');
 }
 
-/** Beside small lanes there is no room for what all controllers are. */
+/** Returns a lane's label without the '-controller' suffix, to save space. */
 function shortLaneName(actor: string): string {
   return laneName(actor).replace(/-controller$/, '');
 }
 
-/** What was done, without who did it. */
+/** Strips the leading actor name from a step's description. */
 export function textOf({ actor }: PairedStep, text: string): string {
   return text.startsWith(`${actor} `) ? text.slice(actor.length + 1) : text;
 }
@@ -39,13 +42,15 @@ function anyTextOf(step: PairedStep): string {
   return textOf(step, step.yours ?? step.reference ?? '');
 }
 
-/** A fault lies on the lane of what it hits: 'world crash node-2'. */
+/** Returns a step's lane. A fault such as 'world crash node-2' goes on its
+ *  target's lane. */
 function laneOf(step: PairedStep): string {
   if (step.kind !== 'fault') return step.actor;
   return anyTextOf(step).split(' ')[1] ?? step.actor;
 }
 
-/** clients, store, the learner's, the others in order of appearance. */
+/** The lane order: kubectl, the API server, the learner's component, then all
+ *  others. */
 function rankOf(actor: string, own: string): number {
   if (actor === 'kubectl') return 0;
   if (actor === STORE) return 1;
@@ -60,7 +65,8 @@ function weightOf({ kind, isEqual, isFirstWrong }: PairedStep): number {
   return isEqual ? WEIGHTS.equal : WEIGHTS.different;
 }
 
-/** The store and the learner's lane, then those with most to tell. */
+/** Picks the lanes to draw: the API server, the learner's component and the
+ *  most relevant others. */
 function actorsOf(steps: readonly PairedStep[], own: string): string[] {
   const weights = new Map<string, number>();
   for (const step of steps) {
@@ -82,8 +88,8 @@ function refusalIn(text: string): string | undefined {
 
 const READY = /(?:^| )Ready=(\w+)/;
 
-/** What a write says, in a word that has room beside an arrow: 'Unknown',
- *  'taint'; else what was done: 'created', 'create 409'. */
+/** Returns a short arrow label for a write: its effect, such as 'Unknown' or
+ *  'taint', or else its action, such as 'created' or 'create 409'. */
 function labelOf(text: string): string {
   const refusal = refusalIn(text);
   const ready = READY.exec(text)?.[1];
@@ -132,7 +138,7 @@ function foldsOf(steps: readonly PairedStep[]): MarkedLanes['folds'] {
   });
 }
 
-/** What a step is about: 'pod/web'. */
+/** Returns the object that a step refers to, such as 'pod/web'. */
 export function objectOf(step: PairedStep): string | undefined {
   return objectIn(anyTextOf(step));
 }
@@ -155,14 +161,16 @@ function shortName(object: string): string {
       object.slice(object.indexOf('/') + 2 - NAME_MAX)}`;
 }
 
-/** `fill` is absent once the object is deleted. */
+/** An object's state from a given time on. `fill` is absent once it is
+ *  deleted. */
 interface State {
   readonly from: number;
   readonly fill?: Fill;
   readonly label: string;
 }
 
-/** What an object is from a step on, where the step's text says so. */
+/** Parses an object's new state from a step's description. Returns an empty
+ *  list if it has none. */
 function stateAfter(at: number, object: string, text: string): State[] {
   const status = READY.exec(text)?.[1];
   if (objectIn(text) !== object || refusalIn(text)) return [];
@@ -182,7 +190,7 @@ function stateAfter(at: number, object: string, text: string): State[] {
     ? [{ from: at, fill: 'pending', label: 'created' }] : [];
 }
 
-/** What an object was in one run, one state after the other. */
+/** Returns the sequence of an object's states in one run. */
 function statesOf(
   steps: readonly PairedStep[], object: string, side: Side,
 ): State[] {
@@ -190,7 +198,7 @@ function statesOf(
   for (const step of steps) {
     const text = textOf(step, step[side] ?? '');
     for (const state of stateAfter(step.at, object, text)) {
-      // Until it is gone it stays Terminating, whatever else changes.
+      // A terminating object stays Terminating until it is deleted.
       const isEnding = states.at(-1)?.fill === 'terminating';
       if (!isEnding || state.fill === undefined) states.push(state);
     }
@@ -198,9 +206,8 @@ function statesOf(
   return states;
 }
 
-/** The object of the first wrong step, as far as the texts tell its state. The
- *  steps before those that are drawn say what it was when the picture begins;
- *  where they do not, that is drawn without a word. */
+/** Builds the state bar for the object in the first wrong step. Earlier steps
+ *  supply its initial state; if they do not, that span has no label. */
 function barsOf(
   all: readonly PairedStep[], side: Side, from: number, to: number,
 ): ObjectBar[] {
@@ -224,21 +231,22 @@ function barsOf(
   return [{ object: shortName(object), spans }];
 }
 
-/** From the last thing done to the cluster before it went wrong, because what
- *  both runs did before that explains nothing. */
+/** Returns the steps to draw, from the last fault before the first wrong step.
+ *  Anything earlier does not help to explain the difference. */
 function drawnSteps(steps: readonly PairedStep[]): readonly PairedStep[] {
   const wrong = steps.findIndex(({ isFirstWrong }) => isFirstWrong);
   if (wrong === -1) return steps;
   const fault = steps.slice(0, wrong + 1)
     .findLastIndex(({ kind }) => kind === 'fault');
-  // Faults of one moment belong together.
+  // Include all faults that were injected at the same time.
   const first = steps.findIndex((step) => (
     step.kind === 'fault' && step.at === steps[fault]?.at
   ));
   return steps.slice(Math.max(0, first), wrong + 1 + AFTER);
 }
 
-/** The write that the marked request came to. Its arrow is the request's. */
+/** Finds the write that resulted from the first wrong request. It is not drawn,
+ *  because the request already has an arrow. */
 function writeOf(
   steps: readonly PairedStep[], wrong: number,
 ): PairedStep | undefined {
@@ -250,7 +258,8 @@ function writeOf(
     && step.actor === asked.actor && objectOf(step) === objectOf(asked));
 }
 
-/** Both sides have every moment, so that they share one scale. */
+/** Builds one run's lanes. Both runs get the same list of times, so they share
+ *  a scale. */
 export function sideLanes(
   all: readonly PairedStep[], side: Side, own: string,
 ): MarkedLanes {

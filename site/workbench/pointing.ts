@@ -1,5 +1,5 @@
-// Marks the line of the learner's that a result is about, as long as what
-// stands in the editor is the text that was judged.
+// Highlights the line of the learner's code that caused a failure, for as long
+// as the editor holds the code that was graded.
 import { timeText } from '../../engine/entry/drawing.ts';
 import type { CheckResult, Verdict } from '../../grader/verdict/verdict.ts';
 import type { Bench } from './bench.ts';
@@ -9,14 +9,14 @@ import { choosePanel } from './tabs.ts';
 export class Pointing {
   readonly #bench: Bench;
   #lens: Lens | undefined;
-  /** What it shows is about this check. */
+  /** The ID of the check that the highlight belongs to. */
   #check: string | undefined;
 
   constructor(bench: Bench) {
     this.#bench = bench;
   }
 
-  /** The check that the learner looks at, or looked at last. */
+  /** The check that the learner selected most recently. */
   get check(): string | undefined {
     return this.#check;
   }
@@ -46,8 +46,8 @@ export class Pointing {
     });
   }
 
-  /** Has to be called after each change. Of another text the line says
-   *  nothing. */
+  /** Shows the highlight, or hides it if the code has changed since grading.
+   *  Must be called after every change. */
   show(isStale: boolean): void {
     this.#bench.editor.lens(isStale ? undefined : this.#lens);
   }

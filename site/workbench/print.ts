@@ -1,6 +1,6 @@
-// Paper gets the whole code. The editor draws only the lines in view, so a
-// plain copy of its text is printed in its place. The result is printed if it
-// has a verdict.
+// Prepares the workbench for printing. The editor renders only the visible
+// lines, so a plain copy of the code is printed instead. The result panel is
+// printed if it has a verdict.
 import { EditorView } from '@codemirror/view';
 
 function editorText(panel: Element): string | undefined {
@@ -32,5 +32,5 @@ function prepare(): void {
 }
 
 addEventListener('beforeprint', prepare);
-// A preview that only changes the medium says nothing else.
+// Some print previews only switch the media type and do not fire `beforeprint`.
 matchMedia('print').addEventListener('change', prepare);

@@ -1,5 +1,5 @@
-// The file that carries progress to another browser and to the runner, and
-// back. Loaded when it is asked for.
+// Exports and imports the progress file, which moves work between browsers and
+// the CLI. Loaded on demand.
 import { promisifyRequest } from 'idb-keyval';
 import {
   encodingOf, FILE_BYTES_MAX, mergedExercise, PROGRESS_VERSION, ProgressError,
@@ -13,7 +13,8 @@ import { allWork, opened, readRecord } from './store.ts';
 
 const MEGABYTES_MAX = FILE_BYTES_MAX / 1_000_000;
 
-/** Throws a sentence if the file would be too large for an import. */
+/** Returns the progress as a JSON file. Throws if it would be too large to
+ *  import. */
 export async function exportedFile(): Promise<Blob> {
   const exercises = Object.fromEntries(await allWork());
   const progress: Progress = { version: PROGRESS_VERSION, exercises };
@@ -27,12 +28,13 @@ export async function exportedFile(): Promise<Blob> {
 
 export interface Imported {
   readonly count: number;
-  /** Texts of this device that a newer one of the file took the place of. */
+  /** The number of exercises whose local code was replaced by newer code from
+   *  the file. */
   readonly replaced: number;
 }
 
-/** Merges a file into what is stored, all of it or nothing. Throws a
- *  sentence if it cannot be read. */
+/** Merges a progress file into the stored progress, atomically. Throws with a
+ *  user-facing message if it cannot be read. */
 export async function importedFile(file: Blob): Promise<Imported> {
   const theirs = Object.entries((await progressIn(file)).exercises);
   const replaced = await opened()('readwrite', (store) => (
@@ -42,7 +44,8 @@ export async function importedFile(file: Blob): Promise<Imported> {
   return { count: theirs.length, replaced };
 }
 
-/** How many texts of this device another one took the place of. */
+/** Merges the records, and returns the number of exercises whose local code was
+ *  replaced. */
 async function mergeInto(
   store: IDBObjectStore,
   theirs: readonly (readonly [string, ExerciseProgress])[],

@@ -1,6 +1,6 @@
-// Names that TypeScript knows, or at least does not explain, and that a
-// component cannot use. The editor marks them with the words with which they
-// would fail in a run.
+// Finds uses of globals and methods that components may not use, which
+// TypeScript accepts or does not explain. The editor flags them with the same
+// message as the runtime error.
 import ts from 'typescript';
 import { INSTEAD, METHODS_INSTEAD } from '../../grader/sandbox/index.ts';
 
@@ -10,14 +10,16 @@ export interface Refused {
   readonly message: string;
 }
 
-/** Whether it is the language's own, and nothing that the learner declares. */
+/** Returns true if a symbol comes from TypeScript's standard library and not
+ *  from the learner's code. */
 function isLibrarys(symbol: ts.Symbol | undefined): boolean {
   return symbol?.declarations?.every((declaration) => (
     /^\/lib\.[\w.]+\.d\.ts$/.test(declaration.getSourceFile().fileName)
   )) ?? false;
 }
 
-/** 'Math.random', 'toLocaleString': as the table of methods has it. */
+/** Returns a method's key in METHODS_INSTEAD, such as 'Math.random' or
+ *  'toLocaleString'. */
 function methodAt(node: ts.PropertyAccessExpression): string {
   const { expression, name } = node;
   const isMath = ts.isIdentifier(expression) && expression.text === 'Math';
@@ -36,7 +38,8 @@ function insteadOf(
     return undefined;
   }
   const symbol = checker.getSymbolAtLocation(node);
-  // A global that the library lacks has no symbol; a member must have one.
+  // An undeclared global has no symbol and is refused. A member is refused only
+  // if it comes from the standard library.
   const isRefused = isLibrarys(symbol) || (symbol === undefined && !isMember);
   return isRefused ? [name, table[name]!] : undefined;
 }

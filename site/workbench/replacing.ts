@@ -1,5 +1,5 @@
-// Puts a text of the course in the place of the learner's: the starter, our
-// solution, or the starter on top of the learner's file of the stage before.
+// Replaces the learner's code with the starter, the reference solution, or the
+// starter combined with their code from the previous stage.
 import { undoing } from './bench.ts';
 import type { Bench } from './bench.ts';
 import { workOn } from './store.ts';

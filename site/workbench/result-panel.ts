@@ -1,5 +1,5 @@
-// What the result panel shows: at each moment of a run what is known by then.
-// What the reader has opened stays open, and what has the focus keeps it.
+// The result panel, which updates as grading progresses. Rerendering preserves
+// expanded sections and the keyboard focus.
 import type { CheckResult, Progress, Verdict }
   from '../../grader/verdict/verdict.ts';
 import { firstFailed } from '../../grader/verdict/verdict.ts';
@@ -11,14 +11,14 @@ type Views = typeof import('./verdict-view.ts');
 
 export class ResultPanel {
   readonly #bench: Bench;
-  /** What it says before the first run. */
+  /** The panel's markup before the first run. */
   readonly #idle: string;
   #views: Views | undefined;
-  /** Checks that were told to fail before there was a verdict. */
+  /** The checks reported as failed before the verdict arrived. */
   #failed: readonly CheckResult[] = [];
   #first: string | undefined;
-  /** Checks that have opened by themselves: one of them that is closed was
-   *  closed by hand. */
+  /** The checks that were expanded automatically. If one is now collapsed, the
+   *  user collapsed it. */
   readonly #opened = new Set<string>();
   #hasVerdict = false;
   #progress: Progress | undefined;
@@ -28,7 +28,7 @@ export class ResultPanel {
     this.#idle = this.#body.innerHTML;
   }
 
-  /** How a verdict is drawn; not needed before the first run. */
+  /** Lazily loads the code that renders verdicts. */
   async load(): Promise<Views> {
     return this.#views ??= await import('./verdict-view.ts');
   }
@@ -37,14 +37,14 @@ export class ResultPanel {
     this.#body.innerHTML = this.#idle;
   }
 
-  /** What was told of a run that has no verdict. */
+  /** Discards the partial results of a run that ended without a verdict. */
   forget(): void {
     this.#failed = [];
     this.#first = undefined;
     this.#opened.clear();
   }
 
-  /** A run begins, of which nothing is known. */
+  /** Resets the panel for a new run. */
   begin(): void {
     this.forget();
     this.#hasVerdict = false;
@@ -64,13 +64,13 @@ export class ResultPanel {
     if (isStop) part?.querySelector('button')?.focus();
   }
 
-  /** The check that opened by itself. */
+  /** The ID of the failed check that was expanded automatically. */
   get first(): string | undefined {
     return this.#first;
   }
 
-  /** Before the first verdict: what is known to fail. The check that failed
-   *  first is explained at once. */
+  /** Shows the checks known to fail before there is a verdict, and expands the
+   *  first. */
   failed(checks: readonly CheckResult[]): void {
     this.#failed = checks;
     this.#first ??= checks[0]?.id;
@@ -79,13 +79,14 @@ export class ResultPanel {
     ));
   }
 
-  /** `isProvisional`: the run goes on behind it. */
+  /** Shows a verdict. `isProvisional` means that grading continues in the
+   *  background. */
   verdict(verdict: Verdict, isProvisional: boolean): void {
     const { headlineView, usedView, verdictView, afterView } = this.#views!;
     const { data } = this.#bench;
     this.#hasVerdict = true;
-    // One that failed during the run is not judged where another has to hold
-    // first: then that one explains more.
+    // A check that failed early may end up as not run because a prerequisite
+    // failed. In that case, expand the prerequisite instead.
     const isFailed = stopsAll(verdict) || verdict.checks.some((check) => (
       check.id === this.#first && check.status !== 'pass'
       && check.status !== 'not-run'));
@@ -95,7 +96,8 @@ export class ResultPanel {
       ...this.#shown(), failed: stopsAll(verdict) ? this.#failed : [],
     }));
     if (isProvisional) {
-      // The meter's words depend on whether there is a verdict.
+      // Redraw the progress bar, whose text depends on whether there is a
+      // verdict.
       this.progress(this.#progress);
       return;
     }
@@ -103,7 +105,7 @@ export class ResultPanel {
     this.#put('.run-after', afterView(verdict, data));
   }
 
-  /** The rest of a run will not come: what is known stays. */
+  /** Marks the run as stopped, keeping its partial results. */
   stopped(): void {
     this.#put('.run-meter', this.#views!.stoppedView());
   }
@@ -112,8 +114,8 @@ export class ResultPanel {
     return this.#bench.part('.result-body');
   }
 
-  /** Open are those that were, and the first that failed unless it was
-   *  closed by hand. */
+  /** Returns the checks to expand: those that are open now, and the first
+   *  failed one unless the user collapsed it. */
   #shown(): { open: ReadonlySet<string>; width: number } {
     const open = new Set<string>();
     const closed = new Set<string>();
@@ -145,18 +147,20 @@ export class ResultPanel {
   }
 }
 
-/** Its tag with what it is about: it is found by it again. */
+/** Returns a button's opening tag as a key for finding it again after a
+ *  rerender. */
 function buttonText(button: Element): string {
   const tag = button.cloneNode() as Element;
   tag.removeAttribute('aria-expanded');
   return tag.outerHTML;
 }
 
-/** Where the reader has opened rows that were equal. */
+/** Matches the buttons with which the reader has expanded runs of equal
+ *  rows. */
 const UNFOLDED = 'tr[hidden] [data-opens]';
 
-/** A closed gate or an error: no check was judged, and what the reader saw fail
- *  during the run still explains something. */
+/** Returns true if an error or a failed gate (a precondition) prevented all
+ *  checks from being graded. Early failures are then still worth showing. */
 function stopsAll({ gates, error }: Verdict): boolean {
   return error !== undefined || gates.some(({ status }) => status === 'fail');
 }

@@ -1,6 +1,6 @@
-// Judges what stands in the editor and shows what is known of it: the first
-// failed check at once, a provisional verdict after each scenario was played
-// once, and the whole one behind it. Plays one failed trial again.
+// Grades the code in the editor and shows results as they arrive: the first
+// failed check, a provisional verdict once each scenario has run, and then the
+// final verdict. Also replays failed trials.
 import type { CheckResult, Verdict } from '../../grader/verdict/verdict.ts';
 import { isLoadFailure } from '../client/load-failure.ts';
 import type { Bench } from './bench.ts';
@@ -18,8 +18,8 @@ import type { Saving } from './saving.ts';
 import { choosePanel } from './tabs.ts';
 import type { Values } from './values.ts';
 
-/** 'first': each scenario once. 'behind': the rest, while the learner reads
- *  the provisional verdict. */
+/** The grading phase. 'first' runs each scenario once, and 'behind' runs the
+ *  remaining trials while the learner reads the provisional verdict. */
 type Round = 'none' | 'first' | 'behind';
 
 export class Running {
@@ -37,7 +37,7 @@ export class Running {
   #failing: readonly CheckResult[] = [];
   #judged = '';
   #round: Round = 'none';
-  /** Counts runs: what is said of an older one is nobody's. */
+  /** The current run's number, used to ignore results from earlier runs. */
   #run = 0;
 
   constructor(bench: Bench, saving: Saving, hints: HintPanel) {
@@ -53,7 +53,7 @@ export class Running {
     return this.#verdict;
   }
 
-  /** The text that is judged, or was last. */
+  /** The code that is being graded, or was graded last. */
   get judged(): string {
     return this.#judged;
   }
@@ -62,16 +62,17 @@ export class Running {
     this.#makeJudge = make;
   }
 
-  /** The learner begins to work: the first run shall not wait for workers. */
+  /** Starts the grader's workers early, so that the first run does not wait for
+   *  them. */
   async warm(): Promise<void> {
     try {
       (await this.#judgeForIt()).warm();
     } catch {
-      // The run will say it.
+      // The next run reports the error.
     }
   }
 
-  /** Judges what stands in the editor. */
+  /** Grades the code in the editor. */
   async run(): Promise<void> {
     if (this.#round === 'first' || this.#makeJudge === undefined) return;
     await this.stop();
@@ -104,8 +105,9 @@ export class Running {
     }
   }
 
-  /** Shows what follows a pass. The shop comes first, because it shares its
-   *  worker with the comparison and the learner waits for it. */
+  /** Shows the follow-ups to a pass. The ferry shop demo goes first, because
+   *  the learner is waiting for it and it shares a worker with the
+   *  comparison. */
   async #passed(text: string, isFirst: boolean): Promise<void> {
     const run = this.#run;
     if (isFirst) await this.goOnDuty(false);
@@ -114,20 +116,21 @@ export class Running {
     if (run === this.#run) await decisions?.passed(text);
   }
 
-  /** Shows the file that passed beside the engine's part, where the exercise
-   *  has a scenario for that. */
+  /** Runs the learner's passing code side by side with the built-in component,
+   *  if the exercise has a scenario for that. */
   async playBoth(): Promise<void> {
     if (!this.#bench.root.querySelector('.both')) return;
     const [text, run] = [this.#judged, this.#run];
     const source = { [this.#bench.data.file]: text };
-    // Says nothing where the code does not arrive; the page tells that itself.
+    // Ignore a load failure, which already has its own banner.
     const loaded = await import('./side-by-side.ts').catch(() => undefined);
     await loaded?.showSideBySide(this.#bench,
       async () => (await this.#judgeForIt()).sideBySide(source),
       () => run === this.#run);
   }
 
-  /** Offers both runs, or takes them away, and forgets those shown before. */
+  /** Shows or hides the side-by-side section, and clears its previous
+   *  content. */
   #offerBoth(isOffered: boolean): void {
     const both = this.#bench.root.querySelector<HTMLElement>('.both');
     if (both === null) return;
@@ -137,13 +140,13 @@ export class Running {
     }
   }
 
-  /** Begins to compare the file with a real scheduler, or stops to. */
+  /** Starts or stops the comparison with a real scheduler. */
   async toggleDecisions(): Promise<void> {
     await (await this.#loadDecisions())?.toggle();
   }
 
-  /** Gives undefined on a page that is not about the scheduler, and if the code
-   *  does not arrive, which the page says by itself. */
+  /** Lazily loads the scheduler comparison. Returns undefined if the exercise
+   *  has none or if loading fails, which shows its own banner. */
   async #loadDecisions(): Promise<Decisions | undefined> {
     if (!this.#bench.root.querySelector('.decisions')) return undefined;
     const loaded = await import('./decisions.ts').catch(() => undefined);
@@ -169,8 +172,8 @@ export class Running {
     this.point();
   }
 
-  /** Marks the line that led to a failed check: to this one, or else to the
-   *  one that the learner looks at. */
+  /** Highlights the line that caused a failed check: the given one, or else the
+   *  one that the learner has selected. */
   point(check?: string): void {
     const known = [check, this.#pointing.check, this.#panel.first];
     const failed = known.map((id) => id && this.resultOf(id))
@@ -180,7 +183,8 @@ export class Running {
     this.changed(this.#bench.editor.text);
   }
 
-  /** What fails now will fail, so it is kept; a pass is not one yet. */
+  /** Shows a provisional verdict. A failure is final, so it is saved; a pass is
+   *  not. */
   async #showProvisional(verdict: Verdict, text: string): Promise<void> {
     this.#enter('behind');
     await this.draw(verdict, text, true);
@@ -190,14 +194,14 @@ export class Running {
     if (this.#bench.editor.text !== text) await this.stop();
   }
 
-  /** Ends what is under way. */
+  /** Stops the grading run in progress, if any. */
   async stop(): Promise<void> {
     if (this.#round === 'none') return;
     (await this.#judge)?.stop();
   }
 
-  /** Shows a verdict on a text, by default on what stands in the editor, and
-   *  keeps it. */
+  /** Shows and saves the verdict for `text`, which defaults to the editor's
+   *  content. */
   async show(
     verdict: Verdict, text = this.#bench.editor.text,
   ): Promise<void> {
@@ -205,20 +209,21 @@ export class Running {
     await this.#saving.judged(verdict, text);
   }
 
-  /** Draws the verdict of before a reload, on the text that it was given. */
+  /** Restores the verdict that was saved before the page was reloaded. */
   async recall(): Promise<void> {
     const judged = await lastVerdict(this.#bench.data.slug);
     if (judged === undefined || this.#round !== 'none') return;
     try {
       await this.draw(judged.verdict, judged.text);
     } catch {
-      // An older course judged, whose checks this page does not know.
+      // The verdict is from an older version of the course, with unknown
+      // checks.
       this.#verdict = undefined;
       this.#panel.idle();
     }
   }
 
-  /** Draws a verdict on a text; keeps nothing. */
+  /** Shows the verdict for `text` without saving it. */
   async draw(
     verdict: Verdict, text: string, isProvisional = false,
   ): Promise<void> {
@@ -238,8 +243,8 @@ export class Running {
     this.changed(editor.text);
   }
 
-  /** The learner typed: the verdict is about another text now, and nobody
-   *  waits for the rest of it. */
+  /** Handles an edit: marks the verdict as stale and stops any background
+   *  grading. */
   changed(text: string): void {
     const isAbout = this.#verdict !== undefined || this.#round !== 'none';
     const isStale = isAbout && text !== this.#judged;
@@ -249,24 +254,25 @@ export class Running {
     if (isStale && this.#round === 'behind') void this.stop();
   }
 
-  /** The result of a check, as far as it is known. */
+  /** Returns a check's latest known result. */
   resultOf(check: string): CheckResult | undefined {
     const known = this.#verdict?.checks.find(({ id }) => id === check);
-    // A closed gate leaves a check unjudged that was seen to fail.
+    // If a failed gate left the check ungraded, use the failure reported
+    // earlier.
     return known?.replay ? known
       : this.#failing.find(({ id }) => id === check) ?? known;
   }
 
-  /** Plays the failed trial of a check again, in a player: at once up to the
-   *  first wrong step, or paused before it. */
+  /** Replays a check's failed trial in the player. With `isPlayed` it runs to
+   *  the first wrong step; otherwise it opens paused before it. */
   async replayCheck(check: string, isPlayed: boolean): Promise<void> {
     const failed = this.resultOf(check);
     const point = failed && pointOf(failed);
     if (point) await this.replay(point, this.#judged, { failed, isPlayed });
   }
 
-  /** Shows what the line with the cursor had in hand, or no longer: in the run
-   *  that the learner looks at, if one failed. */
+  /** Toggles the display of variable values for the cursor's line. They come
+   *  from the selected check's failed run, if there is one. */
   async toggleValues(): Promise<void> {
     const { data: { file }, editor } = this.#bench;
     const { Values } = await import('./values.ts');
@@ -278,7 +284,7 @@ export class Running {
     await this.#values.toggle(replay ?? {});
   }
 
-  /** Plays one trial of a text again, in a player. */
+  /** Replays one trial of the given code in the player. */
   async replay(
     point: ReplayPoint, text: string, more: Partial<Replaying> = {},
   ): Promise<void> {
@@ -292,7 +298,7 @@ export class Running {
     });
   }
 
-  /** Shows the file that passed at work in the ferry shop. */
+  /** Shows the demo in which the learner's passing code runs the ferry shop. */
   async goOnDuty(isAsked: boolean): Promise<void> {
     const { data: { file }, editor } = this.#bench;
     const [verdict, text, run] = [this.#verdict, this.#judged, this.#run];
@@ -308,21 +314,22 @@ export class Running {
   #judgeForIt(): Promise<Judge> {
     const { data: { slug }, language } = this.#bench;
     this.#judge ??= Promise.resolve(this.#makeJudge!(slug, language));
-    // Another run tries again.
+    // Forget a failed attempt, so that the next run retries.
     this.#judge.catch(() => {
       this.#judge = undefined;
     });
     return this.#judge;
   }
 
-  /** What was known before the run stands there again. */
+  /** Handles a run that failed or was stopped, restoring the previous result if
+   *  there is no provisional one. */
   async #failed(
     error: unknown,
     before: { readonly verdict: Verdict | undefined; readonly text: string },
   ): Promise<void> {
     if (this.#round === 'behind') this.#panel.stopped();
     else if (before.verdict !== undefined) {
-      // What failed in this run says nothing about that one.
+      // This run's early failures do not apply to the previous verdict.
       this.#failing = [];
       this.#panel.forget();
       await this.draw(before.verdict, before.text);
@@ -345,7 +352,8 @@ export class Running {
   }
 }
 
-/** With the line that led to a failure, if the verdict has that failure. */
+/** Returns the verdict with the responsible source line added to a failed
+ *  check. */
 function explained(verdict: Verdict, { id, lens }: CheckResult): Verdict {
   const checks = verdict.checks.map((check) => (
     check.id !== id || check.status !== 'fail' ? check

@@ -1,4 +1,5 @@
-// Writes a text over the one that this tab has read, and over no other.
+// Saves the learner's code with optimistic concurrency: a tab only overwrites
+// the version that it has read.
 import {
   currentOf, keptOf, mergedExercise, without, withText,
 } from '../../grader/progress/index.ts';
@@ -7,36 +8,38 @@ import { firstTrouble } from '../../grader/verdict/verdict.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 import { change } from './store.ts';
 
-/** What is typed on is kept as an earlier text this often. */
+/** While the learner types, a version is added to the history this often. */
 const EARLIER_EVERY_MS = 120_000;
-/** Whoever takes away so many characters at once may want them back. */
+/** Deleting at least this many characters at once adds a version to the
+ *  history. */
 const REMOVED_MIN = 40;
-/** And here another text has taken the place of the old one. */
+/** Deleting at least this many characters counts as replacing the text. */
 const REPLACED_MIN = 200;
 
 export interface Typed extends Pick<Written, 'text' | 'savedAt'> {
-  /** The time of the text that was typed on; absent where there was none. */
+  /** The `savedAt` of the version that this edit is based on, if there was
+   *  one. */
   readonly over?: string | undefined;
 }
 
-/** What a tab knows of the learner's sitting. */
+/** The state of one browser tab's editing session. */
 export interface Sitting {
-  /** Of this tab, and unlike that of any other. */
+  /** A unique ID for this tab. */
   readonly id: string;
   readonly beganAt: string;
-  /** The text of the last verdict, which is always worth keeping. */
+  /** The most recently graded code, which is always kept in the history. */
   readonly judged?: string | undefined;
 }
 
 export interface Outcome {
-  /** What is stored now. */
+  /** The exercise's stored progress after the save. */
   readonly now: ExerciseProgress;
-  /** Another tab has written meanwhile: its text stands, ours is kept as an
-   *  earlier one. */
+  /** True if another tab saved first. Its text stays current, and ours goes
+   *  into the history. */
   readonly isConflict: boolean;
 }
 
-/** Undefined if the browser does not let the page store. */
+/** Saves the learner's code. Returns undefined if storage is unavailable. */
 export async function saveText(
   slug: string, typed: Typed, sitting: Sitting,
 ): Promise<Outcome | undefined> {
@@ -71,7 +74,8 @@ function isDue(
   return Date.parse(savedAt) - since >= EARLIER_EVERY_MS;
 }
 
-/** Whoever types on replaces what this tab put aside a moment ago. */
+/** Puts a conflicting edit into the history, replacing this tab's previous one
+ *  on the same base version. */
 function putAside(
   old: ExerciseProgress, { text, savedAt, over }: Typed, tab: string,
 ): ExerciseProgress {
@@ -81,7 +85,8 @@ function putAside(
   return { ...old, earlier: keptOf([written, ...others]) };
 }
 
-/** How many characters of a text are gone in another. */
+/** Returns the length of the part of `before` that was changed, ignoring the
+ *  common prefix and suffix. */
 export function removedFrom(before: string, after: string): number {
   const most = Math.min(before.length, after.length);
   let start = 0;
@@ -92,26 +97,27 @@ export function removedFrom(before: string, after: string): number {
   return before.length - start - end;
 }
 
-/** Keeps a text that another one is about to take the place of. */
+/** Adds a text to the history because it is about to be replaced. */
 export function keepReplaced(
   slug: string, { text, savedAt }: Pick<Written, 'text' | 'savedAt'>,
 ): Promise<ExerciseProgress | undefined> {
   const replaced = { text, savedAt, isReplaced: true };
-  // It may have been put aside, and would then go when the next one is.
+  // Drop any copy saved by putAside(), which the next conflict would overwrite.
   return change(slug, (old) => {
     const others = (old.earlier ?? []).filter((one) => one.text !== text);
     return { ...old, earlier: keptOf([replaced, ...others]) };
   });
 }
 
-/** Lets one of two texts stand; the other is kept. */
+/** Resolves a conflict by making `chosen` current. The other text goes into the
+ *  history. */
 export function settle(
   slug: string, chosen: Pick<Written, 'text' | 'savedAt'>,
 ): Promise<ExerciseProgress | undefined> {
   return change(slug, (old) => withText(old, chosen, true));
 }
 
-/** What a tab could not store before it was closed. */
+/** Merges a draft that a tab could not store before it was closed. */
 export function absorb(
   slug: string, { text, savedAt, over }: Typed,
 ): Promise<ExerciseProgress | undefined> {
@@ -122,7 +128,8 @@ export function absorb(
   ));
 }
 
-/** What a verdict adds to what is known. */
+/** Updates an exercise's progress with a verdict. Points and passes count only
+ *  if `isWhole`. */
 export function withVerdict(
   old: ExerciseProgress, verdict: Verdict, isWhole: boolean,
 ): ExerciseProgress {

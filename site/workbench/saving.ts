@@ -1,5 +1,6 @@
-// Keeps on this device what the learner types and reaches, and says when.
-// Two tabs with one exercise never write over each other's text unasked.
+// Autosaves the learner's code and progress on this device, and shows the save
+// status. Two tabs with the same exercise never overwrite each other without
+// asking.
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 import type { ExerciseProgress } from '../../grader/progress/index.ts';
 import type { Bench } from './bench.ts';
@@ -11,22 +12,23 @@ import type { Typed } from './saved-text.ts';
 import { change, workOn } from './store.ts';
 import { timeAfter, whenText } from './when.ts';
 
-/** After the last key; and while somebody types fluently, this often. */
+/** Save PAUSE_MS after the last keystroke, and every WAIT_MAX_MS during
+ *  continuous typing. */
 const PAUSE_MS = 400;
 const WAIT_MAX_MS = 2_000;
 
 type Part = Pick<Bench, 'part'>;
 
-/** How texts are stored; not needed before somebody types. */
+/** Lazily loads the code that stores texts. */
 const texts = (): Promise<typeof import('./saved-text.ts')> => (
   import('./saved-text.ts')
 );
 
-/** Who puts another text into the editor, or asks which one is to stand. */
+/** Callbacks for when another tab saves the same exercise. */
 export interface TextHost {
-  /** Another tab wrote it on the text that stands here. */
+  /** Called when another tab saved `text` and this tab has no unsaved edits. */
   follow(text: string): void;
-  /** Another tab wrote a text, and something else was typed here. */
+  /** Called when another tab's save conflicts with edits in this tab. */
   ask(savedAt: string): void;
 }
 
@@ -38,10 +40,10 @@ export class Saving {
     beganAt: new Date().toISOString(),
   };
   #host: TextHost | undefined;
-  /** As stored, or as this tab last read it. */
+  /** The exercise's progress as this tab last read or wrote it. */
   #work: ExerciseProgress;
   #judged: string | undefined;
-  /** Not stored yet. */
+  /** The edit that has not been stored yet. */
   #typed: Typed | undefined;
   #isAsking = false;
   #last: Promise<void> = Promise.resolve();
@@ -64,7 +66,7 @@ export class Saving {
     return new Saving(bench, slug, await workOn(slug));
   }
 
-  /** What is known of this exercise. */
+  /** The exercise's saved progress. */
   get work(): ExerciseProgress {
     return this.#work;
   }
@@ -73,14 +75,14 @@ export class Saving {
     this.#host = host;
   }
 
-  /** The learner is about to type. */
+  /** Preloads the storage code when the learner is about to type. */
   warm(): void {
     texts().catch(() => {
-      // Each save tries again, and keeps a draft meanwhile.
+      // Every save retries the load, and keeps a draft if it fails.
     });
   }
 
-  /** The learner typed: the text is saved once they pause. */
+  /** Records an edit and schedules a save for when the learner pauses. */
   changed(text: string): void {
     const { savedAt: over } = this.#work;
     if (this.#typed === undefined && text === this.#work.text) return;
@@ -93,7 +95,7 @@ export class Saving {
     );
   }
 
-  /** Another text is about to take the place of this one as a whole. */
+  /** Adds the current text to the history before it is replaced entirely. */
   replacing(text: string): void {
     const { text: stored, savedAt } = this.#work;
     if (this.#typed === undefined && stored === undefined) return;
@@ -104,7 +106,7 @@ export class Saving {
     });
   }
 
-  /** Stores what was typed, if anything was; one write after the other. */
+  /** Stores any unsaved edit. Writes run one at a time. */
   save(): Promise<void> {
     clearTimeout(this.#timer);
     return this.#last = this.#last.then(() => this.#save());
@@ -127,7 +129,7 @@ export class Saving {
       this.#ask(outcome.now);
       return;
     }
-    // What was typed meanwhile was typed on this text.
+    // Edits made during the save are now based on the version just stored.
     if (isAll) this.#typed = undefined;
     else this.#typed = { ...this.#typed!, over: typed.savedAt };
     this.#work = outcome.now;
@@ -136,7 +138,8 @@ export class Saving {
     void askToPersist();
   }
 
-  /** The learner says which of two texts is to stand; the other is kept. */
+  /** Resolves a conflict between tabs in favor of `text`. The other text goes
+   *  into the history. */
   async settle(text: string): Promise<void> {
     const { savedAt } = await workOn(this.#slug);
     const chosen = { text, savedAt: timeAfter(savedAt) };
@@ -150,7 +153,7 @@ export class Saving {
     tellOtherTabs([this.#slug]);
   }
 
-  /** The learner opened hints: how many, by check. */
+  /** Records how many hints the learner has opened for a check. */
   async hinted(check: string, seen: number): Promise<void> {
     await this.#note(({ hints = {}, ...old }) => ({
       ...old,
@@ -158,7 +161,7 @@ export class Saving {
     }));
   }
 
-  /** A text was judged. `isWhole`: all seeds were played, so that the points
+  /** Records a verdict. `isWhole` is true if all seeds were run, so its points
    *  count. */
   async judged(
     verdict: Verdict, text: string, isWhole = true,
@@ -174,7 +177,7 @@ export class Saving {
   ): Promise<void> {
     const { text, savedAt } = this.#work;
     const now = await change(this.#slug, noted) ?? noted(this.#work);
-    // The text is another tab's concern until this one has looked at it.
+    // Keep this tab's own text and version until #look() handles another tab's.
     this.#work = { ...now, text, savedAt };
   }
 
@@ -191,7 +194,8 @@ export class Saving {
     });
   }
 
-  /** Another tab may have written. */
+  /** Checks whether another tab has saved, and adopts its text unless there are
+   *  local edits. */
   async #look(): Promise<void> {
     const now = await workOn(this.#slug);
     const { text, savedAt } = now;

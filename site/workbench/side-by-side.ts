@@ -1,6 +1,6 @@
-// Runs the part of a workbench that shows one scenario with the learner's part
-// and with the engine's. Texts of steps may quote the learner's code, so they
-// only ever become text.
+// The workbench section that runs one scenario with both the learner's
+// component and the built-in one. Step descriptions may quote the learner's
+// code, so they are always escaped.
 import type { SideBySide } from '../../grader/judge/side-by-side.ts';
 import type { PairedStep } from '../../grader/verdict/verdict.ts';
 import { html } from '../../engine/entry/drawing.ts';
@@ -12,7 +12,7 @@ import { laneName } from './paired-lanes.ts';
 import { cell, picture } from './paired-view.ts';
 import type { PairOptions } from './paired-view.ts';
 
-/** Plays both runs and shows them, unless another verdict has come by then. */
+/** Runs and shows both, unless a newer verdict has arrived in the meantime. */
 export async function showSideBySide(
   bench: Bench, play: () => Promise<SideBySide>, isCurrent: () => boolean,
 ): Promise<void> {
@@ -29,7 +29,7 @@ export async function showSideBySide(
     put(both.sentence,
       bothView(both, { own: bench.data.actor, id: 'both', width }));
   } catch (error) {
-    // Gives no reason for a missing file, which load-failure.ts already tells.
+    // Give no reason for a load failure, which already has its own banner.
     const why = isLoadFailure(error) ? '.'
       : `: ${error instanceof Error ? error.message : String(error)}`;
     put(`Nothing was played${why}`);

@@ -1,4 +1,4 @@
-// What there is to say of a name, as the editor shows it in its tooltips.
+// Renders the editor's tooltips for documentation and signature help.
 import type { CallHelp, Told } from './language.ts';
 
 function element(
@@ -10,7 +10,7 @@ function element(
   return made;
 }
 
-/** A doc comment's sentences; what stands between backticks is code. */
+/** Renders doc comment text, with text in backticks as code. */
 function words(text: string): HTMLElement {
   const parts = text.split('`').map((part, index) => (
     index % 2 === 0 ? part : element('code', '', part)

@@ -1,5 +1,5 @@
-// Below the line with the cursor, what it had in hand each time it ran. The
-// run is played for it when it is asked for. Loaded then, too.
+// Shows, below the cursor's line, the values that the line saw each time it
+// ran. This file is loaded, and the scenario is run, on demand.
 import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Text } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
@@ -11,7 +11,7 @@ import type { ValuesSeen, ValuesWanted } from './judge.ts';
 
 interface Shown {
   readonly seen: ValuesSeen;
-  /** Plays another scenario. */
+  /** Switches to another scenario. */
   readonly choose: (scenario: string) => void;
 }
 
@@ -21,7 +21,8 @@ function lineOf({ doc, selection }: EditorState): number {
   return doc.lineAt(selection.main.head).number;
 }
 
-/** 'Line 14 ran 3 times in' */
+/** Returns the text before the scenario picker, such as 'Line 14 ran 3 times
+ *  in'. */
 function headOf(line: number, found: LineValues | undefined): string {
   if (found === undefined) return `Line ${line} has nothing to show in`;
   const { count } = found;
@@ -83,7 +84,8 @@ class ValuesWidget extends WidgetType {
   }
 }
 
-/** An edit makes the values those of another text. */
+/** Holds the displayed values. Any edit clears them, because they would be
+ *  stale. */
 const field = StateField.define<Shown | undefined>({
   create: () => undefined,
   update(shown, { docChanged, effects }) {
@@ -102,7 +104,7 @@ const field = StateField.define<Shown | undefined>({
     }),
 });
 
-/** Who does not see them hears the last ones. */
+/** Announces the line's latest values to screen readers. */
 const aloud = EditorView.updateListener.of(({ state, startState, view }) => {
   const shown = state.field(field, false);
   if (shown === undefined) return;
@@ -131,7 +133,7 @@ export class Values {
     });
   }
 
-  /** Shows them, or no longer. */
+  /** Shows or hides the values. */
   async toggle(wanted: ValuesWanted): Promise<void> {
     const { view } = this.#bench.editor;
     if (view.state.field(field) === undefined) await this.#show(wanted);
@@ -152,8 +154,8 @@ export class Values {
       };
       const select = (): HTMLElement | null =>
         view.dom.querySelector('.cm-values select');
-      // A new list takes the place of the one that was used. Who went on to
-      // type in the code meanwhile stays there.
+      // Rerendering replaces the scenario picker, so refocus it, unless the
+      // user has gone back to the code.
       const isChoosing = select()?.matches(':focus') ?? false;
       view.dispatch({ effects: setShown.of({ seen, choose }) });
       if (isChoosing) select()?.focus();

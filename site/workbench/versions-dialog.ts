@@ -1,5 +1,5 @@
-// What the file said before: a list, each text against the present one, and
-// a button that brings it back. Loaded when it is asked for.
+// The version history dialog. It compares each earlier version with the current
+// code and can restore it. Loaded on demand.
 import type { Written } from '../../grader/progress/index.ts';
 import type { Bench } from './bench.ts';
 import { compareIn } from './comparison.ts';
@@ -8,8 +8,8 @@ import { whenText } from './when.ts';
 
 const comparisons = new WeakMap<HTMLElement, Comparison>();
 
-/** Opens the dialog; the promise gives the text that is brought back, or
- *  undefined if none is. */
+/** Opens the dialog. Resolves to the version to restore, or undefined if none
+ *  is chosen. */
 export function chooseVersion(
   { part, editor }: Bench, versions: readonly Written[],
 ): Promise<Written | undefined> {
@@ -46,7 +46,8 @@ export function chooseVersion(
   });
 }
 
-/** A radio button: the arrow keys go through the versions. */
+/** Renders a version as a radio button, so that the arrow keys move between
+ *  versions. */
 function choiceOf(version: Written, isChosen: boolean): HTMLElement {
   const { text, savedAt, isReplaced } = version;
   const choice = document.createElement('label');

@@ -1,5 +1,5 @@
-// Earlier texts of the file, and the text of another tab: both are offered,
-// and whichever does not stand is kept.
+// Handles restoring earlier versions and resolving conflicts with another tab.
+// Whichever text is replaced stays in the history.
 import { undoing } from './bench.ts';
 import type { Bench } from './bench.ts';
 import type { Saving, TextHost } from './saving.ts';
@@ -15,12 +15,13 @@ export class Versions implements TextHost {
     this.#saving = saving;
   }
 
-  /** Shows the earlier texts, and brings one back if the learner says so. */
+  /** Opens the version history and restores the version that the learner
+   *  picks. */
   async open(): Promise<void> {
     const { data: { slug }, editor, replace, notice } = this.#bench;
     await this.#saving.save();
     const { text, savedAt = '', earlier = [] } = await workOn(slug);
-    // While two tabs disagree, the stored text is the other tab's.
+    // Include the stored text, which during a conflict is the other tab's.
     const others = text === undefined ? earlier
       : [{ text, savedAt }, ...earlier];
     const { chooseVersion } = await import('./versions-dialog.ts');
@@ -45,7 +46,7 @@ export class Versions implements TextHost {
     part('.other-text-when').textContent = whenText(savedAt);
   }
 
-  /** What stands in this tab is to be the file. */
+  /** Resolves a conflict in favor of this tab's text. */
   async keepMine(): Promise<void> {
     await this.#settle();
     this.#bench.notice('Your file is what stands here. The other text is kept '

@@ -1,7 +1,7 @@
-// When something was saved: the time itself, and in as few words as are clear.
+// Creates and formats the timestamps of saved code.
 
-/** '13:45'; '3 December, 13:45' on another day, with its year if that is
- *  another one, too; '' for no time. */
+/** Formats a time as '13:45' for today, or else as '3 December, 13:45', with
+ *  the year if it differs. Returns '' for an invalid time. */
 export function whenText(savedAt: string, now = new Date()): string {
   const date = new Date(savedAt);
   if (Number.isNaN(date.getTime())) return '';
@@ -14,8 +14,8 @@ export function whenText(savedAt: string, now = new Date()): string {
   return `${day}, ${time}`;
 }
 
-/** A time after that of the text below, whatever this device's clock says:
- *  so what is typed on a text is always newer than it. */
+/** Returns the current time, but always later than `before`, so that an edit is
+ *  newer than its base even if the device's clock is wrong. */
 export function timeAfter(before: string | undefined): string {
   const least = before === undefined ? NaN : Date.parse(before) + 1;
   return new Date(Math.max(Date.now(), least || 0)).toISOString();

@@ -1,4 +1,4 @@
-// Frames for a worker that needs some: only its page can make them.
+// Lets a web worker request sandbox iframes, which only its page can create.
 import type { Frame } from './frame-sandbox.ts';
 
 type Asks =
@@ -23,7 +23,8 @@ export class AskedFrames {
     return { port, close: () => this.#say({ kind: 'close-frame', id }) };
   };
 
-  /** The page has made it; the port leads into it. */
+  /** Resolves a request once the page has created the iframe. `port` connects
+   *  to it. */
   came(id: number, port: MessagePort): void {
     this.#awaited.get(id)?.(port);
     this.#awaited.delete(id);

@@ -1,5 +1,5 @@
-// The cluster of /cluster/: a projector that answers its page. Learner code is
-// in a frame, as always.
+// The web worker that runs the simulation for the cluster page. Learner code
+// runs in a sandbox iframe, as it does everywhere.
 import type { v1 } from '../../engine/index.ts';
 import {
   allVerbs, COMMAND_FORMS, isShellLine, readStep, verbsLoaded,
@@ -29,7 +29,7 @@ const frames = new AskedFrames(say);
 let sandboxes: FrameSandboxes | undefined;
 let projector: Projector | undefined;
 
-/** The slot of the first component that is there. */
+/** Returns the slot of the first `use` line for which code was provided. */
 function yoursIn(
   uses: readonly string[], components: Components,
 ): string | undefined {
@@ -54,8 +54,8 @@ function hostWith(
       },
       async load(file) {
         const program = components[file];
-        // The reader of this link has no code for the slot, so the reference
-        // runs there.
+        // No code was provided for this slot, so the built-in component runs
+        // there.
         if (program === undefined) return 'reference';
         sandboxes ??= new FrameSandboxes(frames.open);
         const sandbox = await sandboxes.open();
@@ -159,7 +159,8 @@ async function answer(message: ToCluster): Promise<void> {
     case 'forget-later': return projector.forgetLater();
     case 'complete': {
       const { id, line, files } = message;
-      // If further verbs cannot be loaded, only the present ones are offered.
+      // If the lazily loaded verbs fail to load, complete from those already
+      // loaded.
       if (/^k(?:ubectl)?\s/.test(line)) await allVerbs().catch(verbsLoaded);
       const completions = completionsOf(line, nameable(projector, files));
       say({ kind: 'completed', id, completions });

@@ -1,5 +1,5 @@
-// Holds a learner's scheduler against the recorded tables. This file brings the
-// tables along, so the page's worker loads it only when somebody compares.
+// Compares a learner's scheduler with decisions recorded from a real one. This
+// file bundles the recordings, so the worker loads it only on demand.
 import {
   ABILITIES, compareTables, comparisonWords, unfitText,
 } from '../../grader/parity/decisions/index.ts';
@@ -20,14 +20,14 @@ export interface Comparison {
   readonly exercise: string;
   readonly made: Made;
   readonly sandboxes: SandboxMaker;
-  /** Hears of each table before it is asked about. */
+  /** Called before each table of recorded decisions is compared. */
   readonly begins: (progress: TableProgress) => void;
-  /** Ends the comparison. The page ignores whatever it gives after that. */
+  /** Aborts the comparison. The page ignores any result after that. */
   readonly signal: AbortSignal;
 }
 
-/** Asks about every table, in a sandbox of its own. Throws a sentence if the
- *  learner's file does not compile or load. */
+/** Compares all recorded tables in a dedicated sandbox. Throws with a
+ *  user-facing message if the learner's file does not compile or load. */
 export async function compared(
   { exercise, made, sandboxes, begins, signal }: Comparison,
 ): Promise<ComparisonWords> {

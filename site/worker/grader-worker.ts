@@ -1,5 +1,5 @@
-// A worker of the page with an engine in it, and the frames in which it keeps
-// learner code: only the page itself can make them.
+// The page's handle on a grading web worker. It also creates the worker's
+// sandbox iframes for learner code, which a worker cannot do itself.
 import { workerFailure } from '../client/load-failure.ts';
 import { Frames } from './frames.ts';
 import type { FromWorker, ToWorker } from './messages.ts';
@@ -7,7 +7,7 @@ import { startWorker } from './start-worker.ts';
 
 export interface Hearing {
   hear(said: FromWorker): void;
-  /** The worker is of no more use. */
+  /** Called when the worker has failed and cannot be used any more. */
   fail(error: Error): void;
 }
 
@@ -33,7 +33,7 @@ export class GraderWorker {
     this.#worker.postMessage(message, transfer);
   }
 
-  /** Ends it and all its frames, whatever runs there. */
+  /** Terminates the worker and its sandbox iframes, even if code is running. */
   close(): void {
     this.#worker.terminate();
     this.#frames.closeAll();

@@ -1,8 +1,9 @@
-// A worker's way of draining all microtasks.
+// Yields to the event loop through a MessageChannel, which drains all
+// microtasks.
 import type { Hop } from '../../engine/index.ts';
 
 const hops = new MessageChannel();
-/** Several runs may be under way, each with a hop of its own. */
+/** Pending yields, in order. Several simulations may be running at once. */
 const waiting: (() => void)[] = [];
 
 hops.port1.onmessage = () => waiting.shift()!();

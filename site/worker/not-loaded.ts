@@ -1,2 +1,2 @@
-/** Ends the message of a worker whose files did not arrive. */
+/** The error message of a web worker whose scripts failed to load. */
 export const NOT_LOADED = 'a file of this worker did not arrive';

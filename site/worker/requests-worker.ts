@@ -1,5 +1,5 @@
-// Tells the ways of requests in a lesson's run, which it plays once for all
-// questions about it.
+// The web worker that traces requests in a lesson's run. It simulates the run
+// once and reuses it for later queries.
 import { lessonEntries } from '../client/lesson-run.ts';
 import type { FollowSaid, FollowWanted } from '../widgets/player/follow.ts';
 import { RequestLog } from '../widgets/requests/request-log.ts';
@@ -22,7 +22,7 @@ export async function hear({ data }: MessageEvent): Promise<void> {
   const { from = 0, to = Infinity } = run;
   const span = { from: from * 1_000, to: to * 1_000 };
   try {
-    // Steps may tell of a request that was sent before the figure begins.
+    // A step may refer to a request that was sent before the figure's start.
     const followed = (await played.log).follow(wanted, (each) => (
       isWithin(span, each)
         || ('index' in wanted && each.index === wanted.index)));

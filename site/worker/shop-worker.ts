@@ -1,6 +1,6 @@
-// Plays the home page's ferry shop with the switches that its reader pressed.
-// It goes on where it can. A press changes all that follows, and much of that
-// was played ahead, so another cluster comes to that moment first.
+// The web worker that simulates the home page demo. It continues the current
+// run when it can. A new switch press invalidates what was simulated ahead, so
+// the presses are replayed on a fresh cluster.
 import { parseYaml } from '../../grader/base/yaml.ts';
 import { filmOf } from '../board/film-of.ts';
 import { Playing } from '../cluster/playing.ts';
@@ -10,22 +10,24 @@ import type { RunSaid, RunWanted } from '../home/messages.ts';
 import { BEGINS_MS } from '../home/opening.ts';
 import { hop } from './hop.ts';
 
-/** Virtual time between two looks for a newer wish. */
+/** The simulated time to run between checks for a newer request. */
 const SLICE_MS = 10_000;
 
 let wanted: RunWanted | undefined;
 let isBusy = false;
 let playing: Playing | undefined;
-/** Presses of `playing`, as text. */
+/** The switch presses that `playing` has applied, as JSON. */
 let played = '';
-/** Stands ready for the next press, so that its reader need not wait long. */
+/** A fresh cluster prepared in advance, so that the next press responds
+ *  quickly. */
 let next: Promise<Playing> | undefined;
 
 function say(said: RunSaid): void {
   postMessage(said);
 }
 
-/** Brings a shop to the first moment at which a switch can be pressed. */
+/** Starts a cluster and runs it to the earliest time at which a switch can be
+ *  pressed. */
 async function open(): Promise<Playing> {
   const shop = await Playing.begin(readStory(SHOP), {
     parseYaml, options: { hop },

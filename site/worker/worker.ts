@@ -1,6 +1,6 @@
-// Begins every worker that has an engine; the worker's name says what it is
-// for. All share this file, so a browser keeps the engine once, however many
-// pages use it.
+// The entry point of every web worker that runs the engine. The worker's name
+// selects its job. Sharing one entry point lets the browser cache the engine
+// once.
 import { NOT_LOADED } from './not-loaded.ts';
 import type { WorkerName } from './start-worker.ts';
 
@@ -19,13 +19,14 @@ const JOBS: Readonly<Record<WorkerName, () => Promise<Job>>> = {
 const job = JOBS[self.name as WorkerName]();
 
 job.catch(() => {
-  // Errors become an event at the page's end only if nobody catches them.
+  // Throw outside the promise, because only uncaught errors fire the page's
+  // `error` event.
   setTimeout(() => {
     throw new Error(NOT_LOADED);
   });
 });
 
-// Messages that come before the job is there wait for it, in their order.
+// Messages that arrive before the job has loaded are queued in order.
 addEventListener('message', (event) => {
   job.then(({ hear }) => hear(event), () => {});
 });

@@ -1,26 +1,28 @@
-// Course of one request at the API server, as plain data for a page.
+// One request's path through the API server's pipeline, as plain data for a
+// page.
 import type { Guard } from '../../../engine/index.ts';
 
-/** Line of an object's YAML. */
+/** One line of an object's YAML. */
 export interface Line {
   readonly text: string;
-  /** Guard at which the line came into the object; absent if it was sent. */
+  /** The pipeline stage that added this line. Absent if the client sent it. */
   readonly by?: Guard;
 }
 
 export interface Visit {
-  /** Request as its sender wrote it: method, path, header, and the body. */
+  /** The request as lines of text: method and path, headers and body. */
   readonly sent: readonly string[];
-  /** User that authentication has found; absent if it refused. */
+  /** The authenticated user. Absent if authentication failed. */
   readonly user?: string;
-  /** Guards that let it through, in their order. */
+  /** The pipeline stages that accepted the request, in order. */
   readonly passed: readonly Guard[];
-  /** Object as the last of them handed it on; empty if none has read it. */
+  /** The object after the last stage that accepted it. Empty if the request was
+   *  rejected before its body was read. */
   readonly lines: readonly Line[];
   readonly code: number;
-  /** Reason and message of the Status with which it was refused. */
+  /** The reason and message of the Status, if the request was rejected. */
   readonly refusal?: { readonly reason: string; readonly message: string };
 }
 
-/** Visits by the place of their sender, then by that of their manifest. */
+/** The results of all requests, indexed by sender and then by manifest. */
 export type Visits = readonly (readonly Visit[])[];

@@ -1,5 +1,5 @@
-// Sends each request that readers can put together to the API server of a
-// lesson's run. This file needs the engine, so pages do not load it.
+// Sends every request that the pipeline widget offers to a lesson's simulated
+// API server. This file imports the engine, so pages must not load it.
 import type { Cluster, Followed, Passage } from '../../../engine/index.ts';
 import { lessonCluster } from '../../client/lesson-run.ts';
 import { ask } from '../panel/ask.ts';
@@ -10,7 +10,7 @@ import type { Manifest, Sender } from './requests.ts';
 import type { Line, Visit, Visits } from './visit.ts';
 
 const SERVER = 'kube-apiserver';
-/** Letters of a token that the page shows. */
+/** How many characters of a token the page shows. */
 const TOKEN_SHOWN = 16;
 
 async function tokenOf(
@@ -27,7 +27,8 @@ async function tokenOf(
   return status.token;
 }
 
-/** Follows the lines of a body from guard to guard, noting who added each. */
+/** Diffs the object after each pipeline stage, to find which stage added each
+ *  line. */
 function linesOf(body: object, passages: readonly Passage[]): readonly Line[] {
   let lines: readonly Line[] | undefined;
   for (const { guard: by, object } of passages) {
@@ -73,7 +74,8 @@ export async function visit(
   };
 }
 
-/** Gives each request a cluster in which no other has stored anything. */
+/** Sends every request. The cluster is recreated after each successful one, so
+ *  that requests do not affect each other. */
 export async function visitsOf(scenario: string): Promise<Visits> {
   let cluster = await lessonCluster(scenario);
   const visits: Visit[][] = [];

@@ -1,4 +1,4 @@
-// Words for what becomes of a request.
+// Phrases for the possible outcomes of a user request.
 import type { Trace } from '../../../engine/index.ts';
 
 export const FATES: Readonly<Record<Trace['outcome'], string>> = {

@@ -1,5 +1,5 @@
-// Writes what is said about one request: the answer first, then its way as a
-// drawing and as a list of steps that says the same.
+// Renders a traced request: the outcome first, then its route as a drawing and
+// as an equivalent list of steps.
 import { html, timeText } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { TraceStep } from '../../../engine/index.ts';
@@ -8,7 +8,7 @@ import { FATES } from './fates.ts';
 import type { Followed } from './request-log.ts';
 import { routeView, shareText } from './route-view.ts';
 
-/** Number of endpoints that are read aloud. */
+/** The most endpoints to list for screen readers. */
 const TARGETS_MAX = 8;
 
 function lostWords({ lost }: Followed): string {
@@ -31,7 +31,8 @@ export function answerView(followed: Followed): Html {
     tries > 1 && ` The picture shows the last of its ${tries} tries.`}</p>`;
 }
 
-/** Says the shares, which only the drawing shows. */
+/** Gives screen readers each endpoint's share of traffic, which is otherwise
+ *  only in the drawing. */
 function sharesView({ choice }: TraceStep): Html {
   const targets = choice?.targets ?? [];
   if (targets.length < 2) return html``;

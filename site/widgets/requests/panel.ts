@@ -1,5 +1,5 @@
-// Shows one request in the place of a figure's sentence and picture, and leads
-// from it to the others. A page loads this file with the first press.
+// The panel that shows one traced request in place of a figure, with buttons
+// for neighboring requests. Loaded on first click.
 import { html } from '../../../engine/entry/drawing.ts';
 import { isLoadFailure, loadFailure } from '../../client/load-failure.ts';
 import styles from '../../styles/followed.css?url';
@@ -37,8 +37,8 @@ function loadStyles(): Promise<unknown> {
   });
 }
 
-/** Finds out which request a press on a `[data-ask]` means. The button means
- *  the lost one nearest to `now`. */
+/** Determines which request a click on a `[data-ask]` element refers to. The
+ *  button selects the failed request closest to `now`. */
 export function wantedBy(
   pressed: HTMLElement | SVGElement, { clientX, clientY }: MouseEvent,
   now: number,
@@ -61,7 +61,7 @@ export class RequestPanel {
   readonly #pin = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   #follow: Follow | undefined;
   #shown: Followed | undefined;
-  /** Counts the questions, so that a late answer to an old one is dropped. */
+  /** Counts lookups, so that a late response to an earlier one is ignored. */
   #asked = 0;
 
   constructor(frame: HTMLElement) {
@@ -82,7 +82,7 @@ export class RequestPanel {
       else if (button?.matches('.close')) this.close();
     });
     panel.addEventListener('keydown', (event) => {
-      // Keys scroll the way here, and do not move the figure's handle.
+      // Let keys scroll this panel instead of moving the figure's slider.
       event.stopPropagation();
       if (event.key === 'Escape') this.close();
     });
@@ -114,7 +114,8 @@ export class RequestPanel {
     return this.#panel.querySelector(selector)!;
   }
 
-  /** Takes the height of what it covers, so that nothing below it moves. */
+  /** Inserts the panel with the height of the content that it hides, so that
+   *  the page does not shift. */
   #cover(): void {
     const frame = this.#frame;
     const before = frame.getBoundingClientRect().height;
@@ -134,7 +135,7 @@ export class RequestPanel {
   #offer(followed: Followed | undefined): void {
     this.#shown = followed;
     for (const neighbour of Object.keys(BUTTONS) as Neighbour[]) {
-      // Buttons that are disabled outright lose the focus.
+      // Use aria-disabled, because a disabled button would lose the focus.
       this.#part(`[data-neighbour=${neighbour}]`).setAttribute('aria-disabled',
         String(followed?.beside[neighbour] === undefined));
     }

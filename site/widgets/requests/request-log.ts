@@ -1,17 +1,19 @@
-// Finds the request that a reader has pressed, and tells its way. This file
-// needs the engine, so only workers read it.
+// Finds the request that a reader clicked and traces its route. This file
+// imports the engine, so only web workers may use it.
 import { RequestTracer } from '../../../engine/index.ts';
 import type {
   EntryOf, JournalEntry, Millis, Trace,
 } from '../../../engine/index.ts';
 
-/** Request by its entry in the journal, or the one sent nearest to a time. */
+/** Selects a request by its journal index, or as the one sent closest to a
+ *  time. */
 export type Wanted =
   | { readonly index: number }
   | {
     readonly near: Millis;
     readonly client?: string;
-    /** Fate that is preferred, if any request has it. */
+    /** Prefers failed requests if true and successful ones if false, if there
+     *  are any. */
     readonly isLost?: boolean;
   };
 
@@ -19,14 +21,16 @@ export type Neighbour = 'earlierLost' | 'laterLost' | 'earlier' | 'later';
 
 export interface Followed {
   readonly client: string;
-  /** Time of sending, by the cluster's clock and by the figure's. */
+  /** The send time: `sent` on the cluster's clock, and `clock` relative to the
+   *  figure's start. */
   readonly sent: Millis;
   readonly clock: Millis;
   readonly trace: Trace;
-  /** Entries of the requests before and after it, where there are any. */
+  /** The journal indexes of the previous and next requests, where they
+   *  exist. */
   readonly beside: Readonly<Partial<Record<Neighbour, number>>>;
-  /** Number of a lost request among its client's lost ones, from 1, their
-   *  count, and how many of them were sent to the same Pod. */
+  /** For a failed request: its 1-based position among its client's failures,
+   *  their total, and how many of them went to the same Pod. */
   readonly lost?: {
     readonly number: number;
     readonly count: number;
@@ -40,7 +44,7 @@ function isLost({ outcome }: Routed): boolean {
   return outcome !== 'ok';
 }
 
-/** Keeps those that pass, or all if none does. */
+/** Filters the requests, but returns all of them if none matches. */
 function preferred(
   all: readonly Routed[], passes: (each: Routed) => boolean,
 ): readonly Routed[] {
@@ -64,18 +68,18 @@ export class RequestLog {
   readonly #origin: Millis;
   #length = 0;
 
-  /** `origin`: time at which the figure's clock shows 0. The times in reasons
-   *  count from it. */
+  /** `origin` is the time at which the figure's clock shows 0. Times in
+   *  explanations are relative to it. */
   constructor(origin: Millis = 0) {
     this.#origin = origin;
   }
 
-  /** Number of entries that it has read. */
+  /** The number of journal entries read so far. */
   get length(): number {
     return this.#length;
   }
 
-  /** Takes the entries that follow those read before. */
+  /** Reads the next journal entries. */
   read(entries: Iterable<JournalEntry>): void {
     for (const entry of entries) {
       this.#length += 1;
@@ -85,7 +89,8 @@ export class RequestLog {
     }
   }
 
-  /** Looks among the requests that `isShown` lets pass. */
+  /** Finds and traces a request, among those for which `isShown` returns
+   *  true. */
   follow(
     wanted: Wanted, isShown: (request: Routed) => boolean,
   ): Followed | undefined {

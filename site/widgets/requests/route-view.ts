@@ -1,5 +1,5 @@
-// Draws a request's way, from left to right or in a narrow frame downwards. The
-// way that it took is thick; those that a rule did not choose are dashed.
+// Draws a request's route, left to right or, on narrow screens, top to bottom.
+// The path taken is thick, and the alternatives are dashed.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { Trace } from '../../../engine/index.ts';
@@ -15,7 +15,7 @@ import { roomView, stationView } from './station-view.ts';
 interface Placed {
   readonly station: Station;
   readonly spot: Spot;
-  /** Points at which the way comes in and goes on. */
+  /** The points at which the route enters and leaves this stop. */
   readonly entry: Point;
   readonly exit: Point;
 }
@@ -25,7 +25,8 @@ type Rows = readonly (readonly Placed[])[];
 const WIDE = 968;
 const NARROW = 366;
 const MARGIN = 12;
-/** Length of the line to the end of a request that leaves its last station. */
+/** The length of the final line when a request ends after its last stop, in
+ *  pixels. */
 const TAIL = 36;
 
 function across(stages: readonly Stage[]): Rows {
@@ -77,7 +78,8 @@ function downwards(stages: readonly Stage[]): Rows {
   });
 }
 
-/** Gives '1 in 3' where that is exact, else '44 %'. */
+/** Formats a share as '1 in 3' if that is exact, or else as a percentage like
+ *  '44 %'. */
 export function shareText(share: number): string {
   const of = Math.round(1 / share);
   if (share === 0 || Math.abs(share * of - 1) > 0.001) {
@@ -94,7 +96,7 @@ function die([x, y]: Point): Html {
   ]);
 }
 
-/** Draws the lines from a point to each station of a stage. */
+/** Draws the lines from a point to each alternative stop in a stage. */
 function linesTo(
   [x, y]: Point, { taken, by }: Stage, row: readonly Placed[], isDown: boolean,
 ): Html {
@@ -113,12 +115,13 @@ function linesTo(
       : { stroke: EDGE, dash: '4 4' })}${share}`;
   });
   const chosen = row.findIndex(({ station }) => station === taken);
-  // Draws the thick line last, over the dashed ones that begin as it does.
+  // Draw the thick line last, so that it covers the dashed ones where they
+  // overlap.
   const last = chosen < 0 ? [] : lines.splice(chosen, 1);
   return html`${lines}${last}${by === 'chance' && row.length > 1 && die(fork)}`;
 }
 
-/** Draws how the request ends: a cross, or a tick. */
+/** Draws the request's outcome as a check mark or a cross. */
 function ending([x, y]: Point, isAnswered: boolean): Html {
   return moved(x, y, [
     disc(0, 0, 14, {
@@ -130,7 +133,7 @@ function ending([x, y]: Point, isAnswered: boolean): Html {
   ]);
 }
 
-/** Draws the numbers that the list has for what happens at a station. */
+/** Labels a stop with the numbers of its steps in the accompanying list. */
 function numbersView({ station: { numbers }, spot }: Placed): Html {
   if (numbers.length === 0) return html``;
   const text = numbers.length === 1 ? String(numbers[0])

@@ -1,35 +1,37 @@
-// Turns the steps of a trace into what a picture shows: the stations through
-// which a request goes, and at a fork the endpoints that it might have gone to.
+// Converts a request's trace to a drawable route: the stops (stations) that it
+// passes and, at each fork, the endpoints that it could have gone to.
 import type {
   TraceChoice, TraceDamage, TraceStep, TraceTarget,
 } from '../../../engine/index.ts';
 
 export interface Station {
-  /** 'client': somebody outside. 'sign': a rule, or a connection that stands.
-   *  'machine': a node, and nothing in it. 'more': what has no room. */
+  /** 'client' is an external user, 'sign' a proxy rule or an established
+   *  connection, 'machine' a node without further detail, and 'more' a summary
+   *  of omitted stops. */
   kind: 'client' | 'sign' | 'pod' | 'machine' | 'more';
-  /** Words on it: a client's, a Pod's or a rule's name. */
+  /** The label: the name of the client, Pod or rule. */
   name: string;
   node?: string;
   damage?: TraceDamage;
-  /** Share of the rule's connections that come here, at a fork. */
+  /** At a fork, the fraction of connections that the rule sends here. */
   share?: number;
-  /** Numbers of the steps that happen here, from 1. */
+  /** The 1-based numbers of the trace steps that happen at this stop. */
   readonly numbers: number[];
   isFatal?: boolean;
 }
 
-/** Stations side by side, of which the request passes through one at most. */
+/** Alternative stops, drawn side by side. A request passes through at most
+ *  one. */
 export interface Stage {
   readonly stations: readonly Station[];
   readonly taken?: Station;
-  /** Set at a fork. */
+  /** How the endpoint was chosen. Only set at a fork. */
   readonly by?: TraceChoice['by'];
 }
 
 export interface RouteLimits {
   readonly stages: number;
-  /** Number of stations that may stand side by side. */
+  /** The most stops that can be drawn side by side. */
   readonly abreast: number;
 }
 
@@ -50,7 +52,8 @@ function targetStation(
   };
 }
 
-/** Shows the chosen endpoint among its neighbours, and counts the others. */
+/** Builds a fork with the chosen endpoint and its neighbors. Endpoints that do
+ *  not fit are summarized as a count. */
 function fork({ by, targets, chosen }: TraceChoice, abreast: number): Stage {
   const all = targets.map(targetStation);
   const taken = all[chosen ?? -1];
@@ -64,17 +67,19 @@ function fork({ by, targets, chosen }: TraceChoice, abreast: number): Stage {
   return { stations: [...shown, more], taken, by };
 }
 
-/** Gives what a step shows; a step of an unknown kind has a node and a Pod. */
+/** Returns the stop for a trace step. Unknown kinds of step are drawn from
+ *  their node and Pod. */
 function stationOf({ hop, node, pod, rule, damage }: TraceStep): Station {
   const place = { node, damage, numbers: [] };
   if (rule !== undefined) return { ...place, kind: 'sign', name: rule };
-  // Leaves out the Pod to which the connection leads: it may be elsewhere.
+  // Omit an established connection's target Pod, which may be on another node.
   if (hop === 'stands') return { node, numbers: [], kind: 'sign', name: '' };
   return pod === undefined ? { ...place, kind: 'machine', name: '' }
     : { ...place, kind: 'pod', name: podName(pod) };
 }
 
-/** Finds the station at which a step happens, and adds it if it is new. */
+/** Returns the stop at which a step happens, appending a stage if it is a new
+ *  one. */
 function visit(stages: Stage[], here: Station, step: TraceStep): Station {
   const next = stationOf(step);
   const isThere = next.node === undefined || next.node === here.node;
@@ -91,7 +96,7 @@ function visit(stages: Stage[], here: Station, step: TraceStep): Station {
   return next;
 }
 
-/** Puts one station in the place of the early ones that have no room. */
+/** Collapses early stages into one, so that there are at most `max`. */
 function folded(stages: Stage[], max: number): readonly Stage[] {
   if (stages.length <= max) return stages;
   const numbers = stages.splice(1, stages.length - max + 1)
@@ -101,7 +106,7 @@ function folded(stages: Stage[], max: number): readonly Stage[] {
   }));
 }
 
-/** Gives the route of a request's last try. */
+/** Returns the route of a request's last attempt. */
 export function routeOf(
   client: string, steps: readonly TraceStep[], limits: RouteLimits,
 ): readonly Stage[] {

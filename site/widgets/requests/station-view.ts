@@ -1,5 +1,5 @@
-// Draws one station of a request's way: who sends it, the signpost of a rule,
-// or a Pod, each in the room of its machine.
+// Draws one stop on a request's route: the client, a proxy rule as a signpost,
+// or a Pod, inside a box for its node.
 import { fitted, html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { tile } from '../../art/containers.ts';
@@ -10,9 +10,10 @@ import {
 import type { Spot } from '../figure/places.ts';
 import type { Station } from './route.ts';
 
-/** Width from which a room has its name beside its Pod, and not above it. */
+/** The minimum width at which a node's name goes beside its Pod instead of
+ *  above it. */
 const ROOMY = 230;
-/** Width of a letter of a name. */
+/** The width of one character in a name, in pixels. */
 const LETTER = 7.3;
 
 const DAMAGES = {
@@ -62,7 +63,7 @@ function podView({ name, damage }: Station, { width, height }: Spot): Html {
   ]);
 }
 
-/** Draws a signpost that stands on the floor. */
+/** Draws a proxy rule or an established connection as a signpost. */
 function signView({ name }: Station, { width, height }: Spot): Html {
   const wide = Math.min(168, width - 28);
   const left = (width - wide) / 2;

@@ -1,19 +1,19 @@
-// Makes the strips of a run from its journal. A request counts from the moment
-// at which it is sent.
+// Builds each client's request history (strip) from a journal. Requests are
+// placed at their send time.
 import type { JournalEntry, Millis } from '../../../engine/index.ts';
 import { columnOf } from './strips.ts';
 import type { Mark, Strip, Strips } from './strips.ts';
 
-/** Number of requests up to which each has a mark of its own. */
+/** With up to this many requests, each gets its own mark. */
 const SINGLES_MAX = 120;
 const STRIPS_MAX = 4;
-/** Time that the strips of a run that goes on span at first. */
+/** The initial time span of a live run's strips. */
 const SPAN_MS = 60_000;
 
 type Span = Pick<Strips, 'from' | 'to'>;
 
-/** Joins the marks of each column. None are joined across a time of `stops`, so
- *  that the count is exact at each of these. */
+/** Merges the marks in each column, but never across a time in `stops`, so that
+ *  counts are exact at those times. */
 function joined(
   marks: readonly Mark[], span: Span, stops: readonly Millis[],
 ): Mark[] {
@@ -48,12 +48,12 @@ export class StripReader {
     this.#last = Math.max(this.#last, sent);
   }
 
-  /** Gives the strips of what was read; undefined if nobody has asked. `stops`
-   *  are sorted. */
+  /** Returns the strips for a time span, or undefined if there were no
+   *  requests. `stops` must be sorted. */
   within(span: Span, stops: readonly Millis[] = []): Strips | undefined {
     if (this.#marks.size === 0) return undefined;
     const all = [...this.#marks].map(([name, marks]): Strip => {
-      // Keeps only the joined marks, so that the next call costs no more.
+      // Keep only the merged marks, so that later calls do not get slower.
       const kept = joined(marks, span, stops);
       this.#marks.set(name, [...kept]);
       return { name, marks: kept };
@@ -69,8 +69,8 @@ export class StripReader {
     };
   }
 
-  /** Gives the strips of a run that goes on. Their span doubles when it is
-   *  full, so that marks stay in place and two columns become one. */
+  /** Returns the strips of a live run. The span doubles when it is full, so
+   *  marks rarely move and columns merge in pairs. */
   soFar(): Strips | undefined {
     const from = Math.floor(this.#first / 1_000) * 1_000;
     let span = SPAN_MS;

@@ -1,18 +1,19 @@
-// Draws the requests of each client over time: answered ones stand above a
-// line, lost ones hang below it. Those after the handle are pale.
+// Draws each client's requests over time, with successes above a line and
+// failures below it. Requests after the current time are faded.
 import { html, shortTime } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { EDGE, INK, OK, TROUBLE } from '../../art/svg.ts';
 import { columnOf, COLUMNS, tallyOf } from './strips.ts';
 import type { Mark, Strip, Strips } from './strips.ts';
 
-/** Distance of the line from the top, and greatest height of a bar. */
+/** The baseline's y coordinate and the maximum bar height, in pixels. */
 const LINE = 19;
 const BAR = 16;
-/** Least height of a bar, so that one lost among thousands is seen. */
+/** The minimum bar height, so that one failure among thousands stays
+ *  visible. */
 const BAR_MIN = 4;
 
-/** Gives the place of a time on a strip: '12.5%'. */
+/** Returns a time's x position on a strip as a percentage, such as '12.5%'. */
 export function xOf({ from, to }: Pick<Strips, 'from' | 'to'>, t: number) {
   const share = Math.max(0, Math.min(1, (t - from) / Math.max(1, to - from)));
   return `${Math.round(share * 1_000) / 10}%`;
@@ -40,7 +41,8 @@ function byColumn(
   return columns;
 }
 
-/** `most`: number of requests that fill a bar. */
+/** Draws requests as bars. `most` is the count that corresponds to full
+ *  height. */
 function bars(strips: Strips, marks: readonly Mark[], most: number): Html[] {
   const high = (count: number): number => (
     Math.max(BAR_MIN, Math.round(count / most * BAR)));
@@ -65,7 +67,8 @@ function marksView(strips: Strips, { marks }: Strip, now: number): Html {
   return html`<g fill="${OK}"><g opacity=".22">${pale}</g>${full}</g>`;
 }
 
-/** `origin`: time at which the figure's clock shows 0. */
+/** Renders all clients' strips. `origin` is the time at which the figure's
+ *  clock shows 0. */
 export function stripsView(strips: Strips, now: number, origin = 0): Html {
   const { from, to, clients } = strips;
   const time = (t: number): string => (
@@ -80,7 +83,7 @@ export function stripsView(strips: Strips, now: number, origin = 0): Html {
     aria-hidden="true"><span>${time(from)}</span><span>${time(to)}</span></p>`;
 }
 
-/** Gives the words of the button that opens a request's way. */
+/** Returns the label of the button that traces a request. */
 export function offerOf({ clients }: Strips): string {
   return clients.some(({ marks }) => marks.some(([, , lost]) => lost > 0))
     ? 'Why was a request lost?' : 'Follow a request';

@@ -1,28 +1,29 @@
-// Requests of each client over time, as plain JSON whose size does not grow
-// with their number. strip-reader.ts makes it, strip-view.ts draws it.
+// Each client's requests over time, as JSON whose size does not grow with their
+// number. strip-reader.ts builds it, and strip-view.ts draws it.
 import type { Millis } from '../../../engine/index.ts';
 
-/** One request, or several of one column: when the last of them was sent, and
- *  how many were answered and lost. */
+/** One or more requests in a column: the last send time, and the numbers of
+ *  successes and failures. */
 export type Mark = readonly [sent: Millis, answered: number, lost: number];
 
 export interface Strip {
-  /** Name of the client, or '3 others'. */
+  /** The client's name, or a summary such as '3 others'. */
   readonly name: string;
-  /** Set where it holds the clients for which there was no room. */
+  /** Set for the strip that combines the clients that did not fit. */
   readonly isRest?: true;
-  /** Sorted by time. */
+  /** The requests, sorted by send time. */
   readonly marks: readonly Mark[];
 }
 
 export interface Strips {
-  /** Times at the left and at the right edge. */
+  /** `from` and `to` are the times at the strips' left and right edges. */
   readonly from: Millis;
   readonly to: Millis;
   readonly clients: readonly Strip[];
 }
 
-/** Number of columns of a strip that has too many requests for a mark each. */
+/** The number of columns in a strip that has too many requests to draw
+ *  individually. */
 export const COLUMNS = 100;
 
 export function columnOf(

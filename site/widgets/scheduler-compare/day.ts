@@ -1,15 +1,15 @@
-// One day of Pods that come and go, placed by two strategies. The same scenario
-// has been played with each, and this compares who was where, hour by hour.
+// Compares Pod placement hour by hour in two runs of the same simulated day,
+// each with a different scheduling strategy.
 import { keyOf, parseQuantity } from '../../../engine/index.ts';
 import type { JournalEntry, v1 } from '../../../engine/index.ts';
 
-/** Pod, as long as it has something to do. */
+/** A Pod that has not yet finished. */
 export interface Guest {
   readonly name: string;
   readonly cpus: number;
-  /** Absent while no machine has been found. */
+  /** The Pod's node. Absent while it is unscheduled. */
   readonly node?: string;
-  /** Set if it has come, or got its machine, in this hour. */
+  /** Set if the Pod was created or scheduled in this hour. */
   readonly isNew?: true;
 }
 
@@ -18,11 +18,11 @@ export interface Machine {
   readonly cpus: number;
 }
 
-/** Hour at which something changes in one of the two clusters. */
+/** An hour in which something changes in either cluster. */
 export interface Hour {
-  /** 20 of 20:00. */
+  /** The hour of the day, such as 20 for 20:00. */
   readonly hour: number;
-  /** Pods of both clusters, in the order in which they got their machines. */
+  /** Each cluster's Pods, in the order in which they were scheduled. */
   readonly sides: readonly [readonly Guest[], readonly Guest[]];
 }
 
@@ -31,10 +31,11 @@ export interface Day {
   readonly hours: readonly Hour[];
 }
 
-/** Time that an hour of the day takes in the run: a minute. */
+/** One hour of the day is simulated as one minute, here in microseconds. */
 const HOUR_US = 60_000_000;
 
-/** Hours in the life of a Pod, in one of the clusters. */
+/** The hours at which a Pod was created, scheduled and finished in one
+ *  cluster. */
 interface Life {
   readonly name: string;
   readonly cpus: number;

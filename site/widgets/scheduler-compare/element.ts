@@ -1,4 +1,5 @@
-// <cw-same-day>: moves both clusters of a day by one handle.
+// The <cw-same-day> element, which steps both clusters through the day with one
+// slider.
 import type { Day } from './day.ts';
 import { dayTrack, sidesView, storyView } from './frame.ts';
 import { clockOf, tellingOf } from './telling.ts';
@@ -36,7 +37,7 @@ class SameDay extends HTMLElement {
     this.#pause();
   }
 
-  /** Plays by itself, unless the reader wants no motion. */
+  /** Starts autoplay, unless the reader prefers reduced motion. */
   playOnce(): void {
     if (!reduced.matches) this.#play();
   }
@@ -49,7 +50,7 @@ class SameDay extends HTMLElement {
     return this.#day.hours.length - 1;
   }
 
-  /** Goes to an hour by hand, and says what it has brought. */
+  /** Pauses at a step and announces it to screen readers. */
   #go(step: number): void {
     this.#pause();
     this.#show(step);

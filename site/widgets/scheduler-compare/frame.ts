@@ -1,5 +1,5 @@
-// Writes a day as markup: a sentence, two clusters side by side, and one handle
-// for both. The build does it, and the element renews what changes by the hour.
+// Renders the scheduler comparison: a caption, two clusters side by side and a
+// shared slider. The build renders it first, and element.ts updates it.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { sentenceView } from '../figure/sentence.ts';
@@ -13,7 +13,7 @@ const RULES = [
   'the fullest machine gets the next Pod',
 ] as const;
 
-/** Parts of the day, by the hour before which each ends. */
+/** The parts of the day, each with the hour at which it ends. */
 const PARTS: readonly (readonly [number, string])[] = [
   [12, 'morning'], [18, 'afternoon'], [24, 'evening'],
 ];

@@ -1,5 +1,5 @@
-// Lets the profile that packs Pods place those of a lesson's run. All else
-// stays as it is.
+// Returns a copy of a lesson's run in which the bin-packing scheduler profile
+// places the Pods.
 import type { LessonRun } from '../../client/lesson-run.ts';
 
 export function packed(run: LessonRun): LessonRun {

@@ -1,5 +1,5 @@
-// Draws one of the two clusters at an hour: a row for each machine, as wide as
-// its CPUs, and a box for each Pod, as wide as what it asks for.
+// Draws one cluster at a given hour. Each node is a row as wide as its CPU
+// capacity, and each Pod is a box as wide as its CPU request.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import {
@@ -8,11 +8,11 @@ import {
 import type { Guest, Machine } from './day.ts';
 
 const WIDTH = 420;
-/** Room for a machine's name. */
+/** The width reserved for a node's name, in pixels. */
 const NAME = 62;
 const ROW = 50;
 const GAP = 10;
-/** Place above the machines, for who has none. */
+/** The height of the row for unscheduled Pods, above the nodes. */
 const PIER = 46;
 const BOX = 34;
 
@@ -46,7 +46,7 @@ function row(
     && words(NAME + width / 2, 28, 'empty', 't14 faint mid')}${boxes}`;
 }
 
-/** Draws who waits, and below the machines with those who have found one. */
+/** Draws the unscheduled Pods and, below them, each node with its Pods. */
 export function sidePicture(
   machines: readonly Machine[], guests: readonly Guest[],
 ): Html {
@@ -67,7 +67,7 @@ export function sidePicture(
       row(machine, guests, unit)))}</svg>`;
 }
 
-/** Says the same to who hears the page. */
+/** Describes one cluster for screen readers. */
 export function sideWords(
   machines: readonly Machine[], guests: readonly Guest[],
 ): string {

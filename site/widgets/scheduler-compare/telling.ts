@@ -1,12 +1,12 @@
-// Says in a sentence what an hour of the day has brought, and what it means for
-// each of the two strategies.
+// Captions for the scheduler comparison: what happened in an hour, and the
+// result under each strategy.
 import type { Day, Guest, Machine } from './day.ts';
 
-/** Names of the two strategies, in the order of a day's sides. */
+/** The strategies' names, in the order of `Hour.sides`. */
 export const STRATEGIES = ['Spread out', 'Packed'] as const;
 
 export interface Told {
-  /** Sentence with names between asterisks. */
+  /** The caption, with names between asterisks. */
   readonly says: string;
   readonly because: string;
 }
@@ -27,7 +27,7 @@ function list(names: readonly string[]): string {
   return names.map((name) => `*${name}*`).join(' and ');
 }
 
-/** Says where the Pod is, strategy by strategy. */
+/** Describes where a Pod is under each strategy. */
 function whereText(sides: readonly (readonly Guest[])[], name: string): string {
   return sides.map((guests, side) => {
     const guest = guests.find((each) => each.name === name);
@@ -37,7 +37,8 @@ function whereText(sides: readonly (readonly Guest[])[], name: string): string {
   }).join(' ');
 }
 
-/** Finds a Pod that has waited until now in one of the clusters. */
+/** Returns a Pod that was pending in either cluster and has just been
+ *  scheduled. */
 function startedLate(
   before: readonly (readonly Guest[])[], now: readonly (readonly Guest[])[],
 ): string | undefined {
@@ -49,8 +50,8 @@ function startedLate(
   })[0]?.name;
 }
 
-/** Says who has left since the hour before, and where, if it is not in both
- *  clusters. */
+/** Describes the Pods that finished since the previous step, and in which
+ *  cluster if not in both. */
 function leavingText(
   before: readonly (readonly Guest[])[], now: readonly (readonly Guest[])[],
 ): Told {
@@ -88,11 +89,11 @@ export function tellingOf({ hours }: Day, step: number): Told {
   };
 }
 
-/** Price of a strategy at a moment. */
+/** The trade-offs of a scheduling strategy at one point in time. */
 export interface Cost {
-  /** CPUs of the largest Pod for which there is room. */
+  /** The CPU request of the largest Pod that would still fit. */
   readonly largest: number;
-  /** Number of Pods on the fullest machine: so many go if it fails. */
+  /** The most Pods on any one node, all of which are lost if it fails. */
   readonly together: number;
 }
 

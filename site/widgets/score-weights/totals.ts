@@ -1,10 +1,10 @@
-// Adds up the points that plugins give to nodes, with any weights. It knows no
-// engine, so a page can do it.
+// Computes weighted totals of the score plugins' results. It does not import
+// the engine, so pages can use it.
 
 export interface PluginPoints {
   readonly plugin: string;
   readonly weight: number;
-  /** 0 to 100 for each node, in their order. */
+  /** The score for each node, from 0 to 100, in the order of `nodes`. */
   readonly points: readonly number[];
 }
 
@@ -20,7 +20,8 @@ export interface Totals {
   readonly best: readonly string[];
 }
 
-/** `weights`: by plugin, in their order; absent: those of the scheduler. */
+/** Computes each node's total. `weights` has one entry per plugin and defaults
+ *  to the scheduler's weights. */
 export function totalsWith(
   { nodes, plugins }: Pick<Points, 'nodes' | 'plugins'>,
   weights: readonly number[] = plugins.map(({ weight }) => weight),

@@ -1,27 +1,28 @@
-// Draws a scheduler's decision as a table: a column for each node; rows for
-// filters, then for scores, then the total. Lessons and the figure share it.
+// Renders a scheduling decision as a table with a column per node and rows for
+// filters, scores and the total. Used by both lessons and figures.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { totalsWith } from '../score-weights/totals.ts';
 import type { Points } from '../score-weights/totals.ts';
 
-/** Points from 0 to 100, and the number that the plugin counted first; null:
- *  the node was out by then. */
+/** A plugin's normalized score (0 to 100) and raw score. Null if the node was
+ *  filtered out. */
 export type Cell = readonly [normalized: number, raw: number] | null;
 
-/** Plain data, so that a page can carry it. */
+/** A scheduling decision as JSON that a page can embed. */
 export interface WhyMatrix {
   readonly pod: string;
   readonly nodes: readonly {
     readonly name: string;
-    /** '2 of 4 CPU free' */
+    /** The node's free capacity, such as '2 of 4 CPU free'. */
     readonly room: string;
-    /** Says in plain words why it may not take the Pod. */
+    /** A plain explanation of why the Pod cannot run on this node. */
     readonly whyNot?: string;
   }[];
   readonly filters: readonly {
     readonly plugin: string;
-    /** Reason of each node; '' where it passes, null where nobody asked. */
+    /** The filter's result per node: the rejection reason, '' if the node
+     *  passed, or null if the filter did not run. */
     readonly cells: readonly (string | null)[];
   }[];
   readonly scores: readonly {
@@ -29,9 +30,9 @@ export interface WhyMatrix {
     readonly weight: number;
     readonly cells: readonly Cell[];
   }[];
-  /** Node that the Pod got; absent: none. */
+  /** The node that the Pod was assigned to, if any. */
   readonly chosen?: string;
-  /** Sentence of the scheduler about a Pod without a node. */
+  /** The scheduler's message about an unschedulable Pod. */
   readonly said: string;
   readonly why: readonly string[];
   readonly ways: readonly string[];
@@ -39,7 +40,7 @@ export interface WhyMatrix {
 
 const WEIGHT_MAX = 5;
 
-/** Points of the nodes that were compared, for whoever adds them up. */
+/** Extracts the scores of the nodes that passed filtering, for totalsWith(). */
 export function pointsOf({ pod, nodes, scores }: WhyMatrix): Points {
   const isScored = (at: number): boolean => scores[0]?.cells[at] != null;
   return {
@@ -50,7 +51,8 @@ export function pointsOf({ pod, nodes, scores }: WhyMatrix): Points {
   };
 }
 
-/** 'NodeResourcesFit' may break before each of its words. */
+/** Allows line breaks between the words of a name such as
+ *  'NodeResourcesFit'. */
 function wordsOf(plugin: string): Html {
   return html`${plugin.split(/(?=[A-Z])/).map((word) =>
     html`${word}<wbr>`)}`;
@@ -74,7 +76,7 @@ function headOf({ nodes, chosen }: WhyMatrix): Html {
     }</span></th>`)}</tr></thead>`;
 }
 
-/** `hasSliders`: the reader may change the weights. */
+/** Renders the table. With `hasSliders`, the reader can change the weights. */
 export function matrixTable(matrix: WhyMatrix, hasSliders = false): Html {
   const { nodes, filters, scores, chosen, pod } = matrix;
   return html`<div class="matrix-scroll" tabindex="0" role="region"
@@ -123,7 +125,8 @@ function weightView(plugin: string, weight: number, hasSlider: boolean): Html {
     weight}</b>` : html`weight ${weight}`;
 }
 
-/** Shows the answer in sentences, and what would have helped. */
+/** Renders the explanation of the decision and the changes that would have
+ *  helped. */
 export function answerView({ why, ways }: WhyMatrix): Html {
   return html`<ul class="because">${why.map((text) => html`<li>${text}</li>`)
   }</ul>${ways.length > 0 && html`<p class="would">What would have helped:</p>

@@ -1,5 +1,5 @@
-// <cw-why>: adds up a decision's totals again when a weight is changed, and
-// says which node would win then.
+// The <cw-why> element. When a plugin's weight is changed, it recomputes the
+// totals and says which node would win.
 import { totalsWith, winnerText } from '../score-weights/totals.ts';
 import type { Points } from '../score-weights/totals.ts';
 

@@ -1,14 +1,15 @@
-// Makes the table of a scheduler's decision from a run's journal: what each
-// filter and each score said of every node. This file needs the engine, so only
-// the build and workers read it.
+// Builds the table of filter and score results for a scheduling decision from a
+// run's journal. This file imports the engine, so only the build and web
+// workers may use it.
 import { explainDecisions, explainPod } from '../../../engine/index.ts';
 import type {
   ExplainedNode, JournalEntry, LaneEvent, PodExplanation, WhichAttempt,
 } from '../../../engine/index.ts';
 import type { Cell, WhyMatrix } from './drawing.ts';
 
-/** Gives the table of one attempt. Throws if the scheduler never decided about
- *  the Pod, or decided by other rules than those that would be shown. */
+/** Returns the table for one scheduling attempt. Throws if there was none, or
+ *  if the scheduler used different rules from those that the table would
+ *  show. */
 export function whyMatrix(
   entries: readonly JournalEntry[], pod: string, attempt: WhichAttempt,
   config?: string,
@@ -20,8 +21,8 @@ export function whyMatrix(
   return matrixOf(explanation);
 }
 
-/** Gives the filters alone, at the first attempt, and the scheduler's sentence
- *  without what it says of ways out. */
+/** Returns only the filter results of the first attempt. The scheduler's
+ *  message is cut after its first sentence. */
 export function filterMatrix(
   entries: readonly JournalEntry[], pod: string,
 ): WhyMatrix {
@@ -57,7 +58,8 @@ export function matrixOf(explanation: PodExplanation): WhyMatrix {
   };
 }
 
-/** Gives the table of the decision of which one entry tells, if it does. */
+/** Returns the table for the journal entry at `index`, if it is a scheduling
+ *  decision. */
 export function decisionAt(
   entries: readonly JournalEntry[], index: number, config?: string,
 ): WhyMatrix | undefined {
@@ -66,8 +68,8 @@ export function decisionAt(
     ? undefined : matrixOf(explanation);
 }
 
-/** Gives the tables of the decisions that are steps of a picture, by their
- *  steps. Those of a scheduler with other rules are left out. */
+/** Returns the tables for a figure's scheduling decisions, keyed by step. Omits
+ *  decisions by a scheduler with different rules. */
 export function decisionsIn(
   entries: readonly JournalEntry[], events: readonly LaneEvent[],
   config?: string,

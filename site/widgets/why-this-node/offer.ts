@@ -1,14 +1,16 @@
-// Offers to explain a scheduler's decision: a button that asks "Why node-2?",
-// and the table behind it, which is drawn when it is opened.
+// Manages the "Why node-2?" button for a scheduling decision. Its table is
+// rendered when it is opened.
 import type { WhyMatrix } from './drawing.ts';
 
-/** Returns whether there is anything to explain at this step. */
+/** Updates the button and its table. Returns false if this step has no decision
+ *  to explain. */
 export function offerWhy(
   frame: HTMLElement, matrix: WhyMatrix | undefined, isOpen: boolean,
 ): boolean {
   const button = frame.querySelector<HTMLButtonElement>('[data-pane=why]');
   if (button === null) return false;
-  // Hidden buttons keep their place, so that nothing moves.
+  // CSS hides the disabled button but keeps its space, so the layout does not
+  // shift.
   button.disabled = matrix === undefined;
   if (matrix === undefined) return false;
   const question = questionOf(matrix);
