@@ -8,11 +8,12 @@ import { sentence } from './journal/observer.ts';
 import type { KubectlInput, KubectlResult, KubectlRun } from './options.ts';
 
 /** Either kubectl's arguments or a whole shell line. */
-type Typed = { readonly args: readonly string[] } | { readonly line: string };
+type CommandLine =
+  | { readonly args: readonly string[] } | { readonly line: string };
 
 /** Throws if a JavaScript caller passes a string instead of an argument list,
  *  or the reverse. TypeScript catches this at compile time. */
-function checkTyped(typed: Typed): void {
+function checkTyped(typed: CommandLine): void {
   if ('line' in typed ? typeof typed.line === 'string'
     : Array.isArray(typed.args)) return;
   const found = JSON.stringify('line' in typed ? typed.line : typed.args);
@@ -41,7 +42,7 @@ export class Commands {
     return this.#started;
   }
 
-  start(typed: Typed, input: string | KubectlInput): KubectlRun {
+  start(typed: CommandLine, input: string | KubectlInput): KubectlRun {
     checkTyped(typed);
     const id = this.#nextId;
     this.#nextId += 1;

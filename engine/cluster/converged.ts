@@ -28,7 +28,7 @@ const REPORTED_MICROS: Micros = 3 * MICROS_PER_SECOND;
 const RUN_PODS = /^(kubelet|container-runtime|shim)\//;
 
 /** Recent activity that delays convergence. */
-interface Deeds {
+interface RecentActivity {
   readonly commands: readonly Command[];
   /** The last time that a component was started or reconnected. */
   readonly backAt: Micros;
@@ -53,7 +53,7 @@ export class ConvergedWatch {
   constructor(
     kernel: Kernel<EntryBody>,
     state: StoredState,
-    { commands, backAt }: Deeds,
+    { commands, backAt }: RecentActivity,
   ) {
     this.#kernel = kernel;
     this.#state = state;

@@ -29,7 +29,7 @@ import { ControlPlane } from './ha/control-plane.ts';
 import { flagsFor } from './flags.ts';
 import { LazyComponents } from './lazy-components.ts';
 import { lazyComponentsOf } from './lazy-slots.ts';
-import { MemoryArrival } from './memfs-loader.ts';
+import { MemfsLoader } from './memfs-loader.ts';
 import { MemoryDisk } from './memory-disk.ts';
 import { createObserver } from './journal/observer.ts';
 import type { Cluster, ClusterOptions, NodeSpec, SlotFill }
@@ -72,7 +72,7 @@ export class Builder {
   /** Present where the machines are rented from a provider. */
   readonly cloud: Cloud | undefined;
   readonly #seed: string;
-  readonly #memory: MemoryArrival;
+  readonly #memory: MemfsLoader;
   readonly #dependencies: ClusterDependencies;
 
   /** Throws an Error with a sentence for options that cannot be meant. */
@@ -102,7 +102,7 @@ export class Builder {
       admits: (actor, body) => this.plane?.admits(actor, body) ?? true,
     }));
     this.kernel = kernel;
-    this.#memory = new MemoryArrival(kernel);
+    this.#memory = new MemfsLoader(kernel);
     this.cloud = cloud && new Cloud(this, cloud);
     if (options.controlPlane === undefined) return;
     this.plane = new ControlPlane(this, dependencies, options.controlPlane);

@@ -12,7 +12,7 @@ interface Host {
   readonly agenda: { add(at: Micros, run: () => Step): unknown };
 }
 
-export class MemoryArrival implements LocalCapability {
+export class MemfsLoader implements LocalCapability {
   readonly #host: Host;
 
   constructor(host: Host) {

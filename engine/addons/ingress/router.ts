@@ -12,7 +12,7 @@ import { coversHost } from '../../machinery/contract/ingress-names.ts';
 import type { IngressHop, IngressStep }
   from '../../machinery/packets/ingress-hop.ts';
 import { after } from '../../machinery/packets/packet.ts';
-import type { Delivery, HttpAsk, Packet }
+import type { Delivery, HttpPayload, Packet }
   from '../../machinery/packets/packet.ts';
 import { hopAt, ownAnswer } from './error-pages.ts';
 import type { RouterPod } from './error-pages.ts';
@@ -71,7 +71,7 @@ export class Router {
     return { outcome: 'reset', tlsProblem: 'untrusted', hops };
   }
 
-  *#route(packet: Packet, http: HttpAsk): Process<Delivery> {
+  *#route(packet: Packet, http: HttpPayload): Process<Delivery> {
     const host = plainHost(http.host);
     const server = this.#table.serverFor(host);
     const route = routeFor(server, http.path);

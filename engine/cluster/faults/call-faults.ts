@@ -11,7 +11,7 @@ import { partsNamed } from './targets.ts';
 import type { CallFault } from '../options.ts';
 import { refusalOf } from './injected-errors.ts';
 
-interface Ambush {
+interface CrashTrigger {
   readonly name: string;
   readonly when: 'before' | 'after';
   readonly method: string;
@@ -20,7 +20,7 @@ interface Ambush {
 /** Calls `crash` once, with the component that makes the next matching call. */
 export function crashAtCall(
   builder: Builder,
-  { name, when, method }: Ambush,
+  { name, when, method }: CrashTrigger,
   crash: (component: string) => void,
 ): void {
   checkMethod(method);

@@ -18,7 +18,7 @@ import { completed, controlPlaneNode, machineNames }
 import type { ControlPlaneSpec } from './control-plane-spec.ts';
 import type { Builder } from '../create-cluster.ts';
 import type { NodeSpec } from '../options.ts';
-import { Processes } from './elected-processes.ts';
+import { ElectedProcesses } from './elected-processes.ts';
 import { apiServerOptions, CLOUD_MANAGER, CONTROLLER_MANAGER }
   from '../slots.ts';
 import type { AnyComponent, ClusterDependencies, Part } from '../slots.ts';
@@ -27,7 +27,7 @@ const SCHEDULER = 'kube-scheduler';
 const SERVER = 'kube-apiserver';
 
 export class ControlPlane {
-  readonly processes: Processes;
+  readonly processes: ElectedProcesses;
   readonly #builder: Builder;
   readonly #dependencies: ClusterDependencies;
   readonly #spec: Required<ControlPlaneSpec>;
@@ -47,7 +47,7 @@ export class ControlPlane {
     this.#builder = builder;
     this.#dependencies = dependencies;
     this.#spec = completed(spec);
-    this.processes = new Processes(builder);
+    this.processes = new ElectedProcesses(builder);
     this.#balancer = new Balancer(
       builder.kernel, replicaNames(SERVER, this.#spec.apiServers));
   }

@@ -20,7 +20,7 @@ const BACKOFF_MICROS: Micros = 10 * MICROS_PER_SECOND;
 const BACKOFF_MAX_MICROS: Micros = 300 * MICROS_PER_SECOND;
 const FORGOTTEN_MICROS: Micros = 600 * MICROS_PER_SECOND;
 
-export class Processes {
+export class ElectedProcesses {
   readonly #builder: Builder;
   /** The replicas that consider themselves leaders, each with the controllers
    *  that it has started since it was elected. */

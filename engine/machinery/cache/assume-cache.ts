@@ -7,7 +7,7 @@ import { keyOf } from '../api/key.ts';
 import type { ApiObject, Key } from '../api/meta.ts';
 import type { Informer } from './informer.ts';
 
-export class AheadLister<T extends ApiObject> {
+export class AssumeCache<T extends ApiObject> {
   readonly #informer: Informer<T>;
   readonly #ahead = new Map<Key, T>();
 

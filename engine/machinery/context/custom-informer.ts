@@ -39,14 +39,14 @@ type Spawned = Parameters<ComponentContext['spawn']>[1];
 export function withGivenInformers(
   ctx: ComponentContext, keep: KeepInformer,
 ): ComponentContext {
-  const informers = new Map<string, GivenInformer<ApiObject>>();
+  const informers = new Map<string, CustomInformer<ApiObject>>();
   return {
     ...ctx,
     informer<T extends ApiObject>(resource: Resource<T>, options = {}) {
       const name = informerName(resource, options);
       let informer = informers.get(name);
       if (informer === undefined) {
-        informer = new GivenInformer(ctx.clock);
+        informer = new CustomInformer(ctx.clock);
         informers.set(name, informer);
         const { cache, handlers } = informer;
         ctx.spawn(`informer ${name}`, () =>
@@ -65,7 +65,7 @@ export function withGivenInformers(
   };
 }
 
-class GivenInformer<T extends ApiObject> implements Informer<T> {
+class CustomInformer<T extends ApiObject> implements Informer<T> {
   readonly cache = new Map<Key, T>();
   readonly synced =
     new Pending<void>({ resume: (run) => run(), failed: () => {} });

@@ -29,7 +29,7 @@ export interface Allowance {
 }
 
 /** The policies that isolate a Pod in one direction, and what they allow. */
-export interface Guard {
+export interface Isolation {
   /** The names of the policies that select the Pod for this direction. */
   readonly policies: readonly string[];
   readonly allowances: readonly Allowance[];
@@ -37,7 +37,8 @@ export interface Guard {
 
 /** One Pod's packet filter. If a direction is absent, all its traffic is
  *  allowed. */
-export interface PodFilter extends Partial<Readonly<Record<Direction, Guard>>> {
+export interface PodFilter
+  extends Partial<Readonly<Record<Direction, Isolation>>> {
   readonly pod: Key;
   readonly uid: string;
 }

@@ -14,7 +14,7 @@ export interface Packet {
   /** Defaults to TCP. */
   readonly protocol?: Protocol;
   /** The HTTP request. Absent if the sender only tries to connect. */
-  readonly http?: HttpAsk;
+  readonly http?: HttpPayload;
   /** The payload of another protocol, such as a DNS query. */
   readonly data?: Message;
   /** How long the sender waits for a response. */
@@ -27,10 +27,10 @@ export interface Packet {
   readonly workMs?: Millis;
   /** The established connection, if any. Rules are not evaluated again for
    *  it. */
-  readonly standing?: Standing;
+  readonly standing?: OpenConnection;
 }
 
-export interface HttpAsk {
+export interface HttpPayload {
   /** The path and query string, such as '/tickets?day=1'. */
   readonly path: string;
   /** The Host header, without the port. */
@@ -52,7 +52,7 @@ export interface Connection {
 }
 
 /** An established connection, as its client remembers it. */
-export interface Standing extends Connection {
+export interface OpenConnection extends Connection {
   /** The address that the client connected to, before any NAT. */
   readonly asked: string;
 }

@@ -23,7 +23,7 @@ export interface Match {
   readonly part: 'cluster' | 'local' | 'firewall' | 'other port';
 }
 
-export type Aim = Pick<Packet, 'source' | 'ip' | 'port' | 'protocol'>;
+export type PacketHeader = Pick<Packet, 'source' | 'ip' | 'port' | 'protocol'>;
 
 export function actionOf({ rules, part }: Match): Action {
   if (part === 'firewall') return 'drop';
@@ -43,14 +43,14 @@ export function isMasqueraded(
     || (part === 'cluster' && !isPodAddress(source));
 }
 
-type Door = Pick<Match, 'rules' | 'via'>;
+type RuleEntry = Pick<Match, 'rules' | 'via'>;
 
 export class RuleTable {
   mode: ProxyMode = 'iptables';
   readonly #byName = new Map<string, ServiceRules>();
   /** The rules, indexed by address, protocol and port. Each entry is a list,
    *  oldest first, because two Services can claim the same external IP. */
-  readonly #doors = new Map<string, readonly Door[]>();
+  readonly #doors = new Map<string, readonly RuleEntry[]>();
 
   /** Returns all rules, in the order in which they were last written. */
   list(): readonly ServiceRules[] {
@@ -80,7 +80,7 @@ export class RuleTable {
 
   /** Returns the rule that matches a new connection on the node with the
    *  address `nodeIP`, or undefined if none does. */
-  match(aim: Aim, nodeIP: string): Match | undefined {
+  match(aim: PacketHeader, nodeIP: string): Match | undefined {
     const { source, ip, port, protocol = 'TCP' } = aim;
     const [door] = this.#doors.get(`${ip} ${protocol} ${port}`)
       ?? (ip === nodeIP ? this.#doors.get(`${protocol} ${port}`) : undefined)
@@ -121,7 +121,7 @@ function doorsOf(rules: ServiceRules): readonly (readonly [string, Via])[] {
 }
 
 function partFor(
-  { rules, via }: Door,
+  { rules, via }: RuleEntry,
   mode: ProxyMode,
   source: string,
   nodeIP: string,

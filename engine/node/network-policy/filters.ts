@@ -14,7 +14,7 @@ import { isFinished, portNamed } from '../../machinery/api/pods.ts';
 import { matches, matchesLabels } from '../../machinery/api/selectors.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { isInBlock } from '../../machinery/packets/address-range.ts';
-import type { Allowance, Direction, Guard, PodFilter, PortRange }
+import type { Allowance, Direction, Isolation, PodFilter, PortRange }
   from '../../machinery/packets/filters.ts';
 
 export interface PolicyInputs {
@@ -66,7 +66,7 @@ class Compiler {
   /** Combines the policies that select a Pod. They are additive: none can deny
    *  what another allows. Returns undefined if no policy selects the Pod, which
    *  allows all traffic. */
-  guardOf(pod: v1.Pod, direction: Direction): Guard | undefined {
+  guardOf(pod: v1.Pod, direction: Direction): Isolation | undefined {
     const policies = this.#inputs.policies.filter(({ metadata, spec }) =>
       metadata.namespace === pod.metadata.namespace
         && spec.policyTypes?.includes(TYPES[direction])

@@ -12,7 +12,7 @@ import type { Recording, ServerContext }
 import type { RoutedEntry } from '../../machinery/contract/journal.ts';
 import type { GivesUpHop, NetworkHop } from '../../machinery/packets/hops.ts';
 import { after } from '../../machinery/packets/packet.ts';
-import type { PacketMessage, Standing }
+import type { PacketMessage, OpenConnection }
   from '../../machinery/packets/packet.ts';
 import { actionOf } from '../../machinery/packets/rule-table.ts';
 import type { PodRequest, Reached } from '../programs/network/connect.ts';
@@ -45,7 +45,7 @@ type Try = Omit<Reached, 'address'> & { readonly address?: string };
 
 interface Kept {
   readonly door: EntryPoint;
-  readonly connection: Standing;
+  readonly connection: OpenConnection;
   /** When the connection stops being reused. */
   readonly until: Millis;
 }
@@ -146,7 +146,9 @@ export class User {
     return { outcome: 'timeout', hops };
   }
 
-  *#send(door: EntryPoint, luck: number, standing?: Standing): Process<Try> {
+  *#send(
+    door: EntryPoint, luck: number, standing?: OpenConnection,
+  ): Process<Try> {
     const { clock } = this.#ctx;
     const { timeoutMs = TIMEOUT_MS } = this.#request;
     const end = clock.now() + timeoutMs;
@@ -166,7 +168,7 @@ export class User {
   *#hand(
     { node, host, port, balancer }: EntryPoint,
     luck: number,
-    standing: Standing | undefined,
+    standing: OpenConnection | undefined,
   ): Process<Try> {
     const {
       fromPod, path = '/', latencyMs: workMs, timeoutMs = TIMEOUT_MS, isTls,

@@ -5,7 +5,7 @@
 // same order.
 
 import type { Process } from '../../../kernel/process.ts';
-import { AheadLister } from '../../../machinery/cache/assume-cache.ts';
+import { AssumeCache } from '../../../machinery/cache/assume-cache.ts';
 import { isEqual } from '../../../machinery/api/equal.ts';
 import { persistentvolumeclaims, persistentvolumes }
   from '../../../machinery/api/resource.ts';
@@ -22,14 +22,14 @@ export interface Informers {
 }
 
 export class BindingWriter {
-  readonly volumes: AheadLister<v1.PersistentVolume>;
-  readonly claims: AheadLister<v1.PersistentVolumeClaim>;
+  readonly volumes: AssumeCache<v1.PersistentVolume>;
+  readonly claims: AssumeCache<v1.PersistentVolumeClaim>;
   readonly #ctx: ComponentContext;
 
   constructor(ctx: ComponentContext, { volumes, claims }: Informers) {
     this.#ctx = ctx;
-    this.volumes = new AheadLister(volumes);
-    this.claims = new AheadLister(claims);
+    this.volumes = new AssumeCache(volumes);
+    this.claims = new AssumeCache(claims);
   }
 
   // #region bind

@@ -7,7 +7,7 @@
 import { all } from '../../../kernel/call.ts';
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
-import { AheadLister } from '../../../machinery/cache/assume-cache.ts';
+import { AssumeCache } from '../../../machinery/cache/assume-cache.ts';
 import { compareQuantities } from '../../../machinery/api/quantity.ts';
 import {
   persistentvolumeclaims, persistentvolumes, storageclasses,
@@ -101,14 +101,14 @@ class Storage {
   readonly #ctx: ComponentContext;
   readonly #claims: Informer<v1.PersistentVolumeClaim>;
   readonly #seen: Informer<v1.PersistentVolume>;
-  readonly #volumes: AheadLister<v1.PersistentVolume>;
+  readonly #volumes: AssumeCache<v1.PersistentVolume>;
   readonly #classes: Informer<StorageClass>;
 
   constructor({ ctx, tell }: PluginHost) {
     this.#ctx = ctx;
     this.#claims = ctx.informer(persistentvolumeclaims);
     this.#seen = ctx.informer(persistentvolumes);
-    this.#volumes = new AheadLister(this.#seen);
+    this.#volumes = new AssumeCache(this.#seen);
     this.#classes = ctx.informer(storageclasses);
     const anything = (): void => tell({ kind: 'storage-changed' });
     this.#classes.onAdd(anything);
