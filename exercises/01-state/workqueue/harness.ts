@@ -3,47 +3,74 @@
 // five workers take them. It also asks your queue questions without a cluster.
 // Real thing: pkg/controller/replicaset and pkg/controller/deployment.
 
-import { nodes } from '#engine';
-import type { Component, ComponentContext } from '#engine';
+import type { Component, ComponentContext, Key } from '#engine';
 import { controllerOnQueues } from '#kit';
-import { asksQuestions, storeAnswers }
-  from '../../../grader/kit/case-transport.ts';
-import { ask, BATCH, RESTLESS } from './asking.ts';
-import type { Answer } from './asking.ts';
-import type { Learner } from './contract.ts';
-import { guarded } from './guard.ts';
-import { questions } from './questions.ts';
-
-/** Questions of one turn, which has a deadline. */
-const TURN = 100;
-const BATCH_TEXT_MAX = 100_000;
+import { suite } from './cases.ts';
+import type { Learner, Workqueue } from './contract.ts';
+import { COMPLAINTS } from './messages.ts';
 
 export function harness(learner: Learner): Component {
   return (ctx) => {
     // Questions come from the grader alone, so `attach` need not read nodes.
-    if (ctx.flags['exercise'] !== undefined) {
-      ctx.informer(nodes).onUpdate((before, node) => {
-        if (!asksQuestions(node) || asksQuestions(before)) return;
-        ctx.spawn('questions', () => askAll(learner, ctx));
-      });
-    }
+    if (ctx.flags['exercise'] !== undefined) suite.serve(learner, ctx);
     controllerOnQueues((clock) =>
       guarded(learner.createQueue(clock), ctx))(ctx);
   };
 }
 
-async function askAll(learner: Learner, ctx: ComponentContext): Promise<void> {
-  const batches: Answer[][] = [];
-  let count = 0;
-  for (const question of questions()) {
-    if (count % BATCH === 0) batches.push([]);
-    const answer = await ask(learner, question);
-    batches.at(-1)!.push(answer);
-    // Later questions would run into the same limit, and take long.
-    if (answer.trouble?.[1] === RESTLESS) break;
-    count += 1;
-    if (count % TURN === 0) await ctx.clock.sleep(0);
+/** Times that workers may get one key at one instant, between two adds. */
+const ROUNDS_MAX = 50;
+
+/** Wraps the learner's queue, withholds any key that a worker must not get, and
+ *  logs why. Two workers on one key could create Pods twice, and a key that
+ *  comes back endlessly would stop the virtual clock. */
+function guarded(
+  queue: Workqueue, { log, clock }: Pick<ComponentContext, 'log' | 'clock'>,
+): Workqueue {
+  const held = new Set<Key>();
+  /** Hand-outs at the instant `countedAt`, by key. */
+  const rounds = new Map<Key, number>();
+  const delayed = new Set<Key>();
+  let countedAt = -1;
+
+  function complaintAbout(key: unknown): string | undefined {
+    if (typeof key !== 'string') return COMPLAINTS['no-wish-lost'];
+    if (held.has(key)) return `${COMPLAINTS['one-hand-per-key']} ${key}`;
+    if (clock.now() !== countedAt) {
+      countedAt = clock.now();
+      rounds.clear();
+      delayed.clear();
+    }
+    rounds.set(key, (rounds.get(key) ?? 0) + 1);
+    if (rounds.get(key)! <= ROUNDS_MAX) return undefined;
+    const rule = delayed.has(key) ? 'comes-when-due' : 'repeats-merge';
+    return `${COMPLAINTS[rule]} ${key}`;
   }
-  ctx.spawn('answers', () => storeAnswers(
-    ctx, batches, (batch) => JSON.stringify(batch), BATCH_TEXT_MAX));
+
+  return {
+    add(key) {
+      rounds.delete(key);
+      queue.add(key);
+    },
+    addAfter(key, ms) {
+      delayed.add(key);
+      queue.addAfter(key, ms);
+    },
+    addRateLimited: (key) => queue.addRateLimited(key),
+    forget: (key) => queue.forget(key),
+    done(key) {
+      held.delete(key);
+      queue.done(key);
+    },
+    async get() {
+      const key = await queue.get();
+      const complaint = complaintAbout(key);
+      if (complaint === undefined) {
+        held.add(key);
+        return key;
+      }
+      log(complaint);
+      return await new Promise<never>(() => {});
+    },
+  };
 }

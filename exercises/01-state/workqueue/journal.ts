@@ -2,9 +2,10 @@
 
 import { isActive, isOwnedBy, keyOf } from '#engine';
 import type { appsv1, Key, Millis, v1 } from '#engine';
-import type { Failure, Run } from '#kit';
-import type { Judged, RuleId } from './answers.ts';
-import { COMPLAINTS } from './guard.ts';
+import { storedIn } from '#kit';
+import type { Failure, RuleResults, Run } from '#kit';
+import { COMPLAINTS } from './messages.ts';
+import type { RuleId } from './messages.ts';
 
 const EXPECTED: Readonly<Record<keyof typeof COMPLAINTS, string>> = {
   'no-wish-lost': 'a key from each get',
@@ -18,7 +19,7 @@ const FAILED = /: (\S+) requeued after error: /;
  *  changed: the waits between them add up to 5 s. */
 const HASTY = 12;
 
-export function judgeRun(run: Run): Judged {
+export function judgeRun(run: Run): RuleResults<RuleId> {
   const lines = run.of('says').filter(({ actor }) => actor === run.actor);
   const failures = new Map<RuleId, Failure>();
   for (const [name, words] of Object.entries(COMPLAINTS)) {
@@ -35,8 +36,7 @@ export function judgeRun(run: Run): Judged {
   // Workers that the guard has stopped leave work undone, whatever the queue.
   const [rule, undone] = failures.size > 0 ? [] : workUndone(run) ?? [];
   if (rule !== undefined) failures.set(rule, undone!);
-  const hasWorked = run.of('stored').some(({ by, resource }) =>
-    by === run.actor && resource === 'pods');
+  const hasWorked = storedIn(run, 'pods').some(({ by }) => by === run.actor);
   // Questions prove the other checks: a run meets few of their cases.
   return { failures, proven: new Set(hasWorked ? ['no-wish-lost'] : []) };
 }

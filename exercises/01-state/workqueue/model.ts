@@ -2,7 +2,7 @@
 // There a worker that waits takes its key some time after the add that woke it.
 // So calls of one instant can end in several states, and each of them is right.
 
-import type { Key } from '#engine';
+import type { Key, Millis } from '#engine';
 
 export interface State {
   /** Keys that wait for a worker, oldest first. */
@@ -24,6 +24,34 @@ export const EMPTY: State = {
 export type Move =
   | readonly ['get']
   | readonly ['add' | 'done', Key];
+
+export type Call =
+  | Move
+  | readonly ['addRateLimited' | 'forget', Key]
+  | readonly ['addAfter', Key, Millis];
+
+/** Calls that nothing is awaited between, or time that passes, or calls to
+ *  another queue. Askers leave out a `done` for a key that is in no hand, and
+ *  all calls of a step whose `ifHeld` is in none. */
+export type Step =
+  | { readonly calls: readonly Call[]; readonly ifHeld?: Key }
+  | { readonly wait: Millis }
+  | { readonly elsewhere: readonly Call[] };
+
+export function callsOf(step: Step, held: ReadonlySet<Key>): readonly Call[] {
+  if (!('calls' in step)) return [];
+  return step.ifHeld === undefined || held.has(step.ifHeld) ? step.calls : [];
+}
+
+/** Answers are JSON lists of these: a worker got a key during a step, so long
+ *  after the question began. Null stands for what is no key. */
+export type Handout = readonly [step: number, at: Millis, key: Key | null];
+
+export interface Answer {
+  readonly handouts: readonly Handout[];
+  /** Step at which the question broke off, and why. */
+  readonly trouble?: readonly [step: number, words: string];
+}
 
 function moved(state: State, [name, key]: Move): State {
   const { line, held, again, waiting } = state;
@@ -65,8 +93,147 @@ export function afterMoves(
   return now.filter(({ line, waiting }) => line.length === 0 || waiting === 0);
 }
 
-export function distinct(states: readonly State[]): readonly State[] {
+function distinct(states: readonly State[]): readonly State[] {
   if (states.length < 2) return states;
   const byText = new Map(states.map((state) => [JSON.stringify(state), state]));
   return [...byText.values()];
+}
+
+const FIRST_WAIT_MS = 5;
+const LONGEST_WAIT_MS = 1_000_000;
+
+/** Time at which a key is to be added, and the call that has asked for it. */
+export interface Due {
+  readonly at: Millis;
+  readonly ms: Millis;
+  /** Number of the key's failures, if the call was an `addRateLimited`. */
+  readonly failures?: number;
+}
+
+/** Step as it was played, with the keys that workers got in it. */
+export interface Played {
+  readonly step: Step;
+  readonly got: (Key | null)[];
+}
+
+export interface Departure {
+  /** Steps up to the instant of the departure; the last wait is cut there. */
+  readonly played: readonly Played[];
+  /** State of the model after that instant, with what it has handed out. */
+  readonly wanted: State;
+  readonly got: readonly (Key | null)[];
+  /** Keys that the learner's workers still had from earlier instants. */
+  readonly held: ReadonlySet<Key>;
+  /** Last time that each key was given, whether it is over or not. */
+  readonly dues: ReadonlyMap<Key, Due>;
+  readonly at: Millis;
+  /** Words for an error, or for another reason why the question broke off. */
+  readonly trouble?: string;
+}
+
+export function departureIn(
+  { steps }: { readonly steps: readonly Step[] },
+  { handouts, trouble }: Answer,
+): Departure | undefined {
+  const replay = new Replay();
+  let next = 0;
+  for (const [index, step] of steps.entries()) {
+    const from = next;
+    while (handouts[next]?.[0] === index) next += 1;
+    const departure = replay.play(step, handouts.slice(from, next));
+    if (trouble?.[0] === index) {
+      return { ...replay.departure([]), trouble: trouble[1] };
+    }
+    if (departure !== undefined) return departure;
+  }
+  return undefined;
+}
+
+class Replay {
+  /** States that agree with all that the learner's queue has done so far. */
+  #states: readonly State[] = [EMPTY];
+  #now: Millis = 0;
+  readonly #played: Played[] = [];
+  readonly #held = new Set<Key>();
+  readonly #dues = new Map<Key, Due>();
+  readonly #failures = new Map<Key, number>();
+
+  play(step: Step, handouts: Answer['handouts']): Departure | undefined {
+    const gotAt = (time: Millis): (Key | null)[] =>
+      handouts.filter(([, at]) => at === time).map(([, , key]) => key);
+    if (!('wait' in step)) {
+      const calls = callsOf(step, this.#held).filter(([name, key]) =>
+        name !== 'done' || this.#held.delete(key));
+      const played = 'calls' in step ? { calls } : step;
+      const moves = calls.flatMap((call) => this.#movesOf(call));
+      return this.#instant(played, [moves], gotAt(this.#now));
+    }
+    const until = this.#now + step.wait;
+    const dues = [...this.#dues].filter(([, { at }]) => at > this.#now);
+    const times = new Set([
+      ...dues.map(([, { at }]) => at), ...handouts.map(([, at]) => at), until,
+    ].filter((at) => at <= until).sort((a, b) => a - b));
+    for (const time of times) {
+      const adds = dues.filter(([, { at }]) => at === time)
+        .map(([key]): Move => ['add', key]);
+      const wait = time - this.#now;
+      this.#now = time;
+      // client-go's heap leaves open which of two keys with one time is first.
+      const departure = this.#instant({ wait }, ordersOf(adds), gotAt(time));
+      if (departure !== undefined) return departure;
+    }
+    return undefined;
+  }
+
+  departure(got: Departure['got']): Departure {
+    return {
+      played: this.#played, wanted: this.#states[0]!, got, held: this.#held,
+      dues: this.#dues, at: this.#now,
+    };
+  }
+
+  #instant(
+    step: Step, orders: readonly Move[][], got: (Key | null)[],
+  ): Departure | undefined {
+    this.#played.push({ step, got });
+    this.#states = distinct(orders.flatMap((moves) =>
+      afterMoves(this.#states, moves)));
+    const keys = got.toSorted();
+    const fitting = this.#states.filter(({ handed }) =>
+      handed.length === keys.length
+      && handed.toSorted().every((key, i) => key === keys[i]));
+    if (fitting.length === 0) return this.departure(got);
+    this.#states = fitting;
+    for (const key of fitting[0]!.handed) this.#held.add(key);
+    return undefined;
+  }
+
+  /** Upstream: delaying_queue.go, and ItemExponentialFailureRateLimiter in
+   *  default_rate_limiters.go. */
+  #movesOf(call: Call): Move[] {
+    if (call[0] === 'addAfter') return this.#delay(call[1], { ms: call[2] });
+    if (call[0] === 'addRateLimited') {
+      const failures = (this.#failures.get(call[1]) ?? 0) + 1;
+      this.#failures.set(call[1], failures);
+      const doubled = FIRST_WAIT_MS * (1 << Math.min(failures - 1, 20));
+      const ms = Math.min(doubled, LONGEST_WAIT_MS);
+      return this.#delay(call[1], { ms, failures });
+    }
+    if (call[0] !== 'forget') return [call as Move];
+    this.#failures.delete(call[1]);
+    return [];
+  }
+
+  #delay(key: Key, wish: Omit<Due, 'at'>): Move[] {
+    if (wish.ms <= 0) return [['add', key]];
+    const at = this.#now + wish.ms;
+    const other = this.#dues.get(key)?.at ?? 0;
+    if (other <= this.#now || at < other) this.#dues.set(key, { ...wish, at });
+    return [];
+  }
+}
+
+function ordersOf<T>(items: readonly T[]): T[][] {
+  return items.length === 0 ? [[]] : items.flatMap((item, i) =>
+    ordersOf(items.toSpliced(i, 1)).map((rest) => [item, ...rest]));
 }

@@ -3,13 +3,22 @@
 
 import type { Key, Millis } from '#engine';
 import type { Failure } from '#kit';
-import type { Call } from './questions.ts';
-import type { Departure, Due, Played } from './replay.ts';
+import type { Call, Departure, Due, Played } from './model.ts';
 
-export type LineRule =
+type LineRule =
   'no-wish-lost' | 'one-hand-per-key' | 'repeats-merge' | 'keeps-order';
 
-export interface Told extends Pick<Failure, 'expected' | 'happened' | 'look'> {
+export type RuleId = LineRule | 'comes-when-due' | 'failures-slow-down';
+
+/** Words with which the guard's lines begin, by the check that they are for. */
+export const COMPLAINTS = {
+  'no-wish-lost': 'a worker got what is no key',
+  'one-hand-per-key': 'a second worker got',
+  'repeats-merge': 'workers got again and again',
+  'comes-when-due': 'workers got without any wait',
+} as const;
+
+interface Told extends Pick<Failure, 'expected' | 'happened' | 'look'> {
   readonly rule: LineRule;
 }
 

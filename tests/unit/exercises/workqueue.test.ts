@@ -10,14 +10,13 @@ import { Pending } from '../../../engine/kernel/call.ts';
 import type { Realm } from '../../../engine/kernel/realm.ts';
 import { RateLimitedQueue }
   from '../../../engine/machinery/workqueue/workqueue.ts';
-import { judgeAll } from '../../../exercises/01-state/workqueue/answers.ts';
-import { ask, RESTLESS } from '../../../exercises/01-state/workqueue/asking.ts';
+import { suite } from '../../../exercises/01-state/workqueue/cases.ts';
+import { ask, RESTLESS } from '../../../exercises/01-state/workqueue/driver.ts';
 import type { Clock, Learner, Workqueue }
   from '../../../exercises/01-state/workqueue/contract.ts';
-import { afterMoves, EMPTY }
+import { afterMoves, departureIn, EMPTY }
   from '../../../exercises/01-state/workqueue/model.ts';
-import { questions } from '../../../exercises/01-state/workqueue/questions.ts';
-import { departureIn } from '../../../exercises/01-state/workqueue/replay.ts';
+import { questions } from '../../../exercises/01-state/workqueue/inputs.ts';
 import { createQueue } from '../../../exercises/01-state/workqueue/solution.ts';
 import { playTrial } from '../../../grader/judge/trial.ts';
 
@@ -73,7 +72,7 @@ test('a queue that polls is stopped, and an error is an answer', async () => {
 });
 
 test('no answers prove nothing', () => {
-  const { failures, proven } = judgeAll([], 0);
+  const { failures, proven } = suite.grade([], 0);
   assert.deepEqual([[...failures.keys()], [...proven]], [['no-wish-lost'], []]);
 });
 

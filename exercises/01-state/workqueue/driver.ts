@@ -4,21 +4,10 @@
 import type { Key, Millis } from '#engine';
 import { describeThrown } from '#kit';
 import type { Clock, Learner, Workqueue } from './contract.ts';
-import { callsOf } from './questions.ts';
-import type { Call, Question } from './questions.ts';
+import type { Question } from './inputs.ts';
+import { callsOf } from './model.ts';
+import type { Answer, Call, Handout } from './model.ts';
 
-/** Answers are JSON lists of these: a worker got a key during a step, so long
- *  after the question began. Null stands for what is no key. */
-export type Handout = readonly [step: number, at: Millis, key: Key | null];
-
-export interface Answer {
-  readonly handouts: readonly Handout[];
-  /** Step at which the question broke off, and why. */
-  readonly trouble?: readonly [step: number, words: string];
-}
-
-/** Answers that travel as one text, a JSON list. */
-export const BATCH = 10;
 export const RESTLESS = 'timers without end';
 
 /** Time of the clock at the start: not 0, which would hide a mix-up of moments

@@ -3,20 +3,7 @@
 
 import type { Key, Millis } from '#engine';
 import { afterMoves, EMPTY } from './model.ts';
-import type { Move } from './model.ts';
-
-export type Call =
-  | Move
-  | readonly ['addRateLimited' | 'forget', Key]
-  | readonly ['addAfter', Key, Millis];
-
-/** Calls that nothing is awaited between, or time that passes, or calls to
- *  another queue. Askers leave out a `done` for a key that is in no hand, and
- *  all calls of a step whose `ifHeld` is in none. */
-export type Step =
-  | { readonly calls: readonly Call[]; readonly ifHeld?: Key }
-  | { readonly wait: Millis }
-  | { readonly elsewhere: readonly Call[] };
+import type { Call, Move, Step } from './model.ts';
 
 export interface Question {
   /** 'line' has no timers. 'sharing' is answered rightly by whoever answers the
@@ -24,11 +11,6 @@ export interface Question {
    *  all that the others ask for. */
   readonly about: 'line' | 'sharing' | 'delay' | 'failures' | 'mixed';
   readonly steps: readonly Step[];
-}
-
-export function callsOf(step: Step, held: ReadonlySet<Key>): readonly Call[] {
-  if (!('calls' in step)) return [];
-  return step.ifHeld === undefined || held.has(step.ifHeld) ? step.calls : [];
 }
 
 const GET = ['get'] as const;
