@@ -5,22 +5,17 @@
 // give, since the whole cluster would believe it.
 // Real thing: etcd's server/etcdserver.
 
-import type { Component, ComponentContext, Process } from '#engine';
+import type { Component, ComponentContext } from '#engine';
 import { createOwnStore, deepFreeze, etcdWithOwnStore, etcdWithStore }
   from '#kit';
 import type { EtcdStore } from '#kit';
-import { storeAnswers } from '../../../grader/kit/case-transport.ts';
-import { Asked } from './calls.ts';
-import type { Call } from './calls.ts';
+import { suite } from './cases.ts';
+import { Asked } from './driver.ts';
+import type { Call } from './driver.ts';
 import type {
   Change, Learner, Op, RangeResult, Revision, TxnResult,
 } from './contract.ts';
-import { ANSWER_MAX, Examiner } from './examine.ts';
-import { faultIn, faultLine } from './faults.ts';
-import { questions } from './questions.ts';
-
-/** Questions of one turn, which has a deadline. */
-const TURN = 20;
+import { faultIn, faultLine } from './model.ts';
 
 export function harness(learner: Learner): Component {
   return (ctx) => {
@@ -30,19 +25,8 @@ export function harness(learner: Learner): Component {
     }
     // Answers travel through the cluster, so this one may not rest on them.
     etcdWithOwnStore(ctx);
-    ctx.spawn('questions', () => examine(learner, ctx));
+    suite.start(learner, ctx);
   };
-}
-
-function* examine(learner: Learner, ctx: ComponentContext): Process {
-  const model = () => createOwnStore();
-  const examiner = new Examiner(() => learner.createStore(), model);
-  const texts: string[] = [];
-  for (const question of questions(model)) {
-    if (texts.length % TURN === 0) yield* ctx.clock.sleep(0);
-    texts.push(examiner.answer(question));
-  }
-  yield* storeAnswers(ctx, texts, (text) => text, ANSWER_MAX);
 }
 
 /** Gives etcd copies of the learner's answers, so that no later change of these

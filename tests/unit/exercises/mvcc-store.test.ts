@@ -8,9 +8,9 @@ import { createOwnStore } from '../../../engine/seams.ts';
 import type { MvccStore }
   from '../../../exercises/01-state/mvcc-store/contract.ts';
 import { ANSWER_MAX, Examiner, rightText }
-  from '../../../exercises/01-state/mvcc-store/examine.ts';
+  from '../../../exercises/01-state/mvcc-store/cases.ts';
 import { harness } from '../../../exercises/01-state/mvcc-store/harness.ts';
-import { questions } from '../../../exercises/01-state/mvcc-store/questions.ts';
+import { questions } from '../../../exercises/01-state/mvcc-store/inputs.ts';
 import { createStore }
   from '../../../exercises/01-state/mvcc-store/solution.ts';
 import { messageOf, playTrial } from '../../../grader/index.ts';

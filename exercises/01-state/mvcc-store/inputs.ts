@@ -3,10 +3,10 @@
 // its check and those before it need, so that half a store earns points.
 
 import { deepFreeze } from '#kit';
-import type { Call, Txn } from './calls.ts';
+import type { Call, Txn } from './driver.ts';
 import type { Compare, EtcdKey, MvccStore, Op } from './contract.ts';
-import { RULES } from './faults.ts';
-import type { RuleId } from './faults.ts';
+import { RULES } from './model.ts';
+import type { RuleId } from './model.ts';
 
 export interface Question {
   /** Check that right answers are a proof for. */

@@ -1,9 +1,10 @@
 // First difference between what a store answers and what etcd's does: the check
 // that it breaks, and the words for it.
 
-import { Oddity } from './calls.ts';
-import type { Answer, Call } from './calls.ts';
-import { callText, jsonText, partText } from './words.ts';
+import type { Failure } from '#kit';
+import { Oddity } from './driver.ts';
+import type { Answer, Call } from './driver.ts';
+import { callText, jsonText, partText } from './messages.ts';
 
 export const RULES = [
   'one-revision-per-txn', 'lives-are-counted', 'ranges-in-order',
@@ -16,6 +17,38 @@ export interface Fault {
   readonly rule: RuleId;
   readonly expected: string;
   readonly happened: string;
+}
+
+const LOOKS: Readonly<Record<RuleId, string>> = {
+  'one-revision-per-txn': 'when the store\'s counter rises, and what a put '
+    + 'writes',
+  'lives-are-counted': 'what a put takes over from the version before it',
+  'ranges-in-order': 'which keys belong to the range, and what was last done '
+    + 'to each',
+  'compare-decides': 'what each compare finds before anything is written',
+  'history-readable': 'the last change of each key at or before that revision',
+  'changes-in-order': 'what each put and each delete leaves for watchers',
+  'edges-refused': 'the revisions at both edges, and what compaction keeps',
+  'answers-stay': 'an object or a list that you hand out and keep, too',
+};
+
+/** Stands where an answer is not the right one, and the harness names no fault:
+ *  then the file has changed what the harness works with. */
+export const UNEXPLAINED: Fault = {
+  rule: 'answers-stay',
+  expected: 'the answers of etcd\'s own store',
+  happened: 'others have left your store, although it gave these',
+};
+
+/** Names no test case, so that the verdict marks no line. A store's mistake is
+ *  seldom in the call that reveals it. */
+export function failureOf(
+  { rule, expected, happened }: Fault,
+): Omit<Failure, 'at'> {
+  return {
+    expected, happened, look: LOOKS[rule], entries: [],
+    asked: undefined as never,
+  };
 }
 
 /** Gives undefined where both answers are the same. */

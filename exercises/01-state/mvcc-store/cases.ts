@@ -1,15 +1,19 @@
 // Puts a question to a learner's store and to a model. Where they differ, it
 // leaves out calls as long as they still do, and tells what is left.
 
-import { deepFreeze } from '#kit';
-import { Asked } from './calls.ts';
-import type { Answer, Call } from './calls.ts';
-import type { MvccStore } from './contract.ts';
-import { changedFault, faultIn, faultLine, hasChoice, RULES }
-  from './faults.ts';
-import type { Fault } from './faults.ts';
-import type { Question } from './questions.ts';
-import { callText } from './words.ts';
+import { cases, createOwnStore, deepFreeze } from '#kit';
+import type { CaseFault } from '#kit';
+import type { Learner, MvccStore } from './contract.ts';
+import { Asked } from './driver.ts';
+import type { Answer, Call } from './driver.ts';
+import { questions } from './inputs.ts';
+import type { Question } from './inputs.ts';
+import { callText } from './messages.ts';
+import {
+  changedFault, failureOf, faultIn, faultLine, hasChoice, readFault, RULES,
+  UNEXPLAINED,
+} from './model.ts';
+import type { Fault, RuleId } from './model.ts';
 
 type Create = () => MvccStore;
 
@@ -20,6 +24,57 @@ const SEARCHES_MAX = 16;
 const TOLD_MAX = 8;
 export const ANSWER_MAX = 1_200;
 const NONE = Object.freeze([]);
+/** The number of cases to run per turn, because each turn has a deadline. */
+const TURN = 20;
+/** Right questions that prove a check. The shortest few ask for so little that
+ *  a store may be right by chance. */
+const PROOFS_MIN = 15;
+
+const createModel: Create = () => createOwnStore();
+
+/** What the grader needs to know about a case: its rule and correct output. */
+interface Expected {
+  readonly about: RuleId;
+  readonly output: string;
+}
+
+let expectations: readonly Expected[] | undefined;
+
+function expectedOutputs(): readonly Expected[] {
+  return expectations ??= [...questions(createModel)].map((each) =>
+    ({ about: each.about, output: rightText(createModel, each) }));
+}
+
+export const suite = cases<Learner, Expected, CaseFault<RuleId>>({
+  scenario: 'questions',
+  inputs: expectedOutputs,
+  *runAll(learner, { clock }) {
+    const examiner = new Examiner(() => learner.createStore(), createModel);
+    const outputs: string[] = [];
+    for (const question of questions(createModel)) {
+      if (outputs.length % TURN === 0) yield* clock.sleep(0);
+      outputs.push(examiner.answer(question));
+    }
+    return outputs;
+  },
+  outputLimit: ANSWER_MAX,
+  check(expected, output) {
+    if (output === expected.output) return undefined;
+    const fault = readFault(output) ?? UNEXPLAINED;
+    return { rule: fault.rule, ...failureOf(fault) };
+  },
+  review(failed, { outputs, proven }) {
+    const passed = expectedOutputs().filter(({ output }, i) =>
+      outputs[i] === output);
+    for (const rule of RULES) {
+      const { length } = passed.filter(({ about }) => about === rule);
+      if (length >= PROOFS_MIN) proven.add(rule);
+    }
+    const explained = failed.filter(({ index }) =>
+      readFault(outputs[index] ?? '') !== undefined);
+    return explained.length > 0 ? explained : failed;
+  },
+});
 
 /** Fault, and the calls up to the one that shows it. */
 interface Found {

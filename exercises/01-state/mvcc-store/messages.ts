@@ -1,7 +1,7 @@
 // Calls of a store and parts of its answers, as short texts for messages.
 
-import { Oddity } from './calls.ts';
-import type { Call, Txn } from './calls.ts';
+import { Oddity } from './driver.ts';
+import type { Call, Txn } from './driver.ts';
 import type { Op } from './contract.ts';
 
 const VALUE_MAX = 24;
