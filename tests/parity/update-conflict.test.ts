@@ -7,8 +7,8 @@ import { test } from 'node:test';
 import { ownComponent } from '../../cli/check/own-component.ts';
 import { loadExercise } from '../../cli/course/exercises.ts';
 import { hop } from '../../cli/hop.ts';
-import { versionIn } from '../../exercises/01-state/safe-update/lines.ts';
-import { RECORDED } from '../../exercises/01-state/safe-update/recorded.ts';
+import { versionIn } from '../../exercises/01-state/safe-update/messages.ts';
+import { RECORDED } from '../../exercises/01-state/safe-update/checks.ts';
 import { playTrial } from '../../grader/judge/trial.ts';
 
 interface Exchange {

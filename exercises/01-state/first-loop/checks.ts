@@ -2,14 +2,15 @@
 
 import { isTerminating, keyOf } from '#engine';
 import type { Key, Millis, v1 } from '#engine';
-import { dueBy, fail, pass, postponed, seconds } from '#kit';
-import type { Check, Outcome, Postponed, Run } from '#kit';
+import { dueBy, fail, pass, postponed, requestsIn, seconds, writesIn }
+  from '#kit';
+import type { Check, Outcome, Postponed, RequestEntry, Run } from '#kit';
 import { TEMPLATE } from './harness.ts';
 import {
   absences, difference, hasThrown, isCreate, isUp, KEY, lookBefore, made,
-  readsIn, requestsIn, writes,
+  readsIn,
 } from './journal.ts';
-import type { Request, Span } from './journal.ts';
+import type { Span } from './journal.ts';
 
 const PATIENCE_MS = 1_000;
 /** Whose request got no answer may wait so long before it asks again. */
@@ -19,7 +20,7 @@ export const createsWhenMissing: Check = {
   id: 'creates-when-missing',
   sentence: 'A Pod that is missing is asked for within a second.',
   run(run) {
-    const asked = writes(run).filter(isCreate);
+    const asked = writesIn(run).filter(isCreate);
     for (const { from, to } of absences(run)) {
       const until = from + PATIENCE_MS;
       if (to <= until || isDisturbed(run, { from, to: until })) continue;
@@ -107,7 +108,7 @@ function missedWhileAway(run: Run, until: Millis): Outcome {
 }
 
 function notAskedAgain(
-  from: Millis, until: Millis, { request: { verb } }: Request,
+  from: Millis, until: Millis, { request: { verb } }: RequestEntry,
 ): Outcome {
   return fail({
     expected: `web to exist by ${seconds(until)}`,
@@ -123,7 +124,7 @@ export const quietWhenRight: Check = {
   sentence: 'Nothing is asked for while the Pod exists, even while it is being '
     + 'deleted.',
   run(run) {
-    const asked = writes(run);
+    const asked = writesIn(run);
     for (const [i, entry] of asked.entries()) {
       const complaint = complaintAbout(run, entry, asked.slice(0, i));
       if (complaint === undefined) continue;
@@ -154,8 +155,8 @@ interface Complaint {
 
 function complaintAbout(
   run: Run,
-  entry: Request,
-  before: readonly Request[],
+  entry: RequestEntry,
+  before: readonly RequestEntry[],
 ): Complaint | undefined {
   const { request: { verb }, key, code, sentAt } = entry;
   const pod = run.objectAt<v1.Pod>('pods', KEY, sentAt / 1000);
@@ -183,7 +184,7 @@ function complaintAbout(
 const LEAVING = 'whether a Pod that is on its way out still has its name';
 
 /** Why it may have written while the Pod was there. */
-function whyAsked(run: Run, entry: Request, pod: v1.Pod): string {
+function whyAsked(run: Run, entry: RequestEntry, pod: v1.Pod): string {
   if (!isCreate(entry)) return 'what your function does when the Pod is there';
   if (isTerminating(pod)) return LEAVING;
   const look = lookBefore(run, entry.sentAt / 1000);

@@ -2,7 +2,8 @@
 // missed, and what the learner asked for.
 
 import type { Millis, v1 } from '#engine';
-import type { Run } from '#kit';
+import { requestsIn, storedIn } from '#kit';
+import type { RequestEntry, Run } from '#kit';
 
 export const KEY = 'ferry/web';
 const ACCOUNT = 'ferry/default';
@@ -23,8 +24,8 @@ export function absences(run: Run): readonly Absence[] {
   let from = possibleFrom(run);
   if (from === undefined) return spans;
   let isThere = false;
-  for (const entry of run.of('stored')) {
-    if (entry.resource !== 'pods' || entry.key !== KEY) continue;
+  for (const entry of storedIn(run, 'pods')) {
+    if (entry.key !== KEY) continue;
     const at = entry.at / 1000;
     if (entry.after !== undefined && !isThere) {
       spans.push({ from, to: at, isMended: entry.by === run.actor });
@@ -39,28 +40,15 @@ export function absences(run: Run): readonly Absence[] {
 }
 
 function possibleFrom(run: Run): Millis | undefined {
-  const account = run.of('stored').find(({ resource, key }) =>
-    resource === 'serviceaccounts' && key === ACCOUNT);
+  const account = storedIn(run, 'serviceaccounts')
+    .find(({ key }) => key === ACCOUNT);
   return account === undefined ? undefined : account.at / 1000;
 }
 
-export type Request = ReturnType<typeof requestsIn>[number];
-
 const WRITES = new Set(['create', 'update', 'patch', 'delete']);
 
-export function requestsIn(run: Run) {
-  return run.of('request').filter(({ actor }) => actor === run.actor);
-}
-
-/** The learner's writes, in order of being answered. Events tell people what
- *  is done, and are nothing that is done. */
-export function writes(run: Run): readonly Request[] {
-  return requestsIn(run).filter(({ request: { verb, resource } }) =>
-    WRITES.has(verb) && resource !== 'events');
-}
-
 /** The learner's last look at the Pod right before that time. */
-export function lookBefore(run: Run, at: Millis): Request | undefined {
+export function lookBefore(run: Run, at: Millis): RequestEntry | undefined {
   return requestsIn(run).findLast(({ request: { verb, resource }, ...entry }) =>
     resource === 'pods' && !WRITES.has(verb) && entry.at / 1000 <= at
     && entry.at / 1000 > at - LOOK_MS);
@@ -81,7 +69,7 @@ export function readsIn(run: Run, { from, to }: Span): number {
 }
 
 /** Whether it asks for the Pod to be made: by a create, or by an apply. */
-export function isCreate({ request, key }: Request): boolean {
+export function isCreate({ request, key }: RequestEntry): boolean {
   const { verb, resource, patchType } = request;
   return resource === 'pods' && key === KEY
     && (verb === 'create' || patchType === 'apply');
@@ -89,10 +77,10 @@ export function isCreate({ request, key }: Request): boolean {
 
 /** The Pods that the learner made, as they were first stored. */
 export function made(run: Run) {
-  return run.of('stored').flatMap((entry) => {
-    const { resource, key, before, after, by } = entry;
-    const isNew = resource === 'pods' && before === undefined;
-    if (!isNew || after === undefined || by !== run.actor) return [];
+  return storedIn(run, 'pods').flatMap((entry) => {
+    const { key, before, after, by } = entry;
+    const isNew = before === undefined && after !== undefined;
+    if (!isNew || by !== run.actor) return [];
     return [{ entry, key, pod: after as v1.Pod }];
   });
 }

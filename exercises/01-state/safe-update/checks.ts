@@ -1,16 +1,16 @@
 // Properties of turnstiles that share one count, in the order in which they are
 // told.
 
-import { fail, FOLLOWS_RECORDING, pass } from '#kit';
+import type { v1 } from '#engine';
+import { fail, FOLLOWS_RECORDING, pass, seconds, storedIn } from '#kit';
 import type { Check, Failure, Outcome, Run } from '#kit';
 import {
-  boardingsIn, isConflicting, isStored, ownWrites,
+  boardingsIn, configMapOf, isConflicting, isStored, ownWrites, stepsIn,
 } from './journal.ts';
-import type { Boarding } from './journal.ts';
-import { lostPassenger, otherChange } from './lost.ts';
-import { unlikeRecording } from './recorded.ts';
-import { faultOf, TRIES } from './tries.ts';
-import type { RuleId } from './tries.ts';
+import type { Boarding, Step, Stored } from './journal.ts';
+import { countIn, KEY } from './messages.ts';
+import { faultOf, TRIES } from './model.ts';
+import type { RuleId } from './model.ts';
 
 const RECORDED_SCENARIO = 'two-turnstiles';
 
@@ -40,7 +40,7 @@ export const checks: readonly Check[] = [
     sentence: 'Each call that returns has raised the count by one, and returns '
       + 'the count that it stored.',
     run(run) {
-      const lost = lostPassenger(run, boardingsIn(run));
+      const lost = lostPassenger(run);
       return lost === undefined
         ? byTries(run, 'no-passenger-lost', hasBoarded) : fail(lost);
     },
@@ -76,7 +76,163 @@ export const checks: readonly Check[] = [
     sentence: 'Of two writes on one version the first is stored and the second '
       + 'refused, as in the recording update-conflict.',
     run: (run) => (run.scenario === RECORDED_SCENARIO
-      ? outcome(unlikeRecording(boardingsIn(run), run.endedAt), true)
+      ? outcome(unlikeRecording(run), true)
       : pass(false)),
   },
 ];
+
+/** Finds the first write that the server took and that did not add one. */
+function lostPassenger(run: Run): Failure | undefined {
+  const steps = stepsIn(run);
+  const history = storedIn(run, 'configmaps').filter(({ key }) => key === KEY);
+  const claimed = new Set<Stored>();
+  for (const write of steps.filter(isStored)) {
+    const stored = history.find(({ rv }) => String(rv) === write.version);
+    if (stored === undefined) continue;
+    // Writing what is there already is answered 200, and stores nothing.
+    const isOwn = stored.by === run.actor && !claimed.has(stored)
+      && stored.at >= write.entry.sentAt;
+    claimed.add(stored);
+    const over = isOwn ? history[history.indexOf(stored) - 1] : stored;
+    const before = countIn(configMapOf(over?.after));
+    const wanted = String(Number(before) + 1);
+    if (isOwn && countIn(configMapOf(stored.after)) === wanted) continue;
+    return {
+      expected: `count ${wanted}: one more than the ${before} that was stored`,
+      ...story(run, steps, write, over),
+      at: write.at,
+      entries: [write.line],
+    };
+  }
+  return undefined;
+}
+
+/** Tells the read and the write of a call, and between them those of whoever
+ *  has made the state `over`, which that write replaced. */
+function story(
+  run: Run, steps: readonly Step[], write: Step, over: Stored | undefined,
+): Pick<Failure, 'happened' | 'look'> {
+  const readOf = (of: Step): Step[] => steps
+    .filter(({ by, isWrite, at, failure }) => by === of.by && !isWrite
+      && failure === undefined && at <= of.sentAt).slice(-1);
+  const [read] = readOf(write);
+  const told = (...some: Step[]): string => `turnstile ${some
+    .toSorted((a, b) => a.entry.index - b.entry.index)
+    .map(({ line }) => line.text.replace(/, now .*/, '')).join('; ')}`;
+  if (read === undefined || over === undefined
+    || read.version === String(over.rv)) {
+    return {
+      happened: told(...readOf(write), write),
+      look: 'how you make the new count from the one that this try has read',
+    };
+  }
+  const rival = steps.find((step) => isStored(step) && step !== write
+    && step.version === String(over.rv) && over.by === run.actor);
+  return {
+    happened: rival === undefined
+      ? `${told(read)}; ${over.by} made version ${over.rv} at ${
+        seconds(over.at / 1000)}; ${told(write)}`
+      : told(read, ...readOf(rival), rival, write),
+    look: write.basis === undefined
+      ? `version ${read.version} was old by then, but the server can only `
+        + 'refuse a write that carries the resourceVersion of its read'
+      : 'whether count and version of your write come from the same read',
+  };
+}
+
+/** Finds the first write that changed more than the count. */
+function otherChange(run: Run): Failure | undefined {
+  for (const entry of ownWrites(run)) {
+    const at = entry.at / 1000;
+    if (entry.key !== KEY || entry.before === undefined) {
+      return {
+        expected: `no write but to the ${KEY} that is there`,
+        happened: `you ${entry.before ? 'changed' : 'made'} ${entry.key}`,
+        look: 'which object you write', at, entries: [entry],
+      };
+    }
+    const before = partsOf(configMapOf(entry.before));
+    const after = partsOf(configMapOf(entry.after));
+    // Prefers the shortest path, which makes the plainest message.
+    const name = [...before.keys(), ...after.keys()]
+      .toSorted((a, b) => a.length - b.length)
+      .find((each) => before.get(each) !== after.get(each));
+    if (name === undefined) continue;
+    const [was, is] = [before, after].map((parts) => cut(parts.get(name)));
+    return {
+      expected: was === undefined ? `no ${name}` : `${name} to stay ${was}`,
+      happened: is === undefined
+        ? 'your write took it away' : `your write set it to ${is}`,
+      look: 'what your write keeps of the object that this try has read',
+      at, entries: [entry],
+    };
+  }
+  return undefined;
+}
+
+const VALUE_MAX = 40;
+
+function cut(text: string | undefined): string | undefined {
+  return text !== undefined && text.length > VALUE_MAX
+    ? `${text.slice(0, VALUE_MAX)}…` : text;
+}
+
+/** Fields that each write changes. */
+const FREE = [
+  'data.count', 'metadata.resourceVersion', 'metadata.managedFields',
+];
+
+/** Gives the fields of an object as JSON, by paths such as 'data.captain'. */
+function partsOf(object: Partial<v1.ConfigMap>): Map<string, string> {
+  const parts = new Map<string, string>();
+  const walk = (value: unknown, path: string): void => {
+    if (FREE.includes(path) || value === undefined) return;
+    if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+      parts.set(path, JSON.stringify(value));
+      return;
+    }
+    for (const [name, part] of Object.entries(value)) {
+      walk(part, path === '' ? name : `${path}.${name}`);
+    }
+  };
+  walk(object, '');
+  return parts;
+}
+
+/** Requests that all name one version: the read gets it, and both writes carry
+ *  it. They are exchanges of recordings/api/api-semantics.jsonl, made with a
+ *  real kube-apiserver, and a test compares them with that file. */
+export const RECORDED = [
+  { exchange: 14, isWrite: false, code: 200 },
+  { exchange: 19, isWrite: true, code: 200 },
+  { exchange: 20, isWrite: true, code: 409 },
+] as const;
+
+type Exchange = Pick<Step, 'isWrite'> & { readonly code: number };
+
+function textOf({ isWrite, code }: Exchange): string {
+  return `${isWrite ? 'write' : 'read'} ${code}`;
+}
+
+/** Looks for the recorded exchanges, in their order, among the calls' own. */
+function unlikeRecording(run: Run): Failure | undefined {
+  const steps = stepsIn(run);
+  const version = steps[0]?.version;
+  let found = 0;
+  for (const { isWrite, basis, entry: { code }, version: got } of steps) {
+    const wanted = RECORDED[found];
+    const isIt = wanted?.isWrite === isWrite && wanted.code === code
+      && (isWrite ? basis : got) === version;
+    if (isIt) found += 1;
+  }
+  if (found === RECORDED.length) return undefined;
+  const last = steps.at(-1);
+  return {
+    expected: `${RECORDED.map(textOf).join(', ')}, all with one version`,
+    happened: steps.map(({ isWrite, entry: { code } }) =>
+      textOf({ isWrite, code })).slice(0, 8).join(', ') || 'no request',
+    at: last?.at ?? run.endedAt,
+    look: 'the version that each of the two writes carries',
+    entries: last === undefined ? [] : [last.entry],
+  };
+}

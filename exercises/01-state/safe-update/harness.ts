@@ -7,7 +7,7 @@ import { ApiError, configmaps, parseDuration } from '#engine';
 import type { Call, Component, ComponentContext, v1 } from '#engine';
 import { describeThrown } from '#kit';
 import type { ConfigMaps, Learner } from './contract.ts';
-import { LINES, NAMESPACE, versionIn } from './lines.ts';
+import { LINES, NAMESPACE, versionIn } from './messages.ts';
 
 /** Passengers of one group at most, so that a slip floods no real cluster. */
 const GROUP_MAX = 20;
@@ -52,7 +52,8 @@ async function board(
     say(LINES.returns(count));
   } catch (error) {
     const isLast = error instanceof ApiError && error === errors.at(-1);
-    say(isLast ? LINES.handsOn(error.reason) : LINES.throws(describeThrown(error)));
+    say(isLast ? LINES.handsOn(error.reason)
+      : LINES.throws(describeThrown(error)));
   }
 }
 

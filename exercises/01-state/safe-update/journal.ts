@@ -2,11 +2,12 @@
 // harness's lines say whose each request is; the journal says what was sent,
 // what was answered and what was stored.
 
-import type { EntryOf, Run } from '#kit';
 import type { Millis, v1 } from '#engine';
-import { LINES, versionIn } from './lines.ts';
+import { perRun, requestsIn } from '#kit';
+import type { EntryOf, Run } from '#kit';
+import { LINES, versionIn } from './messages.ts';
 
-export type Line = EntryOf<'says'>;
+type Line = EntryOf<'says'>;
 export type Stored = EntryOf<'stored'>;
 
 /** Request of a call, with its answer. */
@@ -39,10 +40,8 @@ export interface Boarding {
 const LINE = /^(#\d+) (\w+) /;
 const ANSWER = /^#\d+ (?:read|wrote) (\S+) .*version (\d+)$/;
 
-export function boardingsIn(run: Run): readonly Boarding[] {
-  const requests = new Map(run.of('request')
-    .filter(({ actor }) => actor === run.actor)
-    .map((entry) => [entry.index, entry]));
+export const boardingsIn = perRun((run): readonly Boarding[] => {
+  const requests = new Map(requestsIn(run).map((each) => [each.index, each]));
   const calls = new Map<string, Boarding>();
   for (const line of run.of('says')) {
     const [, name = '', verb] = LINE.exec(line.text) ?? [];
@@ -60,6 +59,12 @@ export function boardingsIn(run: Run): readonly Boarding[] {
     }
   }
   return [...calls.values()];
+});
+
+/** The requests of all calls, in the order in which they were answered. */
+export function stepsIn(run: Run): readonly Step[] {
+  return boardingsIn(run).flatMap((call) => call.steps)
+    .toSorted((a, b) => a.entry.index - b.entry.index);
 }
 
 function stepOf(by: string, entry: EntryOf<'request'>, line: Line): Step {
