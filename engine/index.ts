@@ -43,7 +43,7 @@ export type { Component, ComponentContext }
 export type {
   EntryBody, EntryOf, JournalEntry,
 } from './machinery/contract/journal.ts';
-export type { NetworkHop } from './machinery/packets/hops.ts';
+export type { NetworkHop } from './machinery/packets/trace-hops.ts';
 export type { ApiRequest } from './machinery/contract/request.ts';
 export {
   conditionOf, isPodReady, readyStatus,
@@ -67,7 +67,7 @@ export {
 } from './machinery/api/duration.ts';
 export {
   machineOfReplica, SAID, withoutMachine,
-} from './machinery/contract/replica-names.ts';
+} from './machinery/contract/control-plane-replica-names.ts';
 export { StoredState } from './machinery/contract/stored-state.ts';
 export type { Memory } from './world/programs/disk/memfs.ts';
 
@@ -89,7 +89,8 @@ export type {
 
 // kube-proxy and a kernel's decisions, for who holds them against a recording.
 export { kubeProxy } from './node/kube-proxy/index.ts';
-export { actionOf, isMasqueraded } from './machinery/packets/rule-table.ts';
+export { actionOf, isMasqueraded }
+  from './machinery/packets/service-rule-table.ts';
 
 // Explains why a Pod has the node that it has, or none.
 export {

@@ -35,7 +35,8 @@ export { deploymentController }
   from './control-plane/controller-manager/deployment/deployment.ts';
 export { replicaSetController }
   from './control-plane/controller-manager/replicaset/replicaset.ts';
-export { etcdWithOwnStore, etcdWithStore } from './cluster/store-slot.ts';
+export { etcdWithOwnStore, etcdWithStore }
+  from './cluster/custom-etcd-store.ts';
 export { UNLIKE_TWIN } from './cluster/shadow-etcd.ts';
 export { createStore as createOwnStore } from './control-plane/etcd/index.ts';
 export type { MvccStore as EtcdStore } from './control-plane/etcd/index.ts';
@@ -51,7 +52,7 @@ export type { KeptInformer } from './machinery/context/custom-informer.ts';
 export { REFLECTOR_BACKOFF } from './machinery/cache/reflector.ts';
 export type { GivenQueue } from './machinery/context/custom-queue.ts';
 export type { Action, ServiceRules, Target }
-  from './machinery/packets/rules.ts';
+  from './machinery/packets/service-rules.ts';
 export { compile as compileRules, kubeProxyBy }
   from './node/kube-proxy/index.ts';
 export type { Compile } from './node/kube-proxy/index.ts';

@@ -3,7 +3,7 @@
 // would say it. Nothing passes that the slot has no right to.
 
 import type { IncomingMessage } from 'node:http';
-import type { ApiRequest, Outcome } from '../../engine/entry/client.ts';
+import type { ApiRequest, Outcome } from '../../engine/entry/api-client.ts';
 import { readAsked } from './asked.ts';
 import type { Asked } from './asked.ts';
 import { TooLarge, TooLate, wholeText } from './connection.ts';

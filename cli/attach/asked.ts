@@ -4,10 +4,10 @@
 
 import {
   fieldsOf, parseUrl, patchTypeOf, requestInfo, textOf,
-} from '../../engine/entry/client.ts';
+} from '../../engine/entry/api-client.ts';
 import type {
   ApiRequest, HttpRequest, PatchType, RequestOptions, Verb,
-} from '../../engine/entry/client.ts';
+} from '../../engine/entry/api-client.ts';
 import { parsedJson } from '../json.ts';
 
 export interface Asked {

@@ -6,8 +6,8 @@
 // exits (OnStoppedLeading in cmd/kube-controller-manager/app) and restarts with
 // empty caches; a kubelet does not.
 
-import { groupResource } from '../../engine/entry/client.ts';
-import type { ApiRequest, Micros } from '../../engine/entry/client.ts';
+import { groupResource } from '../../engine/entry/api-client.ts';
+import type { ApiRequest, Micros } from '../../engine/entry/api-client.ts';
 import type { HostClock } from './wall-clock.ts';
 
 /** The reason why a component must restart with empty caches. */

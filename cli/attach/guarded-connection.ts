@@ -3,10 +3,10 @@
 // send.
 
 import type { ApiObject, WatchEvent } from '@clusterwright/engine';
-import { fieldsOf, MICROS_PER_MS } from '../../engine/entry/client.ts';
+import { fieldsOf, MICROS_PER_MS } from '../../engine/entry/api-client.ts';
 import type {
   ApiRequest, Micros, Millis, Outcome,
-} from '../../engine/entry/client.ts';
+} from '../../engine/entry/api-client.ts';
 import type { WatchListener, WireObserver } from './api-wire.ts';
 import { readAsked } from './asked.ts';
 import type { Patience } from './connection.ts';

@@ -1,7 +1,8 @@
 // A request taken apart as the HTTP that a real server reads.
 // Upstream: client-go/rest/request.go.
 
-import type { ApiRequest, RequestOptions } from '../../engine/entry/client.ts';
+import type { ApiRequest, RequestOptions }
+  from '../../engine/entry/api-client.ts';
 
 export interface HttpMessage {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';

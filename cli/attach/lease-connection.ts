@@ -2,8 +2,9 @@
 // response even if the caller has canceled, because the server may still grant
 // the Lease.
 
-import { fieldsOf } from '../../engine/entry/client.ts';
-import type { ApiRequest, Lease, Outcome } from '../../engine/entry/client.ts';
+import { fieldsOf } from '../../engine/entry/api-client.ts';
+import type { ApiRequest, Lease, Outcome }
+  from '../../engine/entry/api-client.ts';
 import type { Patience } from './connection.ts';
 import type { Wire } from './wall-host.ts';
 

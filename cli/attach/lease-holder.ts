@@ -6,8 +6,8 @@
 import {
   apiErrors, createContext, fieldsOf, humanDuration, LeaderElector, localRealm,
   Realm, textOf,
-} from '../../engine/entry/client.ts';
-import type { ComponentContext, Lease } from '../../engine/entry/client.ts';
+} from '../../engine/entry/api-client.ts';
+import type { ComponentContext, Lease } from '../../engine/entry/api-client.ts';
 import { ApiWire } from './api-wire.ts';
 import type { WireObserver } from './api-wire.ts';
 import type { Connection } from './connection.ts';

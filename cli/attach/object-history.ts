@@ -1,7 +1,7 @@
 // Remembers each object's last observed state and its state before each pending
 // write. A watch often delivers a write's result before the response does.
 
-import { fieldsOf } from '../../engine/entry/client.ts';
+import { fieldsOf } from '../../engine/entry/api-client.ts';
 import type { ApiObject } from '@clusterwright/engine';
 
 /** The maximum number of objects to remember. */

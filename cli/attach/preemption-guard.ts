@@ -6,8 +6,8 @@
 
 import { isFinished, isTerminating } from '@clusterwright/engine';
 import type { v1 } from '@clusterwright/engine';
-import { fieldsOf, textOf } from '../../engine/entry/client.ts';
-import type { ApiRequest } from '../../engine/entry/client.ts';
+import { fieldsOf, textOf } from '../../engine/entry/api-client.ts';
+import type { ApiRequest } from '../../engine/entry/api-client.ts';
 import type { WriteGuard } from './write-guard.ts';
 import { SchedulerGuard } from './scheduler-guard.ts';
 

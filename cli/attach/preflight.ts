@@ -2,7 +2,7 @@
 // what the slot needs, and does somebody do it already? Each "no" is one
 // sentence.
 
-import { fieldsOf, textOf } from '../../engine/entry/client.ts';
+import { fieldsOf, textOf } from '../../engine/entry/api-client.ts';
 import { parsedJson } from '../json.ts';
 import { TooLate } from './connection.ts';
 import type { Answer, Connection } from './connection.ts';

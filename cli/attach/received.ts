@@ -2,7 +2,7 @@
 // has its own type, as one that came alone; and managedFields, which are for
 // server-side apply alone, stay behind, as upstream's caches leave them.
 
-import { fieldsOf } from '../../engine/entry/client.ts';
+import { fieldsOf } from '../../engine/entry/api-client.ts';
 import type { WatchEvent, ApiObject } from '@clusterwright/engine';
 
 type Fields = Readonly<Record<string, unknown>>;

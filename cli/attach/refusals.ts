@@ -5,9 +5,9 @@
 
 import {
   apiErrors, fieldsOf, forbidden, groupResource, textOf,
-} from '../../engine/entry/client.ts';
+} from '../../engine/entry/api-client.ts';
 import type { ApiRequest, KernelRefusal, Status }
-  from '../../engine/entry/client.ts';
+  from '../../engine/entry/api-client.ts';
 import { parsedJson } from '../json.ts';
 
 const REASONS: Readonly<Record<number, string>> = {

@@ -1,6 +1,6 @@
 // Suppresses repeated messages and counts how often each was suppressed.
 
-import type { Micros } from '../../engine/entry/client.ts';
+import type { Micros } from '../../engine/entry/api-client.ts';
 
 const KNOWN_MAX = 1_000;
 

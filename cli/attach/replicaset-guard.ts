@@ -5,8 +5,8 @@
 
 import { controllerOf, isActive, isTerminating } from '@clusterwright/engine';
 import type { appsv1, v1 } from '@clusterwright/engine';
-import { fieldsOf, textOf } from '../../engine/entry/client.ts';
-import type { ApiRequest } from '../../engine/entry/client.ts';
+import { fieldsOf, textOf } from '../../engine/entry/api-client.ts';
+import type { ApiRequest } from '../../engine/entry/api-client.ts';
 import type { WriteGuard } from './write-guard.ts';
 
 /** The Pod metadata fields that a patch may contain. */

@@ -4,8 +4,9 @@
 import { columnsOf, keyParts } from '@clusterwright/engine';
 import type { ApiObject, EntryBody, JournalEntry } from '@clusterwright/engine';
 import { cleanLine } from '@clusterwright/grader';
-import { fieldsOf, groupResource, textOf } from '../../engine/entry/client.ts';
-import type { ApiRequest, Outcome } from '../../engine/entry/client.ts';
+import { fieldsOf, groupResource, textOf }
+  from '../../engine/entry/api-client.ts';
+import type { ApiRequest, Outcome } from '../../engine/entry/api-client.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { counted, hanging } from '../terminal/wrap.ts';
 import type { Loss } from './cache-freshness.ts';

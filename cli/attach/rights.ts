@@ -2,8 +2,8 @@
 // file has the rights of the one who runs it, and must not use them all. The
 // rows are what Kubernetes' own roles grant, as far as an exercise needs it.
 
-import { groupResource } from '../../engine/entry/client.ts';
-import type { ApiRequest, Verb } from '../../engine/entry/client.ts';
+import { groupResource } from '../../engine/entry/api-client.ts';
+import type { ApiRequest, Verb } from '../../engine/entry/api-client.ts';
 
 export interface Right {
   /** '' is the core group. */

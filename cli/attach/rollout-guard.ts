@@ -3,8 +3,8 @@
 // Upstream: the lower bound of pkg/controller/deployment/rolling.go.
 
 import type { appsv1 } from '@clusterwright/engine';
-import { boundsOf, fieldsOf, textOf } from '../../engine/entry/client.ts';
-import type { ApiRequest } from '../../engine/entry/client.ts';
+import { boundsOf, fieldsOf, textOf } from '../../engine/entry/api-client.ts';
+import type { ApiRequest } from '../../engine/entry/api-client.ts';
 
 const REVISION = 'deployment.kubernetes.io/revision';
 const DESIRED = 'deployment.kubernetes.io/desired-replicas';

@@ -4,8 +4,8 @@
 // Upstream: no such guard; each scheduler ignores other schedulers' Pods.
 
 import type { v1 } from '@clusterwright/engine';
-import { fieldsOf, textOf } from '../../engine/entry/client.ts';
-import type { ApiRequest } from '../../engine/entry/client.ts';
+import { fieldsOf, textOf } from '../../engine/entry/api-client.ts';
+import type { ApiRequest } from '../../engine/entry/api-client.ts';
 import type { WriteGuard } from './write-guard.ts';
 
 export class SchedulerGuard implements WriteGuard {

@@ -2,7 +2,7 @@
 // page, a website or a proxy. An API server always answers /version with its
 // version as JSON or with a Status error.
 
-import { fieldsOf, textOf } from '../../engine/entry/client.ts';
+import { fieldsOf, textOf } from '../../engine/entry/api-client.ts';
 import { parsedJson } from '../json.ts';
 import type { Answer } from './connection.ts';
 import { plainText } from './sanitize-text.ts';

@@ -1,7 +1,7 @@
 // In whose place a file can stand in a real cluster.
 
-import { dnsLabel, qualifiedName } from '../../engine/entry/client.ts';
-import type { Boot } from '../../engine/entry/client.ts';
+import { dnsLabel, qualifiedName } from '../../engine/entry/api-client.ts';
+import type { Boot } from '../../engine/entry/api-client.ts';
 import { placeNamed } from '../course/course.ts';
 import type { Place } from '../course/course.ts';
 import { UsageError } from '../terminal/arguments.ts';

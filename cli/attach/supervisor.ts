@@ -6,8 +6,8 @@
 
 import type { RealmEnd } from '@clusterwright/engine';
 import { Backoff, createRandom, MICROS_PER_MS }
-  from '../../engine/entry/client.ts';
-import type { Boot, Millis } from '../../engine/entry/client.ts';
+  from '../../engine/entry/api-client.ts';
+import type { Boot, Millis } from '../../engine/entry/api-client.ts';
 import { ApiWire } from './api-wire.ts';
 import type { Connection } from './connection.ts';
 import { Freshness } from './cache-freshness.ts';

@@ -2,8 +2,9 @@
 // Retries get the same error locally, so they do not flood the API server.
 // Upstream: the controllers check for this error cause and do not retry.
 
-import { fieldsOf, groupResource } from '../../engine/entry/client.ts';
-import type { ApiRequest, Micros, Outcome } from '../../engine/entry/client.ts';
+import { fieldsOf, groupResource } from '../../engine/entry/api-client.ts';
+import type { ApiRequest, Micros, Outcome }
+  from '../../engine/entry/api-client.ts';
 
 const CAUSE = 'NamespaceTerminating';
 /** How long an error is cached before a retry goes to the server again. */

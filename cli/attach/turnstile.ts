@@ -1,7 +1,7 @@
 // How often a file may ask a real server: as often as upstream's controller
 // manager, by its --kube-api-qps and --kube-api-burst.
 
-import { TokenBucket } from '../../engine/entry/client.ts';
+import { TokenBucket } from '../../engine/entry/api-client.ts';
 import type { HostClock } from './wall-clock.ts';
 
 const QPS = 20;

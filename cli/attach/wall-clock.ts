@@ -1,7 +1,7 @@
 // The time of an attached component: it begins when the component does, and
 // passes as it does for everybody.
 
-import type { Micros } from '../../engine/entry/client.ts';
+import type { Micros } from '../../engine/entry/api-client.ts';
 
 export interface HostClock {
   /** Since the start; never back. */

@@ -5,7 +5,7 @@ import { BudgetExceeded, RealmFault } from '@clusterwright/engine';
 import type { Effect, RealmEnd } from '@clusterwright/engine';
 import type {
   Boot, CallEffect, Input, Outcome, SendEffect, TimerEffect,
-} from '../../engine/entry/client.ts';
+} from '../../engine/entry/api-client.ts';
 import type { WatchListener } from './api-wire.ts';
 import type { Patience } from './connection.ts';
 import type { HostClock } from './wall-clock.ts';

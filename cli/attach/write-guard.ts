@@ -7,10 +7,10 @@
 import type { v1 } from '@clusterwright/engine';
 import {
   fieldsOf, taintingRate, textOf, toleratedSeconds, zoneKeyOf, zoneStateOf,
-} from '../../engine/entry/client.ts';
+} from '../../engine/entry/api-client.ts';
 import type {
   ApiRequest, Lease, Micros, ZoneCount, ZoneKey,
-} from '../../engine/entry/client.ts';
+} from '../../engine/entry/api-client.ts';
 import { RolloutGuard } from './rollout-guard.ts';
 import type { HostClock } from './wall-clock.ts';
 

@@ -3,8 +3,8 @@
 // `release`, so that no client sees a write before it is on disk.
 
 import type { Effect } from '@clusterwright/engine';
-import type { Input, Millis, Outcome } from '../../engine/entry/client.ts';
-import type { Kernel } from '../../engine/entry/serving.ts';
+import type { Input, Millis, Outcome } from '../../engine/entry/api-client.ts';
+import type { Kernel } from '../../engine/entry/served-cluster.ts';
 
 /** Receives the response to a request. Only streams get `push` and `closed`. */
 export interface Listener {

@@ -3,9 +3,9 @@
 // speed would exhaust memory before then.
 
 import type { EntryBody } from '@clusterwright/engine';
-import type { Micros } from '../../engine/entry/client.ts';
-import { weigh } from '../../engine/entry/serving.ts';
-import type { Kernel, Revision } from '../../engine/entry/serving.ts';
+import type { Micros } from '../../engine/entry/api-client.ts';
+import { weigh } from '../../engine/entry/served-cluster.ts';
+import type { Kernel, Revision } from '../../engine/entry/served-cluster.ts';
 
 export interface Bounds {
   /** The number of writes, or their bytes, in one span of history. Only the

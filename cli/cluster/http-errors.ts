@@ -2,7 +2,7 @@
 // Status that kube-apiserver would return.
 // Upstream: apiserver/pkg/endpoints/filters and pkg/server/filters.
 
-import type { HttpResponse } from '../../engine/entry/serving.ts';
+import type { HttpResponse } from '../../engine/entry/served-cluster.ts';
 
 export const JSON_TYPE = 'application/json';
 

@@ -6,9 +6,9 @@ import { BudgetExceeded } from '@clusterwright/engine';
 import type {
   Cluster, ClusterOptions, EntryBody, JournalEntry, SlotFill,
 } from '@clusterwright/engine';
-import type { Micros } from '../../engine/entry/client.ts';
-import { createServedCluster } from '../../engine/entry/serving.ts';
-import type { TokenSigner } from '../../engine/entry/serving.ts';
+import type { Micros } from '../../engine/entry/api-client.ts';
+import { createServedCluster } from '../../engine/entry/served-cluster.ts';
+import type { TokenSigner } from '../../engine/entry/served-cluster.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import type { DataFolder } from './data/folder.ts';
 import type { Snapshot } from './data/log-format.ts';

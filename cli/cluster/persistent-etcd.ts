@@ -7,9 +7,9 @@ import {
 } from '@clusterwright/engine';
 import type { ApiObject } from '@clusterwright/engine';
 import { createEtcd, createStore, deepFreeze }
-  from '../../engine/entry/serving.ts';
+  from '../../engine/entry/served-cluster.ts';
 import type { Change, EtcdContext, MvccStore }
-  from '../../engine/entry/serving.ts';
+  from '../../engine/entry/served-cluster.ts';
 import type { Snapshot } from './data/log-format.ts';
 
 const AFTER_LAST_KEY = '\uffff';

@@ -2,8 +2,8 @@
 // so that Node can serve its sockets in between. A cluster that cannot keep up
 // falls behind, but stays responsive.
 
-import type { Micros } from '../../engine/entry/client.ts';
-import type { Kernel } from '../../engine/entry/serving.ts';
+import type { Micros } from '../../engine/entry/api-client.ts';
+import type { Kernel } from '../../engine/entry/served-cluster.ts';
 
 export interface PacerOptions {
   readonly kernel: Kernel<object>;

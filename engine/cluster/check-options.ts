@@ -11,7 +11,7 @@ import { flagComplaint, flagsFor } from './flags.ts';
 import type { ClusterOptions, NodeSpec, SlotFill } from './options.ts';
 import { CONTROLLER_MANAGER } from './slots.ts';
 import type { Part } from './slots.ts';
-import { STORE_SLOT } from './store-slot.ts';
+import { STORE_SLOT } from './custom-etcd-store.ts';
 
 /** As many as Kubernetes itself is tested with. */
 const NODES_MAX = 5_000;

@@ -17,7 +17,7 @@ import type { Resource } from '../machinery/api/resource.ts';
 import type * as v1 from '../machinery/api/v1.ts';
 import type { EntryBody } from '../machinery/contract/journal.ts';
 import type { StoredState } from '../machinery/contract/stored-state.ts';
-import type { Command } from './commands.ts';
+import type { Command } from './kubectl-commands.ts';
 import { apiRequestOf } from './untrusted.ts';
 
 /** The time that a kubelet needs after it recovers to report its Pods'

@@ -28,7 +28,7 @@ import { contextFor } from './contexts.ts';
 import { ControlPlane } from './ha/control-plane.ts';
 import { flagsFor } from './flags.ts';
 import { LazyComponents } from './lazy-components.ts';
-import { lazyComponentsOf } from './lazy-slots.ts';
+import { lazyComponentsOf } from './lazy-component-list.ts';
 import { MemfsLoader } from './memfs-loader.ts';
 import { MemoryDisk } from './memory-disk.ts';
 import { createObserver } from './journal/observer.ts';
@@ -41,7 +41,7 @@ import {
   withStoreSlot, worldParts,
 } from './slots.ts';
 import type { AnyComponent, ClusterDependencies, Part } from './slots.ts';
-import { STORE_SLOT } from './store-slot.ts';
+import { STORE_SLOT } from './custom-etcd-store.ts';
 import { twinned } from './shadow-etcd.ts';
 import { purposeOf } from './untrusted.ts';
 

@@ -2,7 +2,7 @@
 
 import { parseDuration } from '../machinery/api/duration.ts';
 import type { Flags } from '../machinery/contract/flags.ts';
-import { PROXY_MODES } from '../machinery/packets/rules.ts';
+import { PROXY_MODES } from '../machinery/packets/service-rules.ts';
 import type { Part } from './slots.ts';
 
 /** By slot; only flags that this engine looks at. A kubelet's and a

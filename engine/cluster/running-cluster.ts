@@ -12,7 +12,7 @@ import { checkKey, checkResource } from './validate-names.ts';
 import { crashAtCall, interfere } from './faults/call-faults.ts';
 import { checkNode } from './check-options.ts';
 import type { Cloud } from './cloud.ts';
-import { Commands } from './commands.ts';
+import { Commands } from './kubectl-commands.ts';
 import { ConvergedWatch } from './converged.ts';
 import type { Builder } from './create-cluster.ts';
 import { corruptLog, slowDisks } from './faults/disk-faults.ts';

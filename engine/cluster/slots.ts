@@ -27,7 +27,7 @@ import type { ComponentName } from '../machinery/contract/component.ts';
 import type { EntryBody } from '../machinery/contract/journal.ts';
 import { ROUTE } from '../machinery/packets/addresses.ts';
 import type { ClusterOptions } from './options.ts';
-import { etcdWithOwnStore, STORE_SLOT } from './store-slot.ts';
+import { etcdWithOwnStore, STORE_SLOT } from './custom-etcd-store.ts';
 
 /** A component as slots hold it: it takes the context of its own slot. */
 export type AnyComponent = (ctx: never) => void;

@@ -4,7 +4,7 @@
 
 import type { EntryOf, JournalEntry } from '../machinery/contract/journal.ts';
 import { machineOfReplica, SAID, withoutMachine }
-  from '../machinery/contract/replica-names.ts';
+  from '../machinery/contract/control-plane-replica-names.ts';
 import { standingAfter } from './fault-effects.ts';
 
 /** The components that have a replica on each control plane node, in display

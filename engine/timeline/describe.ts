@@ -3,8 +3,8 @@
 
 import type { EntryOf, JournalEntry } from '../machinery/contract/journal.ts';
 import type { ApiObject, Key } from '../machinery/api/meta.ts';
-import { ruleName } from '../machinery/packets/rules.ts';
-import type { Action } from '../machinery/packets/rules.ts';
+import { ruleName } from '../machinery/packets/service-rules.ts';
+import type { Action } from '../machinery/packets/service-rules.ts';
 import { summaryOf } from './summary.ts';
 
 export interface Columns {

@@ -2,7 +2,8 @@
 // them, and how the objects looked meanwhile.
 
 import type { EntryOf, JournalEntry } from '../machinery/contract/journal.ts';
-import { withoutMachine } from '../machinery/contract/replica-names.ts';
+import { withoutMachine }
+  from '../machinery/contract/control-plane-replica-names.ts';
 import type { Millis } from '../kernel/time.ts';
 import { barsOf } from './bars.ts';
 import { columnsOf } from './describe.ts';

@@ -3,7 +3,8 @@
 
 import type { EntryOf, JournalEntry } from '../machinery/contract/journal.ts';
 import type { ApiObject } from '../machinery/api/meta.ts';
-import { withoutMachine } from '../machinery/contract/replica-names.ts';
+import { withoutMachine }
+  from '../machinery/contract/control-plane-replica-names.ts';
 import { changesOf } from './change.ts';
 
 export interface RecordOptions {

@@ -3,7 +3,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import type { v1 } from '@clusterwright/engine';
-import type { RangeResult } from '../../engine/entry/store.ts';
+import type { RangeResult } from '../../engine/entry/mvcc-store.ts';
 import { MANIFESTS, SENDERS }
   from '../../site/widgets/request-pipeline/requests.ts';
 import { refuserOf } from '../../site/widgets/request-pipeline/telling.ts';

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { isPodReady } from '@clusterwright/engine';
 import type { v1 } from '@clusterwright/engine';
-import type { RangeResult } from '../../engine/entry/store.ts';
+import type { RangeResult } from '../../engine/entry/mvcc-store.ts';
 import { visitsOf } from '../../site/widgets/request-pipeline/visits.ts';
 import { shopOf } from '../../site/widgets/ledgers/shop.ts';
 import { lessonCluster } from '../../site/client/lesson-run.ts';

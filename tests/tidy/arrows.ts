@@ -89,11 +89,12 @@ const FLOORS: Readonly<Record<string, readonly (readonly string[])[]>> = {
   ],
   'engine/cluster/': [
     [
-      'contexts.ts', 'flags.ts', 'options.ts', 'store-slot.ts', 'untrusted.ts',
+      'contexts.ts', 'flags.ts', 'options.ts', 'untrusted.ts',
+      'custom-etcd-store.ts',
     ],
     ['slots.ts'],
     ['faults', 'ha', 'journal', OTHER_FILES],
-    ['cloud.ts', 'commands.ts'],
+    ['cloud.ts', 'kubectl-commands.ts'],
     ['running-cluster.ts'],
     ['create-cluster.ts'],
   ],

@@ -33,7 +33,7 @@ const NOBODY_HAS_TO_ACT: readonly (readonly [why: string, fields: string])[] = [
   ['the condition ScalingActive says that nobody measures it', `
     ObjectMetricSource.target PodsMetricSource.target
     ExternalMetricSource.target MetricTarget.value`],
-  ['as-replica-set.ts has them read as those of a ReplicaSet',
+  ['they are converted to those of a ReplicaSet',
     'ReplicationControllerSpec.*'],
   ['kinds/pod-affinity.ts makes demands of labelSelector of them',
     'PodAffinityTerm.matchLabelKeys PodAffinityTerm.mismatchLabelKeys'],

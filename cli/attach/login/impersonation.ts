@@ -1,7 +1,7 @@
 // Builds the Impersonate-* headers, which let a user act as another user.
 // Upstream: client-go/transport/round_trippers.go.
 
-import { fieldsOf } from '../../../engine/entry/client.ts';
+import { fieldsOf } from '../../../engine/entry/api-client.ts';
 import { Unable } from '../unable.ts';
 import { textIn, textsIn } from './kubeconfig-entries.ts';
 import type { Entry } from './kubeconfig-entries.ts';

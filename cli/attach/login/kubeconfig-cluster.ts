@@ -2,7 +2,7 @@
 // Upstream: client-go/tools/clientcmd/client_config.go and rest/url_utils.go.
 
 import { X509Certificate } from 'node:crypto';
-import { fieldsOf } from '../../../engine/entry/client.ts';
+import { fieldsOf } from '../../../engine/entry/api-client.ts';
 import { Unable } from '../unable.ts';
 import { isOn, textIn } from './kubeconfig-entries.ts';
 import type { Entry } from './kubeconfig-entries.ts';

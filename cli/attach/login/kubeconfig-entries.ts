@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import type { Document } from 'yaml';
-import { fieldsOf, textOf } from '../../../engine/entry/client.ts';
+import { fieldsOf, textOf } from '../../../engine/entry/api-client.ts';
 import { unicodeText } from '../../progress/text-encoding.ts';
 import { Unable } from '../unable.ts';
 

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { fieldsOf } from '../../../engine/entry/client.ts';
+import { fieldsOf } from '../../../engine/entry/api-client.ts';
 import { unicodeText } from '../../progress/text-encoding.ts';
 import { Unable } from '../unable.ts';
 import { yamlDocuments } from './kubeconfig-entries.ts';

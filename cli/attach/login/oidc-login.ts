@@ -6,7 +6,7 @@
 import { request as plainRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { text } from 'node:stream/consumers';
-import { fieldsOf, textOf } from '../../../engine/entry/client.ts';
+import { fieldsOf, textOf } from '../../../engine/entry/api-client.ts';
 import { parsedJson } from '../../json.ts';
 import { Unable } from '../unable.ts';
 import { authorityIn, safeUrl } from './kubeconfig-cluster.ts';

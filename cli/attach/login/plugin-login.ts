@@ -8,7 +8,7 @@ import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { text } from 'node:stream/consumers';
 import { isatty } from 'node:tty';
 import { sep } from 'node:path';
-import { fieldsOf, textOf } from '../../../engine/entry/client.ts';
+import { fieldsOf, textOf } from '../../../engine/entry/api-client.ts';
 import { plainText } from '../sanitize-text.ts';
 import { Unable } from '../unable.ts';
 import { isSame } from './credential.ts';

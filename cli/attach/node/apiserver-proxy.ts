@@ -2,7 +2,7 @@
 // forwards each request to the real API server.
 
 import type { Effect, RealmEnd, Turn } from '@clusterwright/engine';
-import type { Input, Outcome } from '../../../engine/entry/client.ts';
+import type { Input, Outcome } from '../../../engine/entry/api-client.ts';
 import type { Wire } from '../wall-host.ts';
 
 type Served = Extract<Input, { readonly kind: 'serve' }>;

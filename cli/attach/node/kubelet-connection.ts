@@ -1,8 +1,8 @@
 // The API connection of an attached kubelet. It rewrites some of the kubelet's
 // requests, because its machine is simulated and the cluster is real.
 
-import { fieldsOf } from '../../../engine/entry/client.ts';
-import type { ApiRequest, Outcome } from '../../../engine/entry/client.ts';
+import { fieldsOf } from '../../../engine/entry/api-client.ts';
+import type { ApiRequest, Outcome } from '../../../engine/entry/api-client.ts';
 import type { WatchListener } from '../api-wire.ts';
 import { readAsked } from '../asked.ts';
 import type { Patience } from '../connection.ts';

@@ -4,8 +4,8 @@
 // its certificate. Here the kubelet runs with the user's own permissions.
 
 import type { v1 } from '@clusterwright/engine';
-import { fieldsOf, textOf } from '../../../engine/entry/client.ts';
-import type { ApiRequest } from '../../../engine/entry/client.ts';
+import { fieldsOf, textOf } from '../../../engine/entry/api-client.ts';
+import type { ApiRequest } from '../../../engine/entry/api-client.ts';
 import type { WriteGuard } from '../write-guard.ts';
 import { hasAddress, isVirtual, without } from './node-object.ts';
 

@@ -1,8 +1,8 @@
 // Removes a virtual node from the cluster: its Lease, the Node, and the Pods
 // bound to it, which no kubelet runs anymore.
 
-import { fieldsOf, textOf } from '../../../engine/entry/client.ts';
-import type { ApiRequest, Outcome } from '../../../engine/entry/client.ts';
+import { fieldsOf, textOf } from '../../../engine/entry/api-client.ts';
+import type { ApiRequest, Outcome } from '../../../engine/entry/api-client.ts';
 import type { Patience } from '../connection.ts';
 import type { LeaseName } from '../rights.ts';
 import type { Wire } from '../wall-host.ts';

@@ -3,7 +3,7 @@
 // Upstream: the taint and the label `type` of virtual-kubelet, which many
 // DaemonSets of managed clusters know.
 
-import { fieldsOf } from '../../../engine/entry/client.ts';
+import { fieldsOf } from '../../../engine/entry/api-client.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -2,8 +2,8 @@
 // A user may delete the Node at any time.
 
 import type { ApiObject, WatchEvent } from '@clusterwright/engine';
-import { fieldsOf } from '../../../engine/entry/client.ts';
-import type { ApiRequest } from '../../../engine/entry/client.ts';
+import { fieldsOf } from '../../../engine/entry/api-client.ts';
+import type { ApiRequest } from '../../../engine/entry/api-client.ts';
 
 export class NodeTracker {
   readonly #name: string;

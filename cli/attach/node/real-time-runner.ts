@@ -1,7 +1,7 @@
 // Runs a simulation kernel in real time: scheduled events fire when they are
 // due, and external input is injected between events.
 
-import type { Kernel, Step } from '../../../engine/entry/machine.ts';
+import type { Kernel, Step } from '../../../engine/entry/simulated-node.ts';
 import type { HostClock } from '../wall-clock.ts';
 
 export interface RealTimeOptions {

@@ -4,9 +4,9 @@
 // Upstream: the reflector of client-go, whose backoff grows to 30 s.
 
 import type { ApiObject, WatchEvent } from '@clusterwright/engine';
-import { fieldsOf } from '../../../engine/entry/client.ts';
+import { fieldsOf } from '../../../engine/entry/api-client.ts';
 import type { ApiRequest, Micros, Outcome }
-  from '../../../engine/entry/client.ts';
+  from '../../../engine/entry/api-client.ts';
 import type { WatchListener } from '../api-wire.ts';
 import type { Patience } from '../connection.ts';
 import type { HostClock } from '../wall-clock.ts';

@@ -5,8 +5,8 @@
 import type { Effect, JournalEntry, RealmEnd, Turn }
   from '@clusterwright/engine';
 import { Builder, defaultDependencies, REGISTRY, VERBS_AT_HAND }
-  from '../../../engine/entry/machine.ts';
-import type { Kernel, NodeSpec } from '../../../engine/entry/machine.ts';
+  from '../../../engine/entry/simulated-node.ts';
+import type { Kernel, NodeSpec } from '../../../engine/entry/simulated-node.ts';
 import type { HostClock } from '../wall-clock.ts';
 import {
   faultText, TIMERS_MAX, TOO_MANY_REQUESTS, TOO_MANY_TIMERS, UNDER_WAY_MAX,

@@ -3,9 +3,9 @@
 
 import type {
   ApiRequest, HttpRequest, Millis, Outcome,
-} from '../../../engine/entry/client.ts';
+} from '../../../engine/entry/api-client.ts';
 import type { Credentials, HttpResponse }
-  from '../../../engine/entry/serving.ts';
+  from '../../../engine/entry/served-cluster.ts';
 import type { Gateway, Listener } from '../gateway.ts';
 import { responseTo } from '../http-errors.ts';
 

@@ -5,7 +5,7 @@
 
 import type { IncomingMessage } from 'node:http';
 import type { TLSSocket } from 'node:tls';
-import type { Credentials } from '../../../engine/entry/serving.ts';
+import type { Credentials } from '../../../engine/entry/served-cluster.ts';
 import { Refusal, unauthorized } from '../http-errors.ts';
 import { ADMIN, isSameSecret, MASTERS } from './secrets.ts';
 

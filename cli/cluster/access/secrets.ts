@@ -5,7 +5,7 @@ import {
   createHash, createHmac, randomBytes, timingSafeEqual,
 } from 'node:crypto';
 import { stringify } from 'yaml';
-import type { TokenSigner } from '../../../engine/entry/serving.ts';
+import type { TokenSigner } from '../../../engine/entry/served-cluster.ts';
 import { clientCertificate, newAuthority } from './certificates.ts';
 import type { KeyPair } from './certificates.ts';
 

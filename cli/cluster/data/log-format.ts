@@ -3,7 +3,8 @@
 // commit.
 
 import { crc32 } from 'node:zlib';
-import type { KeyValue, Revision } from '../../../engine/entry/serving.ts';
+import type { KeyValue, Revision }
+  from '../../../engine/entry/served-cluster.ts';
 import { UsageError } from '../../terminal/arguments.ts';
 
 /** The format version of the whole data folder. */

@@ -2,7 +2,7 @@
 
 import fs from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { KeyValue } from '../../../engine/entry/serving.ts';
+import type { KeyValue } from '../../../engine/entry/served-cluster.ts';
 import { counted } from '../../terminal/wrap.ts';
 import { readIfThere, replaceFile, syncFolder } from './atomic-files.ts';
 import { applyCommit, checkVersion, Lines, linesOf } from './log-format.ts';

@@ -4,7 +4,7 @@
 import fs from 'node:fs';
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
-import type { Change } from '../../../engine/entry/serving.ts';
+import type { Change } from '../../../engine/entry/served-cluster.ts';
 import { inFolder, replaceFile, writeAll } from './atomic-files.ts';
 import { loadLog } from './load-log.ts';
 import type { LoadedLog, LoadOptions } from './load-log.ts';

@@ -4,9 +4,10 @@
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { parseUrl, requestInfo } from '../../../engine/entry/client.ts';
-import type { ApiRequest, HttpRequest } from '../../../engine/entry/client.ts';
-import type { HttpResponse } from '../../../engine/entry/serving.ts';
+import { parseUrl, requestInfo } from '../../../engine/entry/api-client.ts';
+import type { ApiRequest, HttpRequest }
+  from '../../../engine/entry/api-client.ts';
+import type { HttpResponse } from '../../../engine/entry/served-cluster.ts';
 import { authenticate, isMaster } from '../access/authentication.ts';
 import { whyForeign } from '../access/origin-check.ts';
 import { Sender } from '../access/authenticated-client.ts';

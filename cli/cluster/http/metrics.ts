@@ -1,7 +1,7 @@
 // Counts requests, and writes /metrics in Prometheus' text format.
 // Upstream: apiserver/pkg/endpoints/metrics. Same names, with fewer labels.
 
-import type { ApiRequest } from '../../../engine/entry/client.ts';
+import type { ApiRequest } from '../../../engine/entry/api-client.ts';
 
 export const METRICS_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
 

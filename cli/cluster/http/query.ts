@@ -1,7 +1,7 @@
 // Adjusts a request's query parameters before it is passed to the engine.
 
 import type { IncomingMessage } from 'node:http';
-import type { ApiRequest } from '../../../engine/entry/client.ts';
+import type { ApiRequest } from '../../../engine/entry/api-client.ts';
 
 const MANAGER_LENGTH_MAX = 128;
 

@@ -4,7 +4,7 @@
 // storage/cacher/cache_watcher.go.
 
 import type { ServerResponse } from 'node:http';
-import type { Outcome } from '../../../engine/entry/client.ts';
+import type { Outcome } from '../../../engine/entry/api-client.ts';
 import { responseOf } from '../access/authenticated-client.ts';
 import type { Listener } from '../gateway.ts';
 import type { Encoder } from '../server-hooks.ts';

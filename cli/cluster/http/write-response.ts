@@ -3,7 +3,7 @@
 import { STATUS_CODES } from 'node:http';
 import type { ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { HttpResponse } from '../../../engine/entry/serving.ts';
+import type { HttpResponse } from '../../../engine/entry/served-cluster.ts';
 import type { Encoder } from '../server-hooks.ts';
 
 /** Writes the response, unless one was already started, such as a timeout. */

@@ -2,7 +2,7 @@
 // is loaded on first use, so that it does not slow down startup.
 
 import type { IncomingMessage } from 'node:http';
-import { parseUrl, requestInfo } from '../../../engine/entry/client.ts';
+import { parseUrl, requestInfo } from '../../../engine/entry/api-client.ts';
 import type { ServerHooks } from '../server-hooks.ts';
 import { emptyKindRoute } from './stub-resources.ts';
 import { followLog } from './streams/log.ts';

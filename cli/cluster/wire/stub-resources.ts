@@ -3,7 +3,7 @@
 // and watches are silent. Discovery omits them, and other requests get a 404.
 
 import { once } from 'node:events';
-import type { ApiRequest } from '../../../engine/entry/client.ts';
+import type { ApiRequest } from '../../../engine/entry/api-client.ts';
 import { headersOf, writeAnswer } from '../http/write-response.ts';
 import type { Route } from '../server-hooks.ts';
 import { JSON_TYPE } from '../http-errors.ts';

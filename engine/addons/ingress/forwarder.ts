@@ -9,7 +9,7 @@ import { isApiError } from '../../machinery/api/errors.ts';
 import type { Ingress } from '../../machinery/api/ingress.ts';
 import type { Millis } from '../../machinery/api/meta.ts';
 import type { ServerContext } from '../../machinery/contract/component.ts';
-import type { NetworkHop } from '../../machinery/packets/hops.ts';
+import type { NetworkHop } from '../../machinery/packets/trace-hops.ts';
 import { after } from '../../machinery/packets/packet.ts';
 import type { Delivery, Packet } from '../../machinery/packets/packet.ts';
 import type { PodRequest, Reached }

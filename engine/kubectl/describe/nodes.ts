@@ -6,7 +6,7 @@ import { isApiError } from '../../machinery/api/errors.ts';
 import { allocatable, podRequests } from '../../machinery/api/pods.ts';
 import type { Amounts } from '../../machinery/api/pods.ts';
 import { leases, pods } from '../../machinery/api/resource.ts';
-import { amountText, podLimits } from '../../machinery/api/usage.ts';
+import { amountText, podLimits } from '../../machinery/api/quota-usage.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { LEASE_NAMESPACE } from '../../machinery/api/well-known.ts';
 import type { Client } from '../../machinery/contract/component.ts';

@@ -4,7 +4,8 @@
 
 import type { Process } from '../../kernel/process.ts';
 import type * as appsv1 from '../../machinery/api/appsv1.ts';
-import { asReplicaSet } from '../../machinery/api/as-replica-set.ts';
+import { asReplicaSet }
+  from '../../machinery/api/replication-controller-conversion.ts';
 import { byAge } from '../../machinery/api/age.ts';
 import { canonicalText } from '../../machinery/api/hash.ts';
 import type { ApiObject, LabelSelector } from '../../machinery/api/meta.ts';

@@ -4,7 +4,7 @@
 // that ties keep the server's order.
 
 import { isQuantity, milliValue } from '../../machinery/api/quantity.ts';
-import { findAll } from '../../machinery/formats/json-path-values.ts';
+import { findAll } from '../../machinery/formats/json-path-evaluator.ts';
 import { parseTemplate } from '../../machinery/formats/json-path.ts';
 import type { Part } from '../../machinery/formats/json-path.ts';
 import { UsageError } from '../errors.ts';

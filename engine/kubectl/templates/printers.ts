@@ -3,7 +3,7 @@
 // cli-runtime/pkg/printers. Same output, except that templates cannot be read
 // from files, and template errors do not dump the whole object.
 
-import { findAll } from '../../machinery/formats/json-path-values.ts';
+import { findAll } from '../../machinery/formats/json-path-evaluator.ts';
 import { parseTemplate } from '../../machinery/formats/json-path.ts';
 import { flagOf, isOn } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';

@@ -5,7 +5,7 @@ import type { JobSpec } from './job.ts';
 import { defineResource } from './kind.ts';
 import type { NamespacedObject, TemplateMeta, Time } from './meta.ts';
 import type { ObjectReference } from './object-reference.ts';
-import { TEMPLATE_SPEC } from './replicas.ts';
+import { TEMPLATE_SPEC } from './workload-traits.ts';
 
 export interface CronJob extends NamespacedObject {
   readonly spec: CronJobSpec;

@@ -6,7 +6,7 @@ import type {
   ConditionStatus, IntOrString, LabelSelector, NamespacedObject, Time,
 } from './meta.ts';
 import type { PodTemplateSpec } from './pod.ts';
-import { isObserved, TEMPLATE_SPEC } from './replicas.ts';
+import { isObserved, TEMPLATE_SPEC } from './workload-traits.ts';
 
 /** Keeps one Pod on every fitting node. */
 export interface DaemonSet extends NamespacedObject {

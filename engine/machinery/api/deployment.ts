@@ -6,7 +6,8 @@ import type {
   ConditionStatus, IntOrString, LabelSelector, NamespacedObject, Time,
 } from './meta.ts';
 import type { PodTemplateSpec } from './pod.ts';
-import { hasReplicas, readyReplicas, TEMPLATE_SPEC } from './replicas.ts';
+import { hasReplicas, readyReplicas, TEMPLATE_SPEC }
+  from './workload-traits.ts';
 
 /** Brings Pods from one version to the next. It makes a ReplicaSet for each
  *  version of its template. */

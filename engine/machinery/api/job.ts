@@ -7,7 +7,7 @@ import type {
   ConditionStatus, LabelSelector, NamespacedObject, Time,
 } from './meta.ts';
 import type { PodTemplateSpec } from './pod.ts';
-import { TEMPLATE_SPEC } from './replicas.ts';
+import { TEMPLATE_SPEC } from './workload-traits.ts';
 
 export interface Job extends NamespacedObject {
   readonly spec: JobSpec;

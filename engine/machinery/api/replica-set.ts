@@ -6,7 +6,7 @@ import type {
   ConditionStatus, LabelSelector, NamespacedObject, Time,
 } from './meta.ts';
 import type { PodTemplateSpec } from './pod.ts';
-import { ONE_TEMPLATE } from './replicas.ts';
+import { ONE_TEMPLATE } from './workload-traits.ts';
 
 /** Keeps so many Pods of one template. */
 export interface ReplicaSet extends NamespacedObject {

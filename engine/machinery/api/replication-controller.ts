@@ -5,7 +5,7 @@ import { defineResource } from './kind.ts';
 import type { NamespacedObject } from './meta.ts';
 import type { PodTemplateSpec } from './pod.ts';
 import type { ReplicaSetCondition } from './replica-set.ts';
-import { ONE_TEMPLATE } from './replicas.ts';
+import { ONE_TEMPLATE } from './workload-traits.ts';
 
 /** Maintains a fixed number of Pods from one template, without rollouts. */
 export interface ReplicationController extends NamespacedObject {

@@ -7,7 +7,8 @@ import type {
 } from './meta.ts';
 import type { PersistentVolumeClaim } from './persistent-volume-claim.ts';
 import type { PodTemplateSpec } from './pod.ts';
-import { hasReplicas, readyReplicas, TEMPLATE_SPEC } from './replicas.ts';
+import { hasReplicas, readyReplicas, TEMPLATE_SPEC }
+  from './workload-traits.ts';
 
 /** Keeps Pods that each have a name and storage of their own. */
 export interface StatefulSet extends NamespacedObject {

@@ -6,8 +6,8 @@ import type { Micros } from '../../kernel/time.ts';
 import type { ComponentName } from './component.ts';
 import type { Key } from '../api/meta.ts';
 import type { ApiObject } from '../api/meta.ts';
-import type { NetworkHop } from '../packets/hops.ts';
-import type { RuleChange } from '../packets/rules.ts';
+import type { NetworkHop } from '../packets/trace-hops.ts';
+import type { RuleChange } from '../packets/service-rules.ts';
 import type { ApiRequest } from './request.ts';
 
 /** A component's request, written when its answer is known to the caller. */

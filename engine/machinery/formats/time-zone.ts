@@ -6,7 +6,7 @@
 
 import type { Millis } from '../../kernel/time.ts';
 import { dateOf, daysOf, formatTime } from '../api/time.ts';
-import { ZONES } from './zone-table.ts';
+import { ZONES } from './time-zone-table.ts';
 
 const MINUTE_MS: Millis = 60_000;
 const HOUR_MS: Millis = 60 * MINUTE_MS;

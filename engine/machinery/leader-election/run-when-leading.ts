@@ -9,7 +9,7 @@ import type { Key } from '../api/meta.ts';
 import type { Awaiting, Component, ComponentContext }
   from '../contract/component.ts';
 import { LeaderElector } from './leader-election.ts';
-import { SAID } from '../contract/replica-names.ts';
+import { SAID } from '../contract/control-plane-replica-names.ts';
 
 /** Lets a replica report its state to the machine that it runs on. */
 export interface OwnProcess {

@@ -4,7 +4,7 @@
 
 import type { Key, Millis, Protocol } from '../api/meta.ts';
 import type { Message } from '../contract/component.ts';
-import type { NetworkHop } from './hops.ts';
+import type { NetworkHop } from './trace-hops.ts';
 
 export interface Packet {
   /** The sender's IP address. */

@@ -20,15 +20,15 @@ import { endpointslices, nodes, services }
 import type * as v1 from '../../machinery/api/v1.ts';
 import { ZONE } from '../../machinery/api/well-known.ts';
 import { BoundedFrequencyRunner }
-  from '../../machinery/workqueue/bounded-runner.ts';
+  from '../../machinery/workqueue/bounded-frequency-runner.ts';
 import type { Index } from '../../machinery/cache/cache.ts';
 import type { Component, ComponentContext }
   from '../../machinery/contract/component.ts';
 import { durationOf, textOf } from '../../machinery/contract/flags.ts';
 import type { Informer } from '../../machinery/cache/informer.ts';
-import { ruleName } from '../../machinery/packets/rules.ts';
+import { ruleName } from '../../machinery/packets/service-rules.ts';
 import type { ProxyMode, RuleChange, ServiceRules }
-  from '../../machinery/packets/rules.ts';
+  from '../../machinery/packets/service-rules.ts';
 import type { OwnNode } from './endpoints.ts';
 import type { Netfilter } from './netfilter.ts';
 import { compile } from './rules.ts';

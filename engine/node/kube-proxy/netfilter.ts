@@ -4,7 +4,8 @@
 
 import type { Call } from '../../kernel/call.ts';
 import type { Network } from '../../machinery/contract/component.ts';
-import type { ProxyMode, RuleChange } from '../../machinery/packets/rules.ts';
+import type { ProxyMode, RuleChange }
+  from '../../machinery/packets/service-rules.ts';
 
 export interface Netfilter {
   /** Applies all changes atomically. Returns false and applies nothing if this

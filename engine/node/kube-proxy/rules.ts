@@ -10,7 +10,7 @@ import type { Key } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { isAddress } from '../../machinery/packets/address-range.ts';
 import type { Action, ServiceRules, Target }
-  from '../../machinery/packets/rules.ts';
+  from '../../machinery/packets/service-rules.ts';
 import { endpointsOf, nearest, usable } from './endpoints.ts';
 import type { OwnNode, PortEndpoint } from './endpoints.ts';
 

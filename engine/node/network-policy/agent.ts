@@ -13,7 +13,7 @@ import { namespaces, networkpolicies, pods }
   from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { BoundedFrequencyRunner }
-  from '../../machinery/workqueue/bounded-runner.ts';
+  from '../../machinery/workqueue/bounded-frequency-runner.ts';
 import type { ComponentContext } from '../../machinery/contract/component.ts';
 import type { Informer } from '../../machinery/cache/informer.ts';
 import { filtersOf } from './filters.ts';

@@ -15,7 +15,7 @@ import { matches, matchesLabels } from '../../machinery/api/selectors.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { isInBlock } from '../../machinery/packets/address-range.ts';
 import type { Allowance, Direction, Isolation, PodFilter, PortRange }
-  from '../../machinery/packets/filters.ts';
+  from '../../machinery/packets/network-policy-filters.ts';
 
 export interface PolicyInputs {
   readonly policies: readonly NetworkPolicy[];

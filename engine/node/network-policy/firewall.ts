@@ -4,7 +4,8 @@
 
 import type { Call } from '../../kernel/call.ts';
 import type { Network } from '../../machinery/contract/component.ts';
-import type { PodFilter } from '../../machinery/packets/filters.ts';
+import type { PodFilter }
+  from '../../machinery/packets/network-policy-filters.ts';
 
 export interface Firewall {
   /** Replaces all filters atomically. After the first call, all traffic is

@@ -4,10 +4,10 @@
 // Upstream: the start of the loop over Services in each mode's syncProxyRules.
 
 import { isInRange } from '../../machinery/packets/address-range.ts';
-import type { RuleHop } from '../../machinery/packets/hops.ts';
-import type { Via } from '../../machinery/packets/rule-table.ts';
+import type { RuleHop } from '../../machinery/packets/trace-hops.ts';
+import type { Via } from '../../machinery/packets/service-rule-table.ts';
 import type { Action, ServiceRules, Target }
-  from '../../machinery/packets/rules.ts';
+  from '../../machinery/packets/service-rules.ts';
 
 /** Node whose rules are printed. */
 export interface RuleNode {

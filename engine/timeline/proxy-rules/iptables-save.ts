@@ -4,7 +4,7 @@
 // the same lines, minus the timestamp comments. Different: Services are ordered
 // by their last change, whereas upstream's order comes from a Go map.
 
-import type { ServiceRules } from '../../machinery/packets/rules.ts';
+import type { ServiceRules } from '../../machinery/packets/service-rules.ts';
 import { comment, IptablesPort } from './iptables-service-port.ts';
 import type { RuleNode } from './chain-layout.ts';
 

@@ -3,7 +3,7 @@
 // output. Different: connection counts are always zero, and the mode's ipsets
 // and iptables rules are omitted.
 
-import type { ServiceRules } from '../../machinery/packets/rules.ts';
+import type { ServiceRules } from '../../machinery/packets/service-rules.ts';
 import { addressOf, isAimedAt, isChosen, layoutOf } from './chain-layout.ts';
 import type { Line, RuleNode } from './chain-layout.ts';
 

@@ -2,7 +2,7 @@
 // rules that only mark packets.
 // Upstream: `nft monitor trace`, and the TRACE target of iptables.
 
-import type { RuleHop } from '../../machinery/packets/hops.ts';
+import type { RuleHop } from '../../machinery/packets/trace-hops.ts';
 import { IptablesPort } from './iptables-service-port.ts';
 import { ipvsLines } from './ipvsadm.ts';
 import type { Line } from './chain-layout.ts';

@@ -6,7 +6,7 @@
 // without their elements.
 
 import { CLUSTER_CIDR } from '../../machinery/packets/addresses.ts';
-import type { ServiceRules } from '../../machinery/packets/rules.ts';
+import type { ServiceRules } from '../../machinery/packets/service-rules.ts';
 import type { RuleNode } from './chain-layout.ts';
 import { MARK, NftablesPort } from './nftables-service-port.ts';
 

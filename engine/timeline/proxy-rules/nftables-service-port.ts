@@ -4,9 +4,10 @@
 
 import { CLUSTER_CIDR, isPodAddress }
   from '../../machinery/packets/addresses.ts';
-import type { RuleHop } from '../../machinery/packets/hops.ts';
-import { ruleName } from '../../machinery/packets/rules.ts';
-import type { ServiceRules, Target } from '../../machinery/packets/rules.ts';
+import type { RuleHop } from '../../machinery/packets/trace-hops.ts';
+import { ruleName } from '../../machinery/packets/service-rules.ts';
+import type { ServiceRules, Target }
+  from '../../machinery/packets/service-rules.ts';
 import { chainHash } from './chain-hash.ts';
 import {
   addressOf, isAimedAt, isChosen, isSentOn, isStoppedAt, layoutOf,

@@ -6,7 +6,7 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import { CRASHES } from '../../machinery/contract/journal.ts';
 import type { EntryOf, JournalEntry }
   from '../../machinery/contract/journal.ts';
-import { RuleTable } from '../../machinery/packets/rule-table.ts';
+import { RuleTable } from '../../machinery/packets/service-rule-table.ts';
 import { timeText } from '../text.ts';
 import { iptablesSave } from './iptables-save.ts';
 import { ipvsadm } from './ipvsadm.ts';

@@ -2,7 +2,8 @@
 // and which server sent the last reply.
 
 import { isEndpointReady } from '../../machinery/api/endpoint-slice.ts';
-import type { AskedQuestion, AsksHop } from '../../machinery/packets/hops.ts';
+import type { AskedQuestion, AsksHop }
+  from '../../machinery/packets/trace-hops.ts';
 import { CLUSTER_DOMAIN, isWithin } from '../../machinery/dns/message.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { otherNamespace } from './misconfigurations.ts';

@@ -3,8 +3,8 @@
 
 import { defined } from '../../machinery/api/defined.ts';
 import type { Key } from '../../machinery/api/meta.ts';
-import type { RuleHop } from '../../machinery/packets/hops.ts';
-import type { Target } from '../../machinery/packets/rules.ts';
+import type { RuleHop } from '../../machinery/packets/trace-hops.ts';
+import type { Target } from '../../machinery/packets/service-rules.ts';
 import { machineOf } from './failure-reasons.ts';
 import { labelsText } from './misconfigurations.ts';
 import type { Snapshot } from './cluster-history.ts';

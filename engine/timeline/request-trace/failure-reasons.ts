@@ -8,8 +8,8 @@ import { keyOf } from '../../machinery/api/key.ts';
 import type { Key } from '../../machinery/api/meta.ts';
 import { isPodAddress } from '../../machinery/packets/addresses.ts';
 import type { ArrivesHop, LostHop, RuleHop }
-  from '../../machinery/packets/hops.ts';
-import { actionOf } from '../../machinery/packets/rule-table.ts';
+  from '../../machinery/packets/trace-hops.ts';
+import { actionOf } from '../../machinery/packets/service-rule-table.ts';
 import { shortKey as short } from '../describe.ts';
 import { timeText } from '../text.ts';
 import {

@@ -3,7 +3,8 @@
 
 import type { Key } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
-import type { ArrivesHop, RuleHop } from '../../machinery/packets/hops.ts';
+import type { ArrivesHop, RuleHop }
+  from '../../machinery/packets/trace-hops.ts';
 import type { Snapshot } from './cluster-history.ts';
 
 /** Formats labels or a selector in the syntax of kubectl's `-l` flag. */

@@ -1,7 +1,7 @@
 // Generates the request trace messages for NetworkPolicy decisions.
 
 import { keyOf } from '../../machinery/api/key.ts';
-import type { PolicyHop } from '../../machinery/packets/hops.ts';
+import type { PolicyHop } from '../../machinery/packets/trace-hops.ts';
 import { labelsText } from './misconfigurations.ts';
 import { shortKey as short } from '../describe.ts';
 import type { Snapshot } from './cluster-history.ts';

@@ -1,10 +1,10 @@
 // Generates the request trace messages for kube-proxy rules: which rule a
 // connection matched, and how its endpoint was selected.
 
-import type { RuleHop } from '../../machinery/packets/hops.ts';
-import { actionOf } from '../../machinery/packets/rule-table.ts';
-import { drawsOf, ruleName } from '../../machinery/packets/rules.ts';
-import type { Target } from '../../machinery/packets/rules.ts';
+import type { RuleHop } from '../../machinery/packets/trace-hops.ts';
+import { actionOf } from '../../machinery/packets/service-rule-table.ts';
+import { drawsOf, ruleName } from '../../machinery/packets/service-rules.ts';
+import type { Target } from '../../machinery/packets/service-rules.ts';
 import { shortKey as short } from '../describe.ts';
 
 /** The maximum number of probability rules to describe one by one. Beyond that,

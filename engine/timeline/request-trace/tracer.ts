@@ -6,8 +6,8 @@ import type { EntryOf, JournalEntry }
   from '../../machinery/contract/journal.ts';
 import type {
   ArrivesHop, AsksHop, GivesUpHop, LostHop, NetworkHop, RuleHop,
-} from '../../machinery/packets/hops.ts';
-import { actionOf } from '../../machinery/packets/rule-table.ts';
+} from '../../machinery/packets/trace-hops.ts';
+import { actionOf } from '../../machinery/packets/service-rule-table.ts';
 import { defined } from '../../machinery/api/defined.ts';
 import { shortKey as short } from '../describe.ts';
 import { metLines } from '../proxy-rules/matched-rules.ts';

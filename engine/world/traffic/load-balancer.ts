@@ -15,7 +15,7 @@ import type { Key } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { isAddress, isInRange }
   from '../../machinery/packets/address-range.ts';
-import type { GivesUpHop } from '../../machinery/packets/hops.ts';
+import type { GivesUpHop } from '../../machinery/packets/trace-hops.ts';
 import type { StoredState } from '../../machinery/contract/stored-state.ts';
 import { ingressAddress } from './ingress-address.ts';
 import type { TrafficRequest } from './request.ts';

@@ -10,11 +10,12 @@ import type { Key, Millis } from '../../machinery/api/meta.ts';
 import type { Recording, ServerContext }
   from '../../machinery/contract/component.ts';
 import type { RoutedEntry } from '../../machinery/contract/journal.ts';
-import type { GivesUpHop, NetworkHop } from '../../machinery/packets/hops.ts';
+import type { GivesUpHop, NetworkHop }
+  from '../../machinery/packets/trace-hops.ts';
 import { after } from '../../machinery/packets/packet.ts';
 import type { PacketMessage, OpenConnection }
   from '../../machinery/packets/packet.ts';
-import { actionOf } from '../../machinery/packets/rule-table.ts';
+import { actionOf } from '../../machinery/packets/service-rule-table.ts';
 import type { PodRequest, Reached } from '../programs/network/connect.ts';
 import type { EntryPoint, DoorResult, FrontRequest } from './load-balancer.ts';
 import type { TrafficRequest } from './request.ts';

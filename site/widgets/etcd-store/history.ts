@@ -4,7 +4,7 @@ import { columnsOf, formatTime, parseTime } from '../../../engine/index.ts';
 import type { Cluster } from '../../../engine/index.ts';
 import type {
   Change, EtcdKey, KeyValue, RangeResult, Revision,
-} from '../../../engine/entry/store.ts';
+} from '../../../engine/entry/mvcc-store.ts';
 import { lessonCluster } from '../../client/lesson-run.ts';
 import { ask } from '../panel/ask.ts';
 import type { History, Write } from './look.ts';

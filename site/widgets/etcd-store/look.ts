@@ -1,9 +1,9 @@
 // Reads one key at one revision for the etcd browser widget. It uses the
 // engine's real MVCC store, loaded with the history of a lesson's run.
-import { createStore, StoreError } from '../../../engine/entry/store.ts';
+import { createStore, StoreError } from '../../../engine/entry/mvcc-store.ts';
 import type {
   Change, EtcdKey, KeyValue, Revision, SnapshotStore,
-} from '../../../engine/entry/store.ts';
+} from '../../../engine/entry/mvcc-store.ts';
 
 /** Who wrote a revision and when, taken from the run's journal. etcd stores
  *  neither. */

@@ -3,7 +3,8 @@
 // are dark, and removed values are outlines.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
-import type { Change, EtcdKey, Revision } from '../../../engine/entry/store.ts';
+import type { Change, EtcdKey, Revision }
+  from '../../../engine/entry/mvcc-store.ts';
 import type { History, Look } from './look.ts';
 import { gistOf } from './telling.ts';
 

@@ -1,5 +1,5 @@
 // Captions for the etcd browser widget.
-import type { KeyValue } from '../../../engine/entry/store.ts';
+import type { KeyValue } from '../../../engine/entry/mvcc-store.ts';
 import type { Told } from '../panel/panel.ts';
 import type { Look } from './look.ts';
 

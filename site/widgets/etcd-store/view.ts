@@ -2,7 +2,7 @@
 // etcd's response. The build renders it first, and live.ts updates it.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
-import type { EtcdKey } from '../../../engine/entry/store.ts';
+import type { EtcdKey } from '../../../engine/entry/mvcc-store.ts';
 import { headView } from '../panel/panel.ts';
 import { yamlLines } from '../player/yaml.ts';
 import { firstValueOf, lookInto, storeOf } from './look.ts';

@@ -3,8 +3,9 @@
 // engine's structs, and required fields and CRD schemas from the engine's own
 // OpenAPI document.
 
-import { rootOf, structOf, valuesOf } from '../../../../engine/entry/wire.ts';
-import type { Struct } from '../../../../engine/entry/wire.ts';
+import { rootOf, structOf, valuesOf }
+  from '../../../../engine/entry/wire-protocols.ts';
+import type { Struct } from '../../../../engine/entry/wire-protocols.ts';
 import { layoutOf } from '../protobuf/field-layout.ts';
 import type { FieldLayout } from '../protobuf/field-layout.ts';
 import { messageIn, messageOf, META } from '../protobuf/messages.ts';

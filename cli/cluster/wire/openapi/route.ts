@@ -4,7 +4,7 @@
 
 import { createHash } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
-import type { HttpResponse } from '../../../../engine/entry/serving.ts';
+import type { HttpResponse } from '../../../../engine/entry/served-cluster.ts';
 import type { Sender } from '../../access/authenticated-client.ts';
 import { headersOf, writeAnswer } from '../../http/write-response.ts';
 import { JSON_TYPE } from '../../http-errors.ts';

@@ -3,8 +3,8 @@
 // Upstream: apimachinery/pkg/runtime/serializer/protobuf.
 
 import assert from 'node:assert/strict';
-import { rootOf, structOf } from '../../../../engine/entry/wire.ts';
-import type { Struct } from '../../../../engine/entry/wire.ts';
+import { rootOf, structOf } from '../../../../engine/entry/wire-protocols.ts';
+import type { Struct } from '../../../../engine/entry/wire-protocols.ts';
 import { fromJson, toJson } from './convert.ts';
 import type { Fields } from './json-forms.ts';
 import { kindName, messageIn, messageOf, META, RUNTIME } from './messages.ts';

@@ -1,7 +1,7 @@
 // Content negotiation for protobuf request and response bodies.
 // Upstream: apiserver/pkg/endpoints/handlers/negotiation.
 
-import type { ApiRequest } from '../../../../engine/entry/client.ts';
+import type { ApiRequest } from '../../../../engine/entry/api-client.ts';
 import type { Decoded, Encoder } from '../../server-hooks.ts';
 import { JSON_TYPE, Refusal } from '../../http-errors.ts';
 import { decodeObject, encodeEvent, encodeObject } from './codec.ts';

@@ -1,7 +1,7 @@
 // Converts between a decoded protobuf message and the JSON that Go writes for
 // it.
 
-import type { Struct } from '../../../../engine/entry/wire.ts';
+import type { Struct } from '../../../../engine/entry/wire-protocols.ts';
 import { FORMS } from './json-forms.ts';
 import type { Fields } from './json-forms.ts';
 import { layoutOf } from './field-layout.ts';

@@ -3,8 +3,9 @@
 // name, whether a zero value is written, and which fields are inlined.
 
 import type protobuf from 'protobufjs';
-import { structOf } from '../../../../engine/entry/wire.ts';
-import type { Field, Struct, Type } from '../../../../engine/entry/wire.ts';
+import { structOf } from '../../../../engine/entry/wire-protocols.ts';
+import type { Field, Struct, Type }
+  from '../../../../engine/entry/wire-protocols.ts';
 import { messageAt } from './messages.ts';
 import type { Message } from './messages.ts';
 

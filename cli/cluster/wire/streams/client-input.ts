@@ -2,8 +2,8 @@
 // that a shell gets its next line after a pipeline. On a terminal, Ctrl-D is
 // end-of-file for the current reader only, and the next one keeps reading.
 
-import { Pipe } from '../../../../engine/entry/wire.ts';
-import type { Process, Task } from '../../../../engine/entry/wire.ts';
+import { Pipe } from '../../../../engine/entry/wire-protocols.ts';
+import type { Process, Task } from '../../../../engine/entry/wire-protocols.ts';
 
 export class ClientInput extends Pipe {
   /** One pipe per stretch of input between Ctrl-Ds, oldest first. Only the last

@@ -7,10 +7,10 @@
 
 import { randomUUID } from 'node:crypto';
 import { busybox, execute, InteractiveShell }
-  from '../../../../engine/entry/wire.ts';
+  from '../../../../engine/entry/wire-protocols.ts';
 import type {
   Command, Commands, Place, Process, Streams,
-} from '../../../../engine/entry/wire.ts';
+} from '../../../../engine/entry/wire-protocols.ts';
 import { ClientInput } from './client-input.ts';
 import { tar } from './tar.ts';
 

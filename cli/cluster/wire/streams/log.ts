@@ -5,9 +5,11 @@
 
 import type { ServerResponse } from 'node:http';
 import { pipeline } from 'node:stream/promises';
-import type { ApiRequest, parseUrl } from '../../../../engine/entry/client.ts';
-import { logOptionsOf } from '../../../../engine/entry/wire.ts';
-import type { LogOptions, LogOutcome } from '../../../../engine/entry/wire.ts';
+import type { ApiRequest, parseUrl }
+  from '../../../../engine/entry/api-client.ts';
+import { logOptionsOf } from '../../../../engine/entry/wire-protocols.ts';
+import type { LogOptions, LogOutcome }
+  from '../../../../engine/entry/wire-protocols.ts';
 import type { Sender } from '../../access/authenticated-client.ts';
 import { headersOf } from '../../http/write-response.ts';
 import { Refusal } from '../../http-errors.ts';

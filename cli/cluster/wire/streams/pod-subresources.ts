@@ -1,6 +1,7 @@
 // Sends requests to the exec, log and portforward subresources of one Pod.
 
-import type { ApiRequest, Millis } from '../../../../engine/entry/client.ts';
+import type { ApiRequest, Millis }
+  from '../../../../engine/entry/api-client.ts';
 import { MASTERS } from '../../access/secrets.ts';
 import type { Sender } from '../../access/authenticated-client.ts';
 

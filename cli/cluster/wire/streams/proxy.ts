@@ -5,7 +5,7 @@
 // not rewritten.
 
 import type { IncomingMessage } from 'node:http';
-import type { HttpRequest } from '../../../../engine/entry/client.ts';
+import type { HttpRequest } from '../../../../engine/entry/api-client.ts';
 import type { EndpointSlice, List, v1 } from '../../../../engine/index.ts';
 import type { Sender } from '../../access/authenticated-client.ts';
 import { writeAnswer } from '../../http/write-response.ts';

@@ -3,8 +3,9 @@
 // input only to a shell; for other programs it just shows their output.
 
 import type { Readable } from 'node:stream';
-import { ENDLESS_MS } from '../../../../engine/entry/wire.ts';
-import type { ExecOutcome, LogOutcome } from '../../../../engine/entry/wire.ts';
+import { ENDLESS_MS } from '../../../../engine/entry/wire-protocols.ts';
+import type { ExecOutcome, LogOutcome }
+  from '../../../../engine/entry/wire-protocols.ts';
 import { Refusal } from '../../http-errors.ts';
 import { bytesOf, textOf, TextReader } from './byte-text.ts';
 import { Keyboard } from './line-discipline.ts';

@@ -5,10 +5,11 @@
 
 import { posix } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { FileProblem, normal } from '../../../../engine/entry/wire.ts';
+import { FileProblem, normal }
+  from '../../../../engine/entry/wire-protocols.ts';
 import type {
   FileTree, Place, Process, Streams,
-} from '../../../../engine/entry/wire.ts';
+} from '../../../../engine/entry/wire-protocols.ts';
 import { bytesOf, textOf } from './byte-text.ts';
 import {
   BLOCK, padded, readExtension, readHeader, TYPES, writeEntry,

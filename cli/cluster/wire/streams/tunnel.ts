@@ -5,7 +5,8 @@
 import { createServer } from 'node:http';
 import type { ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { Delivery, Packet } from '../../../../engine/entry/wire.ts';
+import type { Delivery, Packet }
+  from '../../../../engine/entry/wire-protocols.ts';
 import { Refusal } from '../../http-errors.ts';
 import { bytesOf } from './byte-text.ts';
 import { messageOf } from './pod-subresources.ts';

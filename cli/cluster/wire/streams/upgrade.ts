@@ -6,7 +6,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { createWebSocketStream, WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
-import { parseUrl, requestInfo } from '../../../../engine/entry/client.ts';
+import { parseUrl, requestInfo } from '../../../../engine/entry/api-client.ts';
 import type { Sender } from '../../access/authenticated-client.ts';
 import { refuseUpgrade } from '../../http/write-response.ts';
 import { Refusal } from '../../http-errors.ts';

@@ -11,7 +11,7 @@ import { milliValue } from '../../../machinery/api/quantity.ts';
 import { limitranges, persistentvolumeclaims, pods }
   from '../../../machinery/api/resource.ts';
 import { amountText as text, podLimits }
-  from '../../../machinery/api/usage.ts';
+  from '../../../machinery/api/quota-usage.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import { ordered } from '../schema/index.ts';
 import { refuse } from './request.ts';

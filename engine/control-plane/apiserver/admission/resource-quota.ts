@@ -7,7 +7,8 @@
 import type { ApiObject, ResourceList } from '../../../machinery/api/meta.ts';
 import { compareQuantities } from '../../../machinery/api/quantity.ts';
 import { pods } from '../../../machinery/api/resource.ts';
-import { addUsage, isCounted, usageOf } from '../../../machinery/api/usage.ts';
+import { addUsage, isCounted, usageOf }
+  from '../../../machinery/api/quota-usage.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import { refuse } from './request.ts';
 import type { AdmissionRequest } from './request.ts';

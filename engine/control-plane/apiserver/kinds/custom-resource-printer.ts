@@ -5,7 +5,7 @@
 
 import type { CustomResourceColumnDefinition }
   from '../../../machinery/api/apiextensionsv1.ts';
-import { findAll } from '../../../machinery/formats/json-path-values.ts';
+import { findAll } from '../../../machinery/formats/json-path-evaluator.ts';
 import { parseTemplate } from '../../../machinery/formats/json-path.ts';
 import type { Part } from '../../../machinery/formats/json-path.ts';
 import { UsageError } from '../../../machinery/base/usage-error.ts';

@@ -3,7 +3,8 @@
 // Upstream: pkg/registry/core/replicationcontroller,
 // pkg/apis/core/{v1,validation} and printReplicationController. Same.
 
-import { asReplicaSet } from '../../../machinery/api/as-replica-set.ts';
+import { asReplicaSet }
+  from '../../../machinery/api/replication-controller-conversion.ts';
 import { replicationcontrollers } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import { change } from '../defaulting/index.ts';

@@ -2,7 +2,8 @@
 // are passed in as a plugin, so a lone API server runs none of them.
 
 import type { ServerContext } from '../../../machinery/contract/component.ts';
-import { SAID } from '../../../machinery/contract/replica-names.ts';
+import { SAID }
+  from '../../../machinery/contract/control-plane-replica-names.ts';
 import type { Storage } from '../store/storage.ts';
 import type { Replica } from '../verbs/registry.ts';
 import { FencedStore } from './service-allocation-fence.ts';

@@ -15,7 +15,8 @@ import { events, eventsEvents, pods, resourcequotas }
   from '../../../machinery/api/resource.ts';
 import type { Resource } from '../../../machinery/api/resource.ts';
 import { parseTime } from '../../../machinery/api/time.ts';
-import { addUsage, isCounted, usageOf } from '../../../machinery/api/usage.ts';
+import { addUsage, isCounted, usageOf }
+  from '../../../machinery/api/quota-usage.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Component, ComponentContext, ReconcileResult }
   from '../../../machinery/contract/component.ts';

@@ -6,7 +6,7 @@
 import type { Call } from '../../../kernel/call.ts';
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { asReplicaSet, asReplicationController }
-  from '../../../machinery/api/as-replica-set.ts';
+  from '../../../machinery/api/replication-controller-conversion.ts';
 import { replicasets, replicationcontrollers }
   from '../../../machinery/api/resource.ts';
 import type { Resource } from '../../../machinery/api/resource.ts';

@@ -3,7 +3,8 @@
 
 import { CRASHES } from '../../../machinery/contract/journal.ts';
 import type { JournalEntry } from '../../../machinery/contract/journal.ts';
-import { SAID } from '../../../machinery/contract/replica-names.ts';
+import { SAID }
+  from '../../../machinery/contract/control-plane-replica-names.ts';
 import { SCHEDULER } from './attempts.ts';
 
 /** Returns the entries at their original indexes, with the current leader

@@ -8,7 +8,7 @@ import type { Key } from '../../../machinery/api/meta.ts';
 import { addressesIn } from '../../../machinery/dns/message.ts';
 import { isAddress } from '../../../machinery/packets/address-range.ts';
 import type { AskedQuestion, AsksHop, NetworkHop }
-  from '../../../machinery/packets/hops.ts';
+  from '../../../machinery/packets/trace-hops.ts';
 import { after } from '../../../machinery/packets/packet.ts';
 import type { Delivery, Packet } from '../../../machinery/packets/packet.ts';
 import type { Container } from '../container.ts';

@@ -6,8 +6,8 @@
 import { defined } from '../../../machinery/api/defined.ts';
 import { isInBlock } from '../../../machinery/packets/address-range.ts';
 import type { Allowance, Direction, PodFilter }
-  from '../../../machinery/packets/filters.ts';
-import type { PolicyHop } from '../../../machinery/packets/hops.ts';
+  from '../../../machinery/packets/network-policy-filters.ts';
+import type { PolicyHop } from '../../../machinery/packets/trace-hops.ts';
 import type { Packet } from '../../../machinery/packets/packet.ts';
 import type { Sockets } from './sockets.ts';
 

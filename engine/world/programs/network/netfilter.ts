@@ -8,11 +8,13 @@ import { ApiError } from '../../../machinery/api/errors.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
 import type { Clock, Recording }
   from '../../../machinery/contract/component.ts';
-import type { RuleHop } from '../../../machinery/packets/hops.ts';
+import type { RuleHop } from '../../../machinery/packets/trace-hops.ts';
 import type { Packet } from '../../../machinery/packets/packet.ts';
-import { actionOf, RuleTable } from '../../../machinery/packets/rule-table.ts';
-import { drawsOf, ruleName } from '../../../machinery/packets/rules.ts';
-import type { ServiceRules, Target } from '../../../machinery/packets/rules.ts';
+import { actionOf, RuleTable }
+  from '../../../machinery/packets/service-rule-table.ts';
+import { drawsOf, ruleName } from '../../../machinery/packets/service-rules.ts';
+import type { ServiceRules, Target }
+  from '../../../machinery/packets/service-rules.ts';
 import { isRuleChange } from './validate-proxy-rules.ts';
 
 type Choice = Pick<RuleHop, 'chosen' | 'by'>;

@@ -15,7 +15,7 @@ import type { Query, RecordType, Response }
 import { clusterFirst, parseResolvConf }
   from '../../../machinery/dns/resolv-conf.ts';
 import type { ResolvConf } from '../../../machinery/dns/resolv-conf.ts';
-import type { NetworkHop } from '../../../machinery/packets/hops.ts';
+import type { NetworkHop } from '../../../machinery/packets/trace-hops.ts';
 import type { TaskSpec } from '../../../node/container-runtime/shim.ts';
 import type { Container } from '../container.ts';
 import { NAMES } from './dns-lookup-request.ts';

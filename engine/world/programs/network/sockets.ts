@@ -7,7 +7,7 @@ import type { Process } from '../../../kernel/process.ts';
 import { defined } from '../../../machinery/api/defined.ts';
 import { isApiError } from '../../../machinery/api/errors.ts';
 import type { ServerContext } from '../../../machinery/contract/component.ts';
-import type { ArrivesHop } from '../../../machinery/packets/hops.ts';
+import type { ArrivesHop } from '../../../machinery/packets/trace-hops.ts';
 import { after } from '../../../machinery/packets/packet.ts';
 import type { Delivery, Packet, ServedMessage }
   from '../../../machinery/packets/packet.ts';

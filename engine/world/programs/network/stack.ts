@@ -10,13 +10,15 @@ import type { Recording, ServerContext }
   from '../../../machinery/contract/component.ts';
 import { isPodAddress, nodeAddress, routeTo }
   from '../../../machinery/packets/addresses.ts';
-import type { PodFilter } from '../../../machinery/packets/filters.ts';
-import type { LostHop, NetworkHop } from '../../../machinery/packets/hops.ts';
+import type { PodFilter }
+  from '../../../machinery/packets/network-policy-filters.ts';
+import type { LostHop, NetworkHop }
+  from '../../../machinery/packets/trace-hops.ts';
 import { after } from '../../../machinery/packets/packet.ts';
 import type { Delivery, Packet, PacketMessage }
   from '../../../machinery/packets/packet.ts';
 import { actionOf, isMasqueraded }
-  from '../../../machinery/packets/rule-table.ts';
+  from '../../../machinery/packets/service-rule-table.ts';
 import { Firewall } from './firewall.ts';
 import { toHostPort } from './host-ports.ts';
 import { Netfilter } from './netfilter.ts';

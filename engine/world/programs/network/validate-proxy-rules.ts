@@ -2,9 +2,9 @@
 // learner code can send anything.
 // Upstream: the parsers of iptables-restore and nft.
 
-import { PROXY_MODES } from '../../../machinery/packets/rules.ts';
+import { PROXY_MODES } from '../../../machinery/packets/service-rules.ts';
 import type { RuleChange, ServiceRules, Target }
-  from '../../../machinery/packets/rules.ts';
+  from '../../../machinery/packets/service-rules.ts';
 
 type Check = (value: unknown) => boolean;
 

@@ -9,7 +9,7 @@ import { loadExercise } from '../../../../cli/course/exercises.ts';
 import {
   ChildSandboxes,
 } from '../../../../cli/sandbox/child-sandbox.ts';
-import type { ApiRequest } from '../../../../engine/entry/client.ts';
+import type { ApiRequest } from '../../../../engine/entry/api-client.ts';
 import { submissionOf } from '../../../../grader/judge/judge-file.ts';
 import { attached } from '../../../harness/attached.ts';
 import type { Attached } from '../../../harness/attached.ts';

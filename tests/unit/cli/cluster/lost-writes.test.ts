@@ -8,7 +8,7 @@ import { after, test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
 import { openFolder } from '../../../../cli/cluster/data/folder.ts';
 import { StoreFile } from '../../../../cli/cluster/data/store-file.ts';
-import { createStore } from '../../../../engine/entry/serving.ts';
+import { createStore } from '../../../../engine/entry/served-cluster.ts';
 
 const scratch = fs.mkdtempSync(join(tmpdir(), 'lost-writes-'));
 after(() => fs.rmSync(scratch, { recursive: true }));

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { readRecords } from '../../../../cli/cluster/data/log-format.ts';
 import { StoreFile } from '../../../../cli/cluster/data/store-file.ts';
-import { createStore } from '../../../../engine/entry/serving.ts';
+import { createStore } from '../../../../engine/entry/served-cluster.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'store-file-'));
 after(() => rmSync(scratch, { recursive: true }));

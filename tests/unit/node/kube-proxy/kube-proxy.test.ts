@@ -5,7 +5,8 @@ import { test } from 'node:test';
 import { NodeRules } from '@clusterwright/engine';
 import type { Cluster, Component } from '@clusterwright/engine';
 import { isApiError } from '../../../../engine/machinery/api/errors.ts';
-import type { RuleChange } from '../../../../engine/machinery/packets/rules.ts';
+import type { RuleChange }
+  from '../../../../engine/machinery/packets/service-rules.ts';
 import type { KubeProxyContext }
   from '../../../../engine/node/kube-proxy/kube-proxy.ts';
 import { distinct, MODES, ruleOf, WebCluster }

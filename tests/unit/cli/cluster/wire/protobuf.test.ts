@@ -10,8 +10,8 @@ import { messageOf }
 import type { Message }
   from '../../../../../cli/cluster/wire/protobuf/messages.ts';
 import { RESOURCES } from '../../../../../engine/index.ts';
-import { rootOf } from '../../../../../engine/entry/wire.ts';
-import type { Struct } from '../../../../../engine/entry/wire.ts';
+import { rootOf } from '../../../../../engine/entry/wire-protocols.ts';
+import type { Struct } from '../../../../../engine/entry/wire-protocols.ts';
 
 const UPSTREAM = new URL('upstream/', import.meta.url);
 const again = (object: object): object => decodeObject(encodeObject(object)!);

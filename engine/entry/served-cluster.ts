@@ -3,7 +3,7 @@
 
 import { defaultDependencies } from '../assembly/full-cluster.ts';
 import { buildCluster } from '../cluster/create-cluster.ts';
-import { lazyComponentsOf } from '../cluster/lazy-slots.ts';
+import { lazyComponentsOf } from '../cluster/lazy-component-list.ts';
 import type { Cluster, ClusterOptions } from '../cluster/options.ts';
 import { CONTROLLER_MANAGER, controlPlaneParts } from '../cluster/slots.ts';
 import type { ClusterDependencies } from '../cluster/slots.ts';

@@ -4,10 +4,10 @@
 
 import type { Key, Millis } from '../api/meta.ts';
 import type { Question, Reply } from '../dns/message.ts';
-import type { Direction } from './filters.ts';
+import type { Direction } from './network-policy-filters.ts';
 import type { IngressHop } from './ingress-hop.ts';
-import type { Match } from './rule-table.ts';
-import type { ProxyMode } from './rules.ts';
+import type { Match } from './service-rule-table.ts';
+import type { ProxyMode } from './service-rules.ts';
 
 /** The client opens a connection or reuses an established one. */
 export interface SendsHop {

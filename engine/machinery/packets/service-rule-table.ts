@@ -6,8 +6,9 @@
 import { isInRange } from './address-range.ts';
 import { isPodAddress } from './addresses.ts';
 import type { Packet } from './packet.ts';
-import { ruleName } from './rules.ts';
-import type { Action, ProxyMode, RuleChange, ServiceRules } from './rules.ts';
+import { ruleName } from './service-rules.ts';
+import type { Action, ProxyMode, RuleChange, ServiceRules }
+  from './service-rules.ts';
 
 /** The type of Service address that a packet targets, in upstream's terms. */
 export type Via = 'cluster IP' | 'node port' | 'external IP'
