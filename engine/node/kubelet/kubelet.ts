@@ -333,6 +333,8 @@ class Kubelet {
     const { pod } = worker;
     const rejection = this.#rejection(pod);
     if (rejection === undefined) {
+      // The Pod may have been deleted while the node was being read.
+      if (worker.isRemoved) return;
       worker.state = 'syncing';
       this.#bookings.add(pod);
       return worker.wake();

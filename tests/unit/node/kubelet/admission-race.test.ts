@@ -1,0 +1,24 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { createCluster } from '#cluster';
+
+test('a Pod that is deleted during its admission gets no sandbox', () => {
+  const cluster = createCluster();
+  const kubectl = (...args) => {
+    cluster.kubectl(args);
+    cluster.run('100ms');
+  };
+  // The kubelet rejects the Pod at first, because it sees the Pod before the
+  // label. While it reads its node again, it learns that the Pod is gone.
+  cluster.pause('kubelet/node-1');
+  kubectl('run', 'web', '--image=nginx:1.27', `--overrides=${JSON.stringify(
+    { spec: { nodeName: 'node-1', nodeSelector: { disk: 'ssd' } } })}`);
+  kubectl('delete', 'pod', 'web', '--force', '--grace-period=0');
+  kubectl('label', 'node', 'node-1', 'disk=ssd');
+  cluster.start('kubelet/node-1');
+  cluster.run('30s');
+  const entries = [...cluster.entries()].slice(cluster.bootEnd);
+  assert.ok(entries.some(({ actor, request }) => actor === 'kubelet/node-1'
+    && request?.verb === 'get' && request.resource === 'nodes'));
+  assert.deepEqual(entries.filter(({ op }) => op === 'runPodSandbox'), []);
+});
