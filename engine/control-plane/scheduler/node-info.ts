@@ -107,7 +107,10 @@ export class NodeInfo {
   setNode(node: v1.Node | undefined): void {
     this.generation += 1;
     this.#node = node;
-    if (node === undefined) return;
+    if (node === undefined) {
+      this.#images = new Map();
+      return;
+    }
     const amounts = allocatable(node);
     this.#allocatable = resourcesOf(amounts);
     this.#podsAllowed = podsOf(amounts);
