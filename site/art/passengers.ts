@@ -4,13 +4,13 @@ import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { box, INK, OK, PAPER, short, SURFACE, TROUBLE } from './svg.ts';
 
-export type Fate = 'waits' | 'served' | 'in-vain';
+export type RequestStatus = 'waits' | 'served' | 'in-vain';
 
 export interface Passenger {
   /** The passenger's number. It selects the height, hat and luggage, so a
    *  passenger looks the same in every drawing. */
   readonly who: number;
-  readonly fate?: Fate;
+  readonly fate?: RequestStatus;
   readonly scale?: number;
 }
 
@@ -37,7 +37,7 @@ export function passenger(
 
 export interface Queue {
   readonly length: number;
-  readonly fate?: Fate;
+  readonly fate?: RequestStatus;
   readonly scale?: number;
   /** The number of the passenger at the front of the queue. */
   readonly first?: number;

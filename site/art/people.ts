@@ -7,10 +7,10 @@ import {
 } from './svg.ts';
 
 /** What a component is doing. 'away' means that it does not exist yet. */
-export type Doing = 'nothing' | 'acts' | 'hears' | 'crashed' | 'away';
+export type Activity = 'nothing' | 'acts' | 'hears' | 'crashed' | 'away';
 
 export interface Person {
-  readonly doing: Doing;
+  readonly doing: Activity;
   readonly isYours?: boolean;
   /** The background color, used to outline the cap. */
   readonly ground?: string;

@@ -5,7 +5,7 @@ import type { Html } from '../../engine/entry/drawing.ts';
 import { box, INK, moved, PAPER, words, YOURS } from './svg.ts';
 import type { Markup } from './svg.ts';
 
-export interface Press {
+export interface ButtonTarget {
   /** The object that the button refers to, such as 'node/node-2'. */
   readonly object: string;
   /** The label for screen readers, such as 'web-x2x running'. */
@@ -13,12 +13,12 @@ export interface Press {
 }
 
 /** Wraps SVG markup in a focusable group with the button role. */
-export function pressable({ object, name }: Press, what: Markup): Html {
+export function pressable({ object, name }: ButtonTarget, what: Markup): Html {
   return html`<g class="press" role="button" tabindex="0" data-object="${
     object}" aria-label="${name}">${what}</g>`;
 }
 
-export interface Plate extends Press {
+export interface Plate extends ButtonTarget {
   readonly text: string;
   readonly width: number;
   readonly isYours?: boolean;

@@ -9,7 +9,7 @@ import type {
   ApiObject, EndpointSlice, EntryOf, JournalEntry, Millis, v1,
 } from '../../engine/index.ts';
 import type {
-  Ask, Change, Film, NodeThing, PodThing, SliceThing, Thing, Users,
+  UserRequest, Change, Film, NodeThing, PodThing, SliceThing, FilmItem, Users,
 } from './film.ts';
 
 export interface FilmOptions {
@@ -92,7 +92,7 @@ function sliceThing(slice: EndpointSlice): SliceThing {
   return { kind: 'slice', service: name, ends };
 }
 
-function thingOf(resource: string, object: ApiObject): Thing | undefined {
+function thingOf(resource: string, object: ApiObject): FilmItem | undefined {
   switch (resource) {
     case 'nodes': return nodeThing(object as v1.Node);
     case 'pods': return podThing(object as v1.Pod);
@@ -119,12 +119,12 @@ function once<K extends object, V>(make: (from: K) => V): (from: K) => V {
 
 const thingIn = once(({ resource, after }: EntryOf<'stored'>) => (
   after === undefined ? null : thingOf(resource, after)));
-const textOf = once((thing: Thing) => JSON.stringify(thing));
+const textOf = once((thing: FilmItem) => JSON.stringify(thing));
 class FilmMaker {
   readonly #options: FilmOptions;
   readonly #changes: Change[] = [];
   readonly #beats: Record<string, Millis[]> = {};
-  readonly #users = new Map<string, Users & { readonly asks: Ask[] }>();
+  readonly #users = new Map<string, Users & { readonly asks: UserRequest[] }>();
   /** Machines and components that are switched off or disconnected. */
   readonly #down = new Set<string>();
   /** The last JSON recorded for each object, used to skip unchanged objects. */
@@ -176,7 +176,7 @@ class FilmMaker {
       : objects.some((wish) => name.startsWith(wish));
   }
 
-  #put(t: Millis, name: string, thing: Thing | null): void {
+  #put(t: Millis, name: string, thing: FilmItem | null): void {
     const text = thing === null ? 'null' : textOf(thing);
     if (this.#last.get(name) === text) return;
     this.#last.set(name, text);

@@ -60,18 +60,18 @@ export interface DownThing {
   readonly since: Millis;
 }
 
-export type Thing =
+export type FilmItem =
   NodeThing | PodThing | ServiceThing | SliceThing | DownThing;
 
 /** Sets an object's state from time t on, or removes the object if the state is
  *  null. Names include the kind: 'node/node-1', 'pod/web',
  *  'down/kubelet/node-1', 'skew/node-1'. */
 export type Change =
-  readonly [t: Millis, name: string, thing: Thing | null];
+  readonly [t: Millis, name: string, thing: FilmItem | null];
 
 /** One user request: when it was sent, when it finished, the last Pod that it
  *  was routed to ('' for none), and 1 if it succeeded. */
-export type Ask =
+export type UserRequest =
   readonly [sent: Millis, over: Millis, pod: string, isAnswered: 0 | 1];
 
 /** A group of simulated users who send requests to one Service. */
@@ -81,7 +81,7 @@ export interface Users {
   /** The target Service, such as 'service/web'. */
   readonly service: string;
   /** The group's requests, sorted by send time. */
-  readonly asks: readonly Ask[];
+  readonly asks: readonly UserRequest[];
 }
 
 export interface Film {

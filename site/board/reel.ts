@@ -2,10 +2,10 @@
 // only on the Film and the time; cached checkpoints just make seeking fast.
 // This file does not use the DOM.
 import type { Millis } from '../../engine/index.ts';
-import type { Film, Thing, Users } from './film.ts';
+import type { Film, FilmItem, Users } from './film.ts';
 
 /** All objects at a moment, by name, oldest first. */
-export type Things = ReadonlyMap<string, Thing>;
+export type FilmItems = ReadonlyMap<string, FilmItem>;
 
 /** The minimum number of changes between checkpoints. A checkpoint copies every
  *  object, so the spacing also grows with the object count. That keeps the
@@ -29,7 +29,7 @@ export function countUntil(
 interface Checkpoint {
   /** Number of changes that the checkpoint includes. */
   readonly count: number;
-  readonly things: Things;
+  readonly things: FilmItems;
 }
 
 export interface Tally {
@@ -37,7 +37,7 @@ export interface Tally {
   readonly unanswered: number;
 }
 
-export class Reel {
+export class FilmReader {
   readonly film: Film;
   readonly #checkpoints: Checkpoint[] = [{ count: 0, things: new Map() }];
   #now: Checkpoint = this.#checkpoints[0]!;
@@ -57,7 +57,7 @@ export class Reel {
   }
 
   /** Objects at time t. Returns the same map while nothing has changed. */
-  at(t: Millis): Things {
+  at(t: Millis): FilmItems {
     const { changes } = this.film;
     const count = countUntil(changes.length, (index) => changes[index]![0] > t);
     if (count !== this.#now.count) this.#now = this.#after(count);

@@ -13,7 +13,7 @@ export interface Row {
   readonly detail: string;
 }
 
-export interface Begin {
+export interface TimeOrigin {
   /** Seconds since the recording's beginning. */
   readonly t: number;
   /** A description of the starting point, such as 'the crash'. */
@@ -22,7 +22,7 @@ export interface Begin {
 
 /** Returns the point from which a recording's times are measured: the injected
  *  fault if there is one, or else the first command. */
-export function beginOf({ steps }: Header): Begin {
+export function beginOf({ steps }: Header): TimeOrigin {
   for (const { kind, t } of steps) {
     if (kind === 'crash') return { t, name: 'the crash' };
     if (kind === 'network-plugin') {

@@ -4,7 +4,7 @@ import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { box, INK, moved, path, YOURS } from '../art/svg.ts';
 import { written } from './letters.ts';
-import type { Type } from './letters.ts';
+import type { FontStyle } from './letters.ts';
 import { onTheQuay } from './quay.ts';
 import type { Scene } from './quay.ts';
 import { still } from './still.ts';
@@ -32,7 +32,7 @@ const TOP = 100;
 const BOTTOM = 300;
 
 function line(
-  x: number, y: number, text: string, type: Type, fill = INK,
+  x: number, y: number, text: string, type: FontStyle, fill = INK,
 ): Html {
   const { outline } = written(text, type);
   return html`<path transform="translate(${x} ${y})" fill="${fill}" d="${
@@ -50,7 +50,7 @@ function heightOf({ lines, size, leading }: Wrapped): number {
 }
 
 function head(aside: string): Html {
-  const type: Type = { size: 27 };
+  const type: FontStyle = { size: 27 };
   const { width, outline } = written(aside, type);
   return html`${moved(LEFT, 42, [
     path('M2 5h11M6 11h14M2 17h8', { stroke: INK, width: 2.5 }),

@@ -1,36 +1,36 @@
 // Shorthand constructors for the machines and Pods in link preview
 // illustrations.
 import type { ContainerKind, ContainerState } from '../art/containers.ts';
-import type { Held, Machine } from './quay.ts';
+import type { ScenePod, Machine } from './quay.ts';
 
 /** Returns one ready Pod per letter, drawn as an open ticket booth. */
-export function open(names: string): readonly Held[] {
+export function open(names: string): readonly ScenePod[] {
   return [...names].map((counter) => ({ counter, state: 'open' }));
 }
 
-export function opening(names: string): readonly Held[] {
+export function opening(names: string): readonly ScenePod[] {
   return [...names].map((counter) => ({ counter, state: 'opens' }));
 }
 
 /** Returns one Pod per letter that exists in the API but is not running. */
-export function shut(names: string): readonly Held[] {
+export function shut(names: string): readonly ScenePod[] {
   return [...names].map((counter) => ({ counter, state: 'todo' }));
 }
 
 type Short = `${ContainerKind} ${ContainerState}`;
 
 /** Makes a Pod with its containers: pod('init ended', 'app runs'). */
-export function pod(...containers: readonly Short[]): readonly Held[] {
+export function pod(...containers: readonly Short[]): readonly ScenePod[] {
   return [{ containers: containers.map((each) => (
     each.split(' ') as [ContainerKind, ContainerState])) }];
 }
 
-export function lit(holds: readonly Held[], served = 0): Machine {
+export function lit(holds: readonly ScenePod[], served = 0): Machine {
   return { holds, crowd: served, fate: 'served' };
 }
 
 /** Returns a machine with `waiting` users whose requests are not served. */
-export function idle(holds: readonly Held[], waiting = 0): Machine {
+export function idle(holds: readonly ScenePod[], waiting = 0): Machine {
   return { holds, crowd: waiting, fate: 'in-vain' };
 }
 

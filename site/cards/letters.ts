@@ -17,7 +17,7 @@ const FILES: Readonly<Record<Family, (alphabet: string) => string>> = {
 };
 const ALPHABETS = ['latin', 'latin-ext', 'greek', 'cyrillic'];
 
-export interface Type {
+export interface FontStyle {
   readonly size: number;
   readonly weight?: number;
   readonly family?: Family;
@@ -43,7 +43,7 @@ function fontOf(family: Family, alphabet: string, weight: number): Font {
 /** Splits text into runs that each use one font. Characters that no font
  *  covers, such as emoji, are dropped. */
 function parts(
-  text: string, { family = 'sans', weight = 400 }: Type,
+  text: string, { family = 'sans', weight = 400 }: FontStyle,
 ): (readonly [Font, string])[] {
   const found: [Font, string][] = [];
   for (const letter of text) {
@@ -61,7 +61,7 @@ function parts(
 /** A cache of each word's width in em and its glyph count. */
 const measured = new Map<string, readonly [em: number, letters: number]>();
 
-function measure(word: string, type: Type): readonly [number, number] {
+function measure(word: string, type: FontStyle): readonly [number, number] {
   const runs = parts(word, type)
     .map(([font, part]) => [font.unitsPerEm, font.layout(part)] as const);
   return [
@@ -72,7 +72,7 @@ function measure(word: string, type: Type): readonly [number, number] {
 
 /** Returns a word's width in pixels. Measurements are cached, because line
  *  wrapping asks for the same words repeatedly. */
-export function widthOf(word: string, type: Type): number {
+export function widthOf(word: string, type: FontStyle): number {
   const { size, spacing = 0, weight, family } = type;
   const key = `${family} ${weight} ${word}`;
   const [em, letters] = measured.get(key) ?? measure(word, type);
@@ -80,16 +80,16 @@ export function widthOf(word: string, type: Type): number {
   return size * (em + letters * spacing);
 }
 
-export interface Written {
+export interface OutlinedText {
   /** The glyph outlines as SVG path data, starting at (0, 0). */
   readonly outline: string;
   readonly width: number;
 }
 
 /** A cache of outlined text, because many cards share the same lines. */
-const known = new Map<string, Written>();
+const known = new Map<string, OutlinedText>();
 
-export function written(text: string, type: Type): Written {
+export function written(text: string, type: FontStyle): OutlinedText {
   const { size, weight, family, spacing } = type;
   const key = JSON.stringify([text, size, weight, family, spacing]);
   const found = known.get(key) ?? outlined(text, type);
@@ -97,7 +97,7 @@ export function written(text: string, type: Type): Written {
   return found;
 }
 
-function outlined(text: string, type: Type): Written {
+function outlined(text: string, type: FontStyle): OutlinedText {
   const { size, spacing = 0 } = type;
   let outline = '';
   let x = 0;

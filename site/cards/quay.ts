@@ -8,7 +8,7 @@ import { booth, ferry, house, quay, waves } from '../art/harbour.ts';
 import type { BoothState } from '../art/harbour.ts';
 import { sheet } from '../art/lines.ts';
 import { queue } from '../art/passengers.ts';
-import type { Fate } from '../art/passengers.ts';
+import type { RequestStatus } from '../art/passengers.ts';
 import { person } from '../art/people.ts';
 import {
   box, INK, moved, path, SURFACE, TROUBLE, words, YOURS,
@@ -17,7 +17,7 @@ import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 
 /** A Pod, drawn either as a ticket booth or as its containers. */
-export type Held = Counter | Pod;
+export type ScenePod = Counter | Pod;
 
 interface Counter {
   readonly counter: string;
@@ -29,24 +29,24 @@ interface Pod {
 }
 
 export interface Machine {
-  readonly holds?: readonly Held[];
+  readonly holds?: readonly ScenePod[];
   readonly isDark?: boolean;
   /** Set for a group of unscheduled Pods, which are drawn without a house. */
   readonly isOutside?: boolean;
   /** Set for a deleted VM, which is drawn as a "SOLD" sign. */
   readonly isSold?: boolean;
   readonly crowd?: number;
-  readonly fate?: Fate;
+  readonly fate?: RequestStatus;
   readonly says?: string;
 }
 
 /** What the learner's component sends to the last machine in the scene: a
  *  write, a write that gets lost, or nothing. */
-export type Deed = 'writes' | 'lost' | 'silent';
+export type SentMessage = 'writes' | 'lost' | 'silent';
 
 export interface Scene {
   readonly machines: readonly Machine[];
-  readonly yours?: Deed;
+  readonly yours?: SentMessage;
   /** The number of passengers on the ferry, which is drawn only if it fits. */
   readonly aboard?: number;
 }
@@ -72,7 +72,7 @@ const COUNTER_WIDTH = 126;
 const HELD_HEIGHT = 90;
 const TILE = 78;
 
-function widthOf(held: Held): number {
+function widthOf(held: ScenePod): number {
   return 'counter' in held
     ? COUNTER_WIDTH : held.containers.length * TILE + 14;
 }
@@ -89,7 +89,7 @@ function pod(held: Pod): Html {
 }
 
 /** Draws a Pod, omitting its letter if that would be too small to read. */
-function drawn(x: number, y: number, held: Held, scale: number): Html {
+function drawn(x: number, y: number, held: ScenePod, scale: number): Html {
   if ('containers' in held) return moved(x, y, pod(held), scale);
   const { counter, state } = held;
   const size = state === 'open' || state === 'dark' ? 26 : 20;
@@ -106,7 +106,7 @@ interface Space {
 
 /** Draws Pods in a centered row, as large as the space allows. */
 function row(
-  holds: readonly Held[], { x, y, width, height }: Space,
+  holds: readonly ScenePod[], { x, y, width, height }: Space,
 ): readonly Html[] {
   const gap = 22;
   const whole = holds.reduce((sum, held) => sum + widthOf(held) + gap, -gap);
@@ -166,7 +166,7 @@ function machine(x: number, width: number, of: Machine): Html {
 
 /** Draws the learner's component at `x`, with its message to the roof at
  *  `to`. */
-function worker(x: number, deed: Deed, to: number): Html {
+function worker(x: number, deed: SentMessage, to: number): Html {
   const [beginX, beginY, endY] = [x - 34, 424, 326];
   const way = `M${beginX} ${beginY}Q${beginX - 20} ${endY} ${to + 36} ${endY}`;
   const cross = path('M-13 -13L13 13M13 -13L-13 13', {

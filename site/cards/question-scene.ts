@@ -5,10 +5,10 @@ import { censusOf } from '../../grader/scenario/index.ts';
 import type { Census, CountedPod } from '../../grader/scenario/index.ts';
 import { parseYaml } from '../../grader/base/yaml.ts';
 import type { BoothState } from '../art/harbour.ts';
-import { Playing } from '../cluster/playing.ts';
-import type { Story } from '../cluster/story.ts';
+import { ScriptRunner } from '../cluster/playing.ts';
+import type { Script } from '../cluster/story.ts';
 import { sold as emptyLot } from './houses.ts';
-import type { Held, Machine, Scene } from './quay.ts';
+import type { ScenePod, Machine, Scene } from './quay.ts';
 
 /** How long to run past the next command, so that its effect is visible. */
 const AFTER_MS = 2_500;
@@ -24,7 +24,7 @@ function machineOf(
   { pods, isCordoned }: CountedNode, isDark: boolean, names: Iterator<string>,
 ): Machine {
   if (pods.length === 0) return { isDark, says: 'free' };
-  const holds = pods.map((pod): Held => ({
+  const holds = pods.map((pod): ScenePod => ({
     counter: names.next().value ?? '', state: isDark ? 'dark' : stateOf(pod),
   }));
   const isServed = !isDark && pods.some((pod) => stateOf(pod) === 'open');
@@ -40,11 +40,11 @@ const PLANE = 'node-role.kubernetes.io/control-plane';
 /** Runs the script and returns the resulting scene. `opensAt` is the simulated
  *  time, in milliseconds, at which the question's link opens. */
 export async function questionScene(
-  story: Story, opensAt: number,
+  story: Script, opensAt: number,
 ): Promise<Scene> {
   const next = story.deeds.find(({ at }) => at >= opensAt);
   const at = next === undefined ? opensAt : next.at + AFTER_MS;
-  const playing = await Playing.begin(story, {
+  const playing = await ScriptRunner.begin(story, {
     parseYaml, options: {},
     readFile(name) {
       throw new Error(`a question has no files, and asks for ${name}`);
@@ -64,7 +64,7 @@ export async function questionScene(
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
     .map((node) => (sold.has(node.name) ? emptyLot(3)
       : machineOf(node, crashed.has(node.name), names)));
-  const outside = waiting.map((): Held => ({
+  const outside = waiting.map((): ScenePod => ({
     counter: names.next().value ?? '', state: 'todo',
   }));
   return {

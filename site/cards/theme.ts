@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 export type Family = 'sans' | 'serif' | 'mono';
 
 /** A text style as defined by the classes in art.css. `spacing` is in em. */
-export interface Look {
+export interface TextStyle {
   readonly size: number;
   readonly weight: number;
   readonly family: Family;
@@ -31,7 +31,9 @@ function lightColors(): ReadonlyMap<string, string> {
 }
 
 /** Converts one CSS declaration to the text style property that it sets. */
-function changeBy([name, value]: readonly [string, string]): Partial<Look> {
+function changeBy(
+  [name, value]: readonly [string, string],
+): Partial<TextStyle> {
   switch (name) {
     case 'font': return { size: Number.parseFloat(value) };
     case 'font-size': return { size: Number.parseFloat(value) };
@@ -48,7 +50,7 @@ function changeBy([name, value]: readonly [string, string]): Partial<Look> {
 
 export class Theme {
   readonly #colours: ReadonlyMap<string, string>;
-  readonly #classes: readonly (readonly [string, Partial<Look>])[];
+  readonly #classes: readonly (readonly [string, Partial<TextStyle>])[];
 
   constructor() {
     this.#colours = lightColors();
@@ -70,7 +72,7 @@ export class Theme {
 
   /** Returns the style for a class list such as 't26 mid bold'. Later CSS rules
    *  override earlier ones, as in a browser. */
-  lookOf(classes: string): Look {
+  lookOf(classes: string): TextStyle {
     const names = ['text', ...classes.split(' ').filter(Boolean)
       .map((name) => `.${name}`)];
     const known = this.#classes.filter(([name]) => names.includes(name));

@@ -1,9 +1,9 @@
 // Wraps text into lines of similar length, using the largest font size that
 // fits a given box.
 import { widthOf, written } from './letters.ts';
-import type { Type } from './letters.ts';
+import type { FontStyle } from './letters.ts';
 
-export interface Place {
+export interface TextBox {
   readonly width: number;
   readonly height: number;
 }
@@ -11,7 +11,7 @@ export interface Place {
 /** The line height as a multiple of the font size. */
 const LEADING = 1.08;
 
-export interface Wrapped extends Type {
+export interface Wrapped extends FontStyle {
   readonly lines: readonly string[];
   readonly leading: number;
 }
@@ -19,7 +19,7 @@ export interface Wrapped extends Type {
 /** Wraps words greedily. Returns undefined if one word is wider than
  *  `width`. */
 function broken(
-  words: readonly string[], type: Type, width: number,
+  words: readonly string[], type: FontStyle, width: number,
 ): readonly string[] | undefined {
   const space = widthOf(' ', type);
   const lines: string[] = [];
@@ -41,7 +41,7 @@ function broken(
 /** Wraps to the narrowest width that adds no line, which avoids a lone word on
  *  the last line. */
 function balanced(
-  words: readonly string[], type: Type, width: number,
+  words: readonly string[], type: FontStyle, width: number,
 ): readonly string[] | undefined {
   let best = broken(words, type, width);
   for (let tried = width - 20; best !== undefined; tried -= 20) {
@@ -55,7 +55,7 @@ function balanced(
 /** Wraps text at the first of `sizes` that fits. If none does, truncates the
  *  text at the last size. */
 export function wrapped(
-  text: string, place: Place, type: Omit<Type, 'size'>,
+  text: string, place: TextBox, type: Omit<FontStyle, 'size'>,
   sizes: readonly number[], leading = LEADING,
 ): Wrapped {
   const words = text.split(/\s+/);
@@ -71,7 +71,7 @@ export function wrapped(
 }
 
 function cut(
-  text: string, { width, height }: Place, type: Type, leading: number,
+  text: string, { width, height }: TextBox, type: FontStyle, leading: number,
 ): readonly string[] {
   const linesMax = Math.max(1, Math.floor(height / (type.size * leading)));
   // Words that are longer than a line are broken anywhere.
@@ -84,7 +84,9 @@ function cut(
   return [...lines.slice(0, linesMax - 1), `${last}…`];
 }
 
-function piecesOf(word: string, type: Type, width: number): readonly string[] {
+function piecesOf(
+  word: string, type: FontStyle, width: number,
+): readonly string[] {
   const pieces = [''];
   for (const letter of word) {
     const longer = pieces.at(-1)! + letter;

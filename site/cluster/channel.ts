@@ -1,18 +1,18 @@
 // The cluster page's connection to the web worker that runs the simulation. It
 // matches responses to requests and opens sandbox iframes for the worker.
 import { workerFailure } from '../client/load-failure.ts';
-import type { Wanted } from '../widgets/requests/request-log.ts';
+import type { RequestQuery } from '../widgets/requests/request-log.ts';
 import { Frames } from '../worker/frames.ts';
 import { startWorker } from '../worker/start-worker.ts';
-import type { FromCluster, Shown, ToCluster } from './messages.ts';
+import type { FromCluster, PageUpdate, ToCluster } from './messages.ts';
 
 type Answer = Extract<FromCluster, {
   readonly kind:
     'entered' | 'completed' | 'story' | 'journal' | 'why' | 'request';
 }>;
 
-export interface Hearing {
-  shown(news: Shown): void;
+export interface ChannelListener {
+  shown(news: PageUpdate): void;
   /** Called when the cluster has failed for good and a new one must be
    *  started. */
   failed(message: string): void;
@@ -28,7 +28,7 @@ type Question =
   | { readonly kind: 'ask-story' }
   | { readonly kind: 'ask-journal' }
   | { readonly kind: 'ask-why'; readonly index: number }
-  | { readonly kind: 'ask-request'; readonly wanted: Wanted };
+  | { readonly kind: 'ask-request'; readonly wanted: RequestQuery };
 
 /** Maps each request kind to its response type. */
 interface Answers {
@@ -46,7 +46,7 @@ export class Channel {
   readonly #waiting = new Map<number, (answer: never) => void>();
   #asked = 0;
 
-  constructor({ shown, failed }: Hearing) {
+  constructor({ shown, failed }: ChannelListener) {
     this.#worker = startWorker('cluster');
     this.#worker.addEventListener('message', ({ data }) => {
       const said = data as FromCluster;

@@ -51,7 +51,7 @@ export function spelledOut(line: string): string {
   return line.replace(/^\$\s+/, '').replace(/^k(?=\s)/, 'kubectl');
 }
 
-export interface Typed {
+export interface CommandInput {
   readonly text: string;
   readonly input: string;
 }
@@ -65,7 +65,7 @@ const FILE = /\s(?:-f|--filename|(--patch-file))(?:\s+|=)(\S+)/g;
  *  it with their contents. Throws if a file is unknown. */
 export function withFile(
   text: string, files: ReadonlyMap<string, string>,
-): Typed {
+): CommandInput {
   const [command = ''] = text.split('|');
   const names = [...command.matchAll(FILE)]
     .flatMap(([, , list = '']) => list.split(','));

@@ -15,7 +15,7 @@ export interface Completions {
 }
 
 /** Names that completions may offer. */
-export interface Nameable {
+export interface KnownNames {
   readonly verbs: Verbs;
   /** Lists the object names of a resource, such as 'pods' or
    *  'deployments.apps', in a namespace. */
@@ -34,7 +34,7 @@ const OWN = ['help', 'run'];
 const WORDS_MAX = 60;
 
 /** Returns the completions for `line`, which is the input up to the cursor. */
-export function completionsOf(line: string, there: Nameable): Completions {
+export function completionsOf(line: string, there: KnownNames): Completions {
   const from = line.search(/\S*$/);
   const begun = line.slice(from);
   const before = line.slice(0, from).split(/\s+/).filter((word) => word !== '');
@@ -45,7 +45,7 @@ export function completionsOf(line: string, there: Nameable): Completions {
 }
 
 function candidates(
-  before: readonly string[], begun: string, there: Nameable,
+  before: readonly string[], begun: string, there: KnownNames,
 ): readonly string[] {
   const [command, ...words] = before;
   if (command === undefined) {
@@ -64,7 +64,7 @@ function candidates(
   ]);
 }
 
-function senders(there: Nameable): readonly string[] {
+function senders(there: KnownNames): readonly string[] {
   return [
     'outside', ...there.names('pods', 'default').map((name) => `pod/${name}`),
     ...there.nodes.map((name) => `node/${name}`),
@@ -75,7 +75,7 @@ function senders(there: Nameable): readonly string[] {
  *  once all required words are typed. After the "=", offers the pattern's
  *  values, or the possible senders for `from=`. */
 function optionsOf(
-  form: string, words: readonly string[], begun: string, there: Nameable,
+  form: string, words: readonly string[], begun: string, there: KnownNames,
 ): readonly string[] {
   const [, ...needed] = form.replace(/\s*\(.*/, '').split(/\s+/);
   const fits = needed.every((word, place) => (
@@ -94,7 +94,7 @@ function optionsOf(
 /** Returns completions for the word at index `place` in a usage pattern such as
  *  'partition A… | B… (way=one)'. */
 function ofForm(
-  form: string, place: number, there: Nameable,
+  form: string, place: number, there: KnownNames,
 ): readonly string[] {
   const word = form.replace(/[()…]/g, '').split(/\s+/)[place] ?? '';
   const services = (): readonly string[] => there.names('services', 'default');
@@ -118,7 +118,7 @@ function ofForm(
 const FORMS_OF_OUTPUT = ['json', 'name', 'wide', 'yaml'];
 
 function ofKubectl(
-  given: readonly string[], begun: string, there: Nameable,
+  given: readonly string[], begun: string, there: KnownNames,
 ): readonly string[] {
   let among = there.verbs;
   let verb: Verb | undefined;
@@ -165,7 +165,7 @@ function openFlag(word: string, flags: Flags): string | undefined {
     ? undefined : found[0];
 }
 
-function valuesOf(flag: string, there: Nameable): readonly string[] {
+function valuesOf(flag: string, there: KnownNames): readonly string[] {
   switch (flag) {
     case 'namespace': return there.names('namespaces', '');
     case 'output': return FORMS_OF_OUTPUT;
@@ -177,7 +177,7 @@ function valuesOf(flag: string, there: Nameable): readonly string[] {
 }
 
 interface Where {
-  readonly there: Nameable;
+  readonly there: KnownNames;
   readonly namespace: string;
 }
 

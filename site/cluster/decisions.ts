@@ -2,7 +2,7 @@
 // and score results from the worker and offers them behind a button.
 import { offerWhy } from '../widgets/why-this-node/offer.ts';
 import type { WhyMatrix } from '../widgets/why-this-node/drawing.ts';
-import type { Shown } from './messages.ts';
+import type { PageUpdate } from './messages.ts';
 
 /** Fetches the filter and score table for the journal entry at `index`, if that
  *  entry is a scheduling decision. */
@@ -30,7 +30,7 @@ export class Decisions {
 
   /** Updates the button and table. Both are hidden during playback, when the
    *  table would change too fast to read. */
-  async show({ figure, isPlaying }: Shown): Promise<void> {
+  async show({ figure, isPlaying }: PageUpdate): Promise<void> {
     const step = figure?.steps.at(-1);
     const index = isPlaying || step?.who !== 'kube-scheduler' ? -1 : step.index;
     if (index === this.#index) return;

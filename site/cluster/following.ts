@@ -4,7 +4,7 @@ import type { RequestPanel } from '../widgets/requests/panel.ts';
 import type { Channel } from './channel.ts';
 import type { Screen } from './screen.ts';
 
-export class Following {
+export class RequestTracing {
   readonly #frame: HTMLElement;
   readonly #screen: Screen;
   #panel: RequestPanel | undefined;

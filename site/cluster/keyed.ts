@@ -4,7 +4,7 @@
 /** The JSON of the item that each element last rendered. */
 const states = new WeakMap<Element, string>();
 
-export interface Kind<T> {
+export interface ItemRenderer<T> {
   key(item: T): string;
   make(item: T): HTMLElement;
   /** Called when an item differs from what its element last rendered. */
@@ -13,7 +13,7 @@ export interface Kind<T> {
 
 /** Updates `list` to contain one element per item, in order. */
 export function fill<T>(
-  list: Element, items: readonly T[], { key, make, update }: Kind<T>,
+  list: Element, items: readonly T[], { key, make, update }: ItemRenderer<T>,
 ): void {
   const known = new Map<string, HTMLElement>();
   for (const child of list.children) {

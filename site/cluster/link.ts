@@ -2,13 +2,13 @@
 // holds the session script and the time at which to open it.
 import { LinkError, packed, unpacked } from '../client/compressed-fragment.ts';
 import { readStory, storyText, TIME_MS_MAX } from './story.ts';
-import type { Story } from './story.ts';
+import type { Script } from './story.ts';
 
 const VERSION = '1';
 const WHAT = 'commands';
 
 export interface Moment {
-  readonly story: Story;
+  readonly story: Script;
   /** Virtual milliseconds since t = 0, a whole number. */
   readonly at: number;
 }
@@ -42,7 +42,7 @@ export async function momentIn(hash: string): Promise<Moment | undefined> {
   return { story: storyIn(await unpacked(text, WHAT)), at };
 }
 
-function storyIn(text: string): Story {
+function storyIn(text: string): Script {
   try {
     return readStory(text);
   } catch (error) {

@@ -2,12 +2,13 @@
 import type { Census } from '../../grader/scenario/index.ts';
 import type { Program } from '../../grader/sandbox/sandbox.ts';
 import type { FigureData } from '../widgets/figure/figure.ts';
-import type { Followed, Wanted } from '../widgets/requests/request-log.ts';
+import type { TracedRequest, RequestQuery }
+  from '../widgets/requests/request-log.ts';
 import type { WhyMatrix } from '../widgets/why-this-node/drawing.ts';
 import type { Completions } from './completions.ts';
-import type { Done } from './playing.ts';
-import type { Told } from './told.ts';
-import type { Deed } from './story.ts';
+import type { CommandResult } from './playing.ts';
+import type { LogLine } from './told.ts';
+import type { Command } from './story.ts';
 
 /** The learner's compiled components, keyed by the `file` option of the session
  *  script's `use` lines. */
@@ -52,14 +53,14 @@ export type ToCluster =
   | {
     readonly kind: 'ask-request';
     readonly id: number;
-    readonly wanted: Wanted;
+    readonly wanted: RequestQuery;
   }
   /** The reply to `open-frame`. It transfers a port to the new sandbox
    *  iframe. */
   | { readonly kind: 'frame'; readonly id: number };
 
 /** A display update from the worker. Absent fields are unchanged. */
-export interface Shown {
+export interface PageUpdate {
   readonly at: number;
   /** How far the simulation has run, which may be later than the displayed
    *  time. */
@@ -69,13 +70,15 @@ export interface Shown {
   /** Data for the diagram: the current objects and the latest event. */
   readonly figure?: FigureData;
   /** The commands that have run, followed by those still scheduled. */
-  readonly deeds?: readonly (Done | Deed)[];
+  readonly deeds?: readonly (CommandResult | Command)[];
   /** New event log lines, which follow the first `after` existing lines. */
-  readonly told?: { readonly after: number; readonly lines: readonly Told[] };
+  readonly told?: {
+    readonly after: number; readonly lines: readonly LogLine[];
+  };
 }
 
 export type FromCluster =
-  | ({ readonly kind: 'shown' } & Shown)
+  | ({ readonly kind: 'shown' } & PageUpdate)
   | {
     readonly kind: 'entered';
     readonly id: number;
@@ -106,7 +109,7 @@ export type FromCluster =
   | {
     readonly kind: 'request';
     readonly id: number;
-    readonly followed?: Followed;
+    readonly followed?: TracedRequest;
   }
   /** The simulation has failed and cannot continue. */
   | { readonly kind: 'failed'; readonly message: string }

@@ -6,7 +6,7 @@ import { Channel } from './channel.ts';
 import { spelledOut, withFile } from './command-line.ts';
 import { Decisions } from './decisions.ts';
 import { dropped } from './dropping.ts';
-import { Following } from './following.ts';
+import { RequestTracing } from './following.ts';
 import { keepInView } from './in-view.ts';
 import { momentHash, momentIn } from './link.ts';
 import { Menu } from './menu.ts';
@@ -18,7 +18,7 @@ import { SHOP_OPEN_MS } from './shop.ts';
 import {
   inputOf, isDeed, leapOf, readStory, sentenceOf, storyText,
 } from './story.ts';
-import type { Story } from './story.ts';
+import type { Script } from './story.ts';
 import { timeWords } from './transcript-view.ts';
 
 const reduced = matchMedia('(prefers-reduced-motion: reduce)');
@@ -32,7 +32,7 @@ const BUSY = 'The cluster is busy with something large. Begin anew ends it.';
 /** Returns the path to share for a session. If it began with a what-if
  *  question, that is the question's short link, which has its own preview
  *  card. */
-function pathOf({ about }: Story): string {
+function pathOf({ about }: Script): string {
   const [title] = about.split('\n');
   const links = document.querySelectorAll<HTMLElement>('.questions a');
   const question = [...links].find(({ textContent }) => textContent === title);
@@ -44,7 +44,7 @@ export class ClusterPage extends HTMLElement {
   #prompt!: Prompt;
   #menu!: Menu;
   #decisions!: Decisions;
-  #following!: Following;
+  #following!: RequestTracing;
   readonly #files = new Map<string, string>();
   /** The names of files dropped since the last command. */
   readonly #dropped = new Set<string>();
@@ -82,7 +82,8 @@ export class ClusterPage extends HTMLElement {
     this.#decisions = new Decisions(this.#part('.live-figure'),
       async (index) =>
         (await this.#channel!.ask({ kind: 'ask-why', index })).matrix);
-    this.#following = new Following(this.#part('.live-figure'), this.#screen);
+    this.#following =
+      new RequestTracing(this.#part('.live-figure'), this.#screen);
     this.#listen();
     await this.#arrive();
     this.dataset['ready'] = '';
@@ -126,7 +127,7 @@ export class ClusterPage extends HTMLElement {
     await this.#open(story, isShop ? SHOP_OPEN_MS : 0, !reduced.matches);
   }
 
-  async #open(story: Story, at: number, isPlaying: boolean): Promise<void> {
+  async #open(story: Script, at: number, isPlaying: boolean): Promise<void> {
     const components = story.uses.length === 0
       ? {} : await this.#ownParts(story.uses);
     // Start a new worker, because the old one may stay busy for a long time.

@@ -8,7 +8,7 @@ import { sceneAt } from '../widgets/figure/scene.ts';
 import { toldView } from '../widgets/figure/sentence.ts';
 import { figureView } from '../widgets/figure/view.ts';
 import { offerOf, stripsView } from '../widgets/requests/strip-view.ts';
-import type { Shown } from './messages.ts';
+import type { PageUpdate } from './messages.ts';
 
 const narrow = matchMedia('(width <= 760px)');
 
@@ -39,7 +39,7 @@ export class Picture {
     narrow.addEventListener('change', () => this.#drawSoon());
   }
 
-  show({ figure, at }: Shown): void {
+  show({ figure, at }: PageUpdate): void {
     if (figure) this.#data = figure;
     this.#at = at;
     this.#drawSoon();

@@ -7,10 +7,10 @@ import {
 } from '../../grader/scenario/index.ts';
 import type { SessionHost } from '../../grader/scenario/index.ts';
 import { sentenceOf } from './story.ts';
-import type { Deed, Story } from './story.ts';
+import type { Command, Script } from './story.ts';
 
 /** A command that has been run, with its result. */
-export interface Done extends Deed {
+export interface CommandResult extends Command {
   /** The command's output so far. */
   readonly output: string;
   /** True while a kubectl command is still running. */
@@ -44,10 +44,10 @@ export function isSentence(error: unknown): error is Error {
     || (error instanceof Error && error.name === 'Error');
 }
 
-export class Playing {
+export class ScriptRunner {
   readonly #session: Session;
-  #story: Story;
-  readonly #done: Done[] = [];
+  #story: Script;
+  readonly #done: CommandResult[] = [];
   #waiting: readonly Waiting[] = [];
   /** Indexes of kubectl commands that were still running when the next command
    *  came. */
@@ -57,18 +57,18 @@ export class Playing {
   /** Incremented whenever `done` changes. */
   changes = 0;
 
-  private constructor(session: Session, story: Story) {
+  private constructor(session: Session, story: Script) {
     this.#session = session;
     this.#story = story;
   }
 
   /** Creates the script's cluster, with the clock at 0. */
-  static async begin(story: Story, host: SessionHost): Promise<Playing> {
+  static async begin(story: Script, host: SessionHost): Promise<ScriptRunner> {
     const session = new Session(host);
     for (const use of story.uses) await session.execute(readStep(use));
     const { text, input } = story.begin;
     await session.execute({ ...readStep(text), input });
-    return new Playing(session, story);
+    return new ScriptRunner(session, story);
   }
 
   get cluster(): Cluster {
@@ -89,18 +89,18 @@ export class Playing {
     );
   }
 
-  get done(): readonly Done[] {
+  get done(): readonly CommandResult[] {
     return this.#done;
   }
 
   /** The commands that have run, followed by those still scheduled. */
-  get deeds(): readonly (Done | Deed)[] {
+  get deeds(): readonly (CommandResult | Command)[] {
     return [...this.#done, ...this.#story.deeds.slice(this.#done.length)];
   }
 
   /** The script to replay on this page, without the commands that could not be
    *  run. */
-  get repeated(): Story {
+  get repeated(): Script {
     return {
       ...this.#story,
       deeds: this.#story.deeds.filter((_, i) => !this.#impossible.has(i)),
@@ -110,7 +110,7 @@ export class Playing {
   /** The script as a scenario for export. A kubectl command that was still
    *  running when the next one started gets a `&`, so that a replay does not
    *  wait for it. */
-  get story(): Story {
+  get story(): Script {
     const { deeds } = this.#story;
     const alone = new Set(this.#waiting.map(({ index }) => index));
     const marked = deeds.map((deed, i) => (
@@ -161,7 +161,7 @@ export class Playing {
 
   /** Replays a scripted command. If an earlier change has made it invalid,
    *  records the error as its output. */
-  async #repeat(deed: Deed): Promise<void> {
+  async #repeat(deed: Command): Promise<void> {
     try {
       await this.#perform(deed);
     } catch (error) {
@@ -178,7 +178,7 @@ export class Playing {
     this.#hear();
   }
 
-  async #perform(deed: Deed): Promise<void> {
+  async #perform(deed: Command): Promise<void> {
     const directive = { ...readStep(deed.text), input: deed.input };
     const index = this.#done.length;
     for (const each of this.#waiting) this.#overlaps.add(each.index);
@@ -198,7 +198,7 @@ export class Playing {
     });
   }
 
-  #note(index: number, done: Done): void {
+  #note(index: number, done: CommandResult): void {
     this.#done[index] = done;
     this.changes += 1;
   }

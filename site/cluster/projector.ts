@@ -5,20 +5,21 @@ import type { Cluster, StoredState } from '../../engine/index.ts';
 import type { SessionHost } from '../../grader/scenario/index.ts';
 import type { FigureData } from '../widgets/figure/figure.ts';
 import { CLOUD_MANAGER } from '../widgets/figure/names.ts';
-import type { Followed, Wanted } from '../widgets/requests/request-log.ts';
-import type { Shown } from './messages.ts';
-import { Playing } from './playing.ts';
-import { Sight } from './sight.ts';
+import type { TracedRequest, RequestQuery }
+  from '../widgets/requests/request-log.ts';
+import type { PageUpdate } from './messages.ts';
+import { ScriptRunner } from './playing.ts';
+import { JournalView } from './sight.ts';
 import { TIME_MS_MAX } from './story.ts';
-import type { Story } from './story.ts';
+import type { Script } from './story.ts';
 
-export interface ProjectorHost {
+export interface PlaybackHost {
   readonly session: SessionHost;
   /** The learner's component, if there is one. */
   readonly yours?: string;
   /** Wall time in milliseconds. */
   now(): number;
-  tell(shown: Shown): void;
+  tell(shown: PageUpdate): void;
   /** Yields to the event loop during a long run, so that incoming messages such
    *  as a pause are handled. */
   breathe(): Promise<void>;
@@ -51,10 +52,10 @@ const DRAWN_REST = 9;
 /** The simulated time to run between checks of the wall clock. */
 const SLICE_MS = 50;
 
-export class Projector {
-  readonly #host: ProjectorHost;
-  #playing: Playing;
-  #sight: Sight;
+export class Playback {
+  readonly #host: PlaybackHost;
+  #playing: ScriptRunner;
+  #sight: JournalView;
   /** The displayed time in simulated milliseconds. */
   #at = 0;
   /** Simulated milliseconds per wall millisecond, or 0 while paused. */
@@ -70,7 +71,7 @@ export class Projector {
   /** The earliest wall time at which to compute the next diagram. */
   #nextAt = 0;
 
-  private constructor(host: ProjectorHost, playing: Playing) {
+  private constructor(host: PlaybackHost, playing: ScriptRunner) {
     this.#host = host;
     this.#playing = playing;
     this.#sight = this.#sightOf(playing);
@@ -78,10 +79,10 @@ export class Projector {
 
   /** Opens a session script, paused at the time `at`. */
   static async open(
-    story: Story, at: number, host: ProjectorHost,
-  ): Promise<Projector> {
-    const playing = await Playing.begin(story, host.session);
-    const projector = new Projector(host, playing);
+    story: Script, at: number, host: PlaybackHost,
+  ): Promise<Playback> {
+    const playing = await ScriptRunner.begin(story, host.session);
+    const projector = new Playback(host, playing);
     await projector.goTo(at);
     return projector;
   }
@@ -94,7 +95,7 @@ export class Projector {
     return this.#speed > 0;
   }
 
-  get story(): Story {
+  get story(): Script {
     return this.#playing.story;
   }
 
@@ -108,7 +109,7 @@ export class Projector {
   }
 
   /** Traces the route of a request that had finished by the displayed time. */
-  follow(wanted: Wanted): Followed | undefined {
+  follow(wanted: RequestQuery): TracedRequest | undefined {
     return this.#sight.follow(wanted, this.#at);
   }
 
@@ -230,7 +231,7 @@ export class Projector {
   async #begin(at: number): Promise<void> {
     if (this.#playing.now === at) return;
     const { repeated } = this.#playing;
-    this.#playing = await Playing.begin(repeated, this.#host.session);
+    this.#playing = await ScriptRunner.begin(repeated, this.#host.session);
     this.#sight = this.#sightOf(this.#playing);
     this.#toldLines = 0;
     this.#toldChanges = -1;
@@ -253,9 +254,9 @@ export class Projector {
     this.#at = playing.now;
   }
 
-  #sightOf({ cluster }: Playing): Sight {
+  #sightOf({ cluster }: ScriptRunner): JournalView {
     const { yours } = this.#host;
-    return new Sight(cluster, {
+    return new JournalView(cluster, {
       people: cluster.provider === undefined ? PEOPLE : CLOUD_PEOPLE,
       ...(yours === undefined ? {} : { yours }),
     });

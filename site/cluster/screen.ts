@@ -1,17 +1,17 @@
 // Renders the cluster page from the worker's updates, redrawing only the parts
 // that changed.
 import type { CountedPod } from '../../grader/scenario/index.ts';
-import type { Thing } from '../widgets/figure/figure.ts';
-import type { Shown } from './messages.ts';
+import type { FigureItem } from '../widgets/figure/figure.ts';
+import type { PageUpdate } from './messages.ts';
 import { EMPTY_FIGURE, Picture } from './picture.ts';
-import type { Told } from './told.ts';
-import type { Done } from './playing.ts';
-import type { Deed } from './story.ts';
+import type { LogLine } from './told.ts';
+import type { CommandResult } from './playing.ts';
+import type { Command } from './story.ts';
 import { showDeeds, showTold, timeWords } from './transcript-view.ts';
 import { showTroubles } from './trouble-view.ts';
 import { showWorkloads } from './workloads-view.ts';
 
-const NOTHING: Shown = {
+const NOTHING: PageUpdate = {
   at: 0, end: 0, isPlaying: false, deeds: [], told: { after: 0, lines: [] },
   census: { nodes: [], waiting: [], workloads: [] }, figure: EMPTY_FIGURE,
 };
@@ -20,7 +20,7 @@ export class Screen {
   readonly #root: HTMLElement;
   #picture: Picture | undefined;
   #shown = NOTHING;
-  #told: Told[] = [];
+  #told: LogLine[] = [];
   /** The numbers of future commands and of event log lines at the last
    *  render. */
   #later = -1;
@@ -32,7 +32,7 @@ export class Screen {
     this.#root = root;
   }
 
-  get shown(): Shown {
+  get shown(): PageUpdate {
     return this.#shown;
   }
 
@@ -52,7 +52,7 @@ export class Screen {
 
   /** Finds an item in the current diagram by a name such as 'cloud' or
    *  'room/node-1'. */
-  thingNamed(wanted: string): Thing | undefined {
+  thingNamed(wanted: string): FigureItem | undefined {
     return this.#shown.figure?.changes
       .findLast(([, name]) => name === wanted)?.[2] ?? undefined;
   }
@@ -67,7 +67,7 @@ export class Screen {
   get isRunning(): boolean {
     const { at, deeds = [] } = this.#shown;
     return deeds.some((deed) =>
-      deed.at <= at && (deed as Partial<Done>).isWaiting === true);
+      deed.at <= at && (deed as Partial<CommandResult>).isWaiting === true);
   }
 
   /** Empties the page until the next cluster has started. */
@@ -76,7 +76,7 @@ export class Screen {
     this.#part('.time-state').textContent = 'The cluster starts.';
   }
 
-  show(news: Shown): void {
+  show(news: PageUpdate): void {
     this.heardAt = performance.now();
     this.#shown = { ...this.#shown, ...news };
     const { at, deeds = [] } = this.#shown;
@@ -92,7 +92,7 @@ export class Screen {
     return this.#root.querySelector<T>(selector)!;
   }
 
-  #showDeeds(deeds: readonly Deed[], later: number): void {
+  #showDeeds(deeds: readonly Command[], later: number): void {
     const { at } = this.#shown;
     this.#later = later;
     const list = this.#part('.deeds');
@@ -111,7 +111,7 @@ export class Screen {
       });
   }
 
-  #showTold({ told }: Shown): void {
+  #showTold({ told }: PageUpdate): void {
     if (told) {
       this.#told.length = told.after;
       this.#told.push(...told.lines);

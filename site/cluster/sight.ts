@@ -6,17 +6,18 @@ import type { Cluster, JournalEntry } from '../../engine/index.ts';
 import { censusOf, toldOf } from '../../grader/scenario/index.ts';
 import type { Census } from '../../grader/scenario/index.ts';
 import { countUntil } from '../board/reel.ts';
-import { Answers } from '../widgets/figure/answers.ts';
+import { RepeatFilter } from '../widgets/figure/answers.ts';
 import type { FigureData } from '../widgets/figure/figure.ts';
 import { LiveFigure } from '../widgets/figure/live.ts';
 import type { LiveOptions } from '../widgets/figure/live.ts';
 import { RequestLog } from '../widgets/requests/request-log.ts';
-import type { Followed, Wanted } from '../widgets/requests/request-log.ts';
-import type { Told } from './told.ts';
+import type { TracedRequest, RequestQuery }
+  from '../widgets/requests/request-log.ts';
+import type { LogLine } from './told.ts';
 
 type Seen = Pick<Cluster, 'journal' | 'bootEnd'>;
 
-export class Sight {
+export class JournalView {
   readonly #cluster: Seen;
   readonly #journal: Cluster['journal'];
   /** The API objects at the time last passed to goTo(). */
@@ -26,13 +27,13 @@ export class Sight {
   /** The index of the first journal entry after the displayed time. */
   #next = 0;
   /** All event log lines, including those after the displayed time. */
-  readonly told: Told[] = [];
+  readonly told: LogLine[] = [];
   /** The index of the first journal entry not yet added to the event log. */
   #heard = 0;
   /** The cloud provider responses seen so far, used to skip repeats. The
    *  diagram and the event log each track their own. */
-  #drawnAnswers = new Answers();
-  readonly #toldAnswers = new Answers();
+  #drawnAnswers = new RepeatFilter();
+  readonly #toldAnswers = new RepeatFilter();
   /** Filled from the journal lazily, when a request is traced. */
   readonly #requests = new RequestLog();
 
@@ -52,7 +53,7 @@ export class Sight {
     if (last !== undefined && last.at > at * 1_000) {
       this.state = new StoredState();
       this.#figure = new LiveFigure(this.#live);
-      this.#drawnAnswers = new Answers();
+      this.#drawnAnswers = new RepeatFilter();
       this.#next = 0;
       hasChanged = true;
     }
@@ -83,7 +84,7 @@ export class Sight {
   }
 
   /** Traces the route of a request that had finished by `at`. */
-  follow(wanted: Wanted, at: number): Followed | undefined {
+  follow(wanted: RequestQuery, at: number): TracedRequest | undefined {
     this.#requests.read(this.#journal.entries(this.#requests.length));
     return this.#requests.follow(wanted, (each) => each.at <= at * 1_000);
   }
@@ -113,7 +114,7 @@ export class Sight {
 
   /** Returns an entry's event log line, or undefined if the log omits the
    *  entry. */
-  #lineOf(entry: JournalEntry, answers: Answers): string | undefined {
+  #lineOf(entry: JournalEntry, answers: RepeatFilter): string | undefined {
     return answers.isRepeated(entry) || entry.index < this.#cluster.bootEnd
       ? undefined : toldOf(entry);
   }

@@ -8,7 +8,7 @@ import type { Directive } from '../../grader/scenario/index.ts';
 import { parseYaml } from '../../grader/base/yaml.ts';
 
 /** One command of a session, with its input. */
-export interface Deed {
+export interface Command {
   /** Virtual milliseconds since t = 0, a whole number. */
   readonly at: number;
   /** The command line, such as 'kubectl apply -f -' or 'crash node-2'. */
@@ -17,16 +17,16 @@ export interface Deed {
   readonly input: string;
 }
 
-export interface Story {
+export interface Script {
   /** The comment at the top of the script, or '' if there is none. */
   readonly about: string;
   /** The `use slot=… file=…` lines, which install the learner's components. */
   readonly uses: readonly string[];
   /** The `cluster` command, such as 'cluster trio seed=1', with any Node YAML
    *  as its input. */
-  readonly begin: Pick<Deed, 'text' | 'input'>;
+  readonly begin: Pick<Command, 'text' | 'input'>;
   /** The commands, sorted by time. No two share a timestamp. */
-  readonly deeds: readonly Deed[];
+  readonly deeds: readonly Command[];
 }
 
 /** An invalid session script. The message is shown to the user. */
@@ -62,7 +62,7 @@ export function inputOf(text: string): string {
   return lines.map((line) => (line === '' ? ' ' : line)).join('\n');
 }
 
-export function storyText({ about, uses, begin, deeds }: Story): string {
+export function storyText({ about, uses, begin, deeds }: Script): string {
   const comment = about === '' ? [] : [about.replace(/^/gm, '# ').trimEnd()];
   const blocks = [
     ...comment, ...uses, blockOf(begin),
@@ -71,13 +71,13 @@ export function storyText({ about, uses, begin, deeds }: Story): string {
   return `${blocks.join('\n\n')}\n`;
 }
 
-function blockOf({ text, input }: Pick<Deed, 'text' | 'input'>): string {
+function blockOf({ text, input }: Pick<Command, 'text' | 'input'>): string {
   return input === '' ? text : `${text}\n${input}`;
 }
 
 /** Parses a session script. Throws a StoryError, or a ScenarioError with a line
  *  number. */
-export function readStory(text: string): Story {
+export function readStory(text: string): Script {
   const directives = readScenario(text);
   const uses = directives.filter(({ command }) => command === 'use');
   const [begin, ...rest] = directives.slice(uses.length);
@@ -101,7 +101,7 @@ export function readStory(text: string): Story {
   };
 }
 
-function deedOf({ at, text, input, command }: Directive): Deed {
+function deedOf({ at, text, input, command }: Directive): Command {
   if (at === undefined) {
     throw new StoryError(`expected a time before every command: at 5s ${text}`);
   }

@@ -1,13 +1,13 @@
 // The cluster page's event log, in which repeated lines are collapsed into one.
 /** One line of the event log. */
-export interface Told {
+export interface LogLine {
   /** Milliseconds since t = 0. */
   readonly at: number;
   readonly text: string;
 }
 
 /** A log line with the number of times that it was repeated. */
-export interface ToldTimes extends Told {
+export interface RepeatedLine extends LogLine {
   readonly times: number;
   /** The log index of the earliest occurrence. */
   readonly first: number;
@@ -21,9 +21,9 @@ const REPEATED_WITHIN = 4;
 /** Returns the latest log lines up to `at`, newest first, with repeats
  *  collapsed. */
 export function lastTold(
-  told: readonly Told[], at: number,
-): readonly ToldTimes[] {
-  const lines: ToldTimes[] = [];
+  told: readonly LogLine[], at: number,
+): readonly RepeatedLine[] {
+  const lines: RepeatedLine[] = [];
   for (let index = told.length - 1; index >= 0; index -= 1) {
     const line = told[index]!;
     if (line.at > at) continue;

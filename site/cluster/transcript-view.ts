@@ -1,11 +1,11 @@
 // Renders the cluster page's command transcript (past and scheduled commands,
 // with times and output) and its event log. Nothing is parsed as HTML.
 import { fill, part } from './keyed.ts';
-import type { Kind } from './keyed.ts';
-import type { Done } from './playing.ts';
-import type { Deed } from './story.ts';
+import type { ItemRenderer } from './keyed.ts';
+import type { CommandResult } from './playing.ts';
+import type { Command } from './story.ts';
 import { lastTold } from './told.ts';
-import type { Told, ToldTimes } from './told.ts';
+import type { LogLine, RepeatedLine } from './told.ts';
 
 /** Formats a duration, such as '12.345 s' or '3 min 5 s'. */
 export function timeWords(ms: number): string {
@@ -31,15 +31,15 @@ function pointTo(button: HTMLElement, at: number, to = Math.ceil(at)): void {
 
 /** Creates a button that seeks to just before a command, where the user can
  *  discard it. */
-function beforeButton({ at }: Deed): HTMLElement {
+function beforeButton({ at }: Command): HTMLElement {
   const button = timeButton(at, Math.max(0, at - 1));
   button.title = 'Go back to right before it';
   return button;
 }
 
-type Line = Partial<Done> & Deed & { readonly isLater: boolean };
+type Line = Partial<CommandResult> & Command & { readonly isLater: boolean };
 
-const LINE: Kind<Line> = {
+const LINE: ItemRenderer<Line> = {
   key: ({ at, text }) => `${at} ${text}`,
   make: (deed) => {
     const { text, input } = deed;
@@ -81,12 +81,12 @@ function print(element: HTMLElement, text: string): void {
 }
 
 export function showDeeds(
-  list: Element, deeds: readonly (Done | Deed)[], at: number,
+  list: Element, deeds: readonly (CommandResult | Command)[], at: number,
 ): void {
   fill(list, deeds.map((deed) => ({ ...deed, isLater: deed.at > at })), LINE);
 }
 
-const TOLD: Kind<ToldTimes> = {
+const TOLD: ItemRenderer<RepeatedLine> = {
   key: ({ first, text }) => `${first} ${text}`,
   make: ({ at, text }) => {
     const line = part('li', 'told');
@@ -103,7 +103,7 @@ const TOLD: Kind<ToldTimes> = {
 };
 
 export function showTold(
-  list: Element, told: readonly Told[], at: number,
+  list: Element, told: readonly LogLine[], at: number,
 ): void {
   fill(list, lastTold(told, at), TOLD);
 }

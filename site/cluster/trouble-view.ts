@@ -1,11 +1,11 @@
 // Renders the list of active faults, each with a button that fixes it.
 import { fill, part } from './keyed.ts';
-import type { Kind } from './keyed.ts';
-import type { Deed } from './story.ts';
+import type { ItemRenderer } from './keyed.ts';
+import type { Command } from './story.ts';
 import { troublesIn } from './troubles.ts';
-import type { Trouble } from './troubles.ts';
+import type { ActiveFault } from './troubles.ts';
 
-const TROUBLE: Kind<Trouble> = {
+const TROUBLE: ItemRenderer<ActiveFault> = {
   key: ({ words, mend }) => `${words} ${mend}`,
   make: ({ words, mend }) => {
     const item = part('li', '', `${words} `);
@@ -22,7 +22,7 @@ const TROUBLE: Kind<Trouble> = {
 };
 
 export function showTroubles(
-  section: HTMLElement, done: readonly Deed[],
+  section: HTMLElement, done: readonly Command[],
   isGone: (machine: string) => boolean,
 ): void {
   const troubles = troublesIn(done.map(({ text }) => text), isGone);

@@ -132,7 +132,7 @@ function choicesForReplica(name: string): readonly Choice[] {
 }
 
 /** A fault that stays active until it is fixed. */
-export interface Trouble {
+export interface ActiveFault {
   /** A description, such as 'node-2 crashed'. */
   readonly words: string;
   /** The command that fixes the fault, such as 'start node-2'. */
@@ -197,8 +197,8 @@ const BREAKS: readonly Rule[] = [
 export function troublesIn(
   lines: readonly string[],
   isGone: (machine: string) => boolean = () => false,
-): readonly Trouble[] {
-  const troubles = new Map<string, Trouble>();
+): readonly ActiveFault[] {
+  const troubles = new Map<string, ActiveFault>();
   for (const line of lines) {
     // `replace` starts a new instance, so it fixes the same faults as `start`.
     const mended = line.replace(/^replace /, 'start ');

@@ -1,11 +1,11 @@
 // Renders the list of workloads with their status.
 import type { Census } from '../../grader/scenario/index.ts';
 import { fill, part } from './keyed.ts';
-import type { Kind } from './keyed.ts';
+import type { ItemRenderer } from './keyed.ts';
 
 type Workload = Census['workloads'][number];
 
-const WORKLOAD: Kind<Workload> = {
+const WORKLOAD: ItemRenderer<Workload> = {
   key: ({ object }) => object,
   make: ({ object }) => {
     const row = part('li');

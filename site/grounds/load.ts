@@ -6,7 +6,7 @@ import type { ExerciseFile, ModulesFile } from './files.ts';
 
 /** Everything besides the learner's file that a page needs to run an
  *  exercise. */
-export interface Prepared {
+export interface LoadedGround {
   readonly ground: Ground;
   readonly entry: string;
 }
@@ -16,7 +16,7 @@ export type FetchJson = <T extends object>(path: string) => Promise<T>;
 
 export async function loadGround(
   slug: string, fetchJson: FetchJson,
-): Promise<Prepared> {
+): Promise<LoadedGround> {
   const fetchFile = <T extends ModulesFile>(name: string): Promise<T> => (
     fetchJson<T>(`/grounds/${name}.json`)
   );

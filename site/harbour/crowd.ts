@@ -1,15 +1,15 @@
 // Computes the passengers' positions at a given time. Each passenger is one
 // user request. Requests are too fast to see, so a passenger first waits in a
 // queue and then walks to the ferry.
-import type { Ask, Users } from '../board/film.ts';
+import type { UserRequest, Users } from '../board/film.ts';
 import type { Millis } from '../../engine/index.ts';
-import type { Fate } from '../art/passengers.ts';
+import type { RequestStatus } from '../art/passengers.ts';
 
 export interface Passenger {
   /** The request's sequence number, which determines the passenger's
    *  appearance. */
   readonly who: number;
-  readonly fate: Fate;
+  readonly fate: RequestStatus;
   /** The letter of the Pod's booth that got the request, or '' if there was
    *  none. */
   readonly booth: string;
@@ -32,7 +32,7 @@ export interface Crowd {
 }
 
 /** The state of a Pod's booth that is needed to position passengers. */
-export interface Place {
+export interface BoothInfo {
   readonly pod: string;
   readonly letter: string;
   readonly isSentTo: boolean;
@@ -50,17 +50,19 @@ function share(ms: Millis, of: Millis): number {
 
 /** Returns when a served passenger leaves the booth. That is no later than when
  *  its node loses power, because the request was answered before then. */
-function leavesAt([sent]: Ask, { darkSince = Infinity }: Place): Millis {
+function leavesAt(
+  [sent]: UserRequest, { darkSince = Infinity }: BoothInfo,
+): Millis {
   return Math.min(sent + QUEUES_MS, Math.max(sent, darkSince));
 }
 
 /** A placeholder booth for requests that have no Pod to go to. */
-const NOWHERE: Place = {
+const NOWHERE: BoothInfo = {
   pod: '', letter: '', isSentTo: true, darkSince: -Infinity,
 };
 
 export function crowdAt(
-  users: readonly Users[], places: readonly Place[], t: Millis,
+  users: readonly Users[], places: readonly BoothInfo[], t: Millis,
 ): Crowd {
   const placeOf = new Map(places.map((place) => [place.pod, place]));
   if (!places.some(({ isSentTo }) => isSentTo)) placeOf.set('', NOWHERE);

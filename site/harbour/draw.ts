@@ -13,7 +13,7 @@ import type { Layout } from './layouts.ts';
 import { machineName, podName, seconds } from './names.ts';
 import type { Booth, Machine, Shop } from './shop.ts';
 
-export interface Look {
+export interface DrawOptions {
   /** Uses Kubernetes names, such as "node-2" instead of "Machine 2". */
   readonly hasNames?: boolean;
   /** Draws extra content inside a node's house, with (0, 0) at its top left
@@ -28,7 +28,7 @@ const BESIDE = 12;
 /** The number of passengers that each porthole of the ferry represents. */
 const A_WINDOW = 4;
 
-export interface Stand {
+export interface PlacedBooth {
   readonly booth: Booth;
   readonly x: number;
   readonly scale: number;
@@ -39,7 +39,7 @@ export interface Stand {
 /** Lays out a node's booths side by side, shrinking them if necessary. */
 export function standsIn(
   { booths }: Machine, layout: Layout, index: number,
-): readonly Stand[] {
+): readonly PlacedBooth[] {
   const { x, width } = layout.houses[index]!;
   const { left, scale: largest } = layout.booths;
   const room = (width - left) / Math.max(1, booths.length);
@@ -50,7 +50,7 @@ export function standsIn(
 }
 
 function roomOf(
-  machine: Machine, layout: Layout, index: number, look: Look,
+  machine: Machine, layout: Layout, index: number, look: DrawOptions,
 ): Html {
   const { top, ground, booths, isNarrow } = layout;
   const { x, width } = layout.houses[index]!;
@@ -84,7 +84,9 @@ function roomOf(
     })}`;
 }
 
-export function houses(shop: Shop, layout: Layout, look: Look = {}): Html {
+export function houses(
+  shop: Shop, layout: Layout, look: DrawOptions = {},
+): Html {
   return html`${shop.machines.slice(0, layout.houses.length)
     .map((machine, index) => roomOf(machine, layout, index, look))}`;
 }
@@ -173,7 +175,7 @@ export type Layers = Readonly<Record<
 
 /** Draws the illustration's layers, ordered from back to front. */
 export function layersOf(
-  shop: Shop, layout: Layout, look: Look = {},
+  shop: Shop, layout: Layout, look: DrawOptions = {},
 ): Layers {
   return {
     harbour: harbour(shop, layout),
@@ -186,7 +188,7 @@ export function layersOf(
 
 /** Draws the whole picture; `className` is for the page's styles. */
 export function picture(
-  shop: Shop, layout: Layout, className: string, look: Look = {},
+  shop: Shop, layout: Layout, className: string, look: DrawOptions = {},
 ): Html {
   const layers = Object.entries(layersOf(shop, layout, look));
   return html`<svg class="art ${className}" viewBox="0 0 ${layout.width} ${

@@ -4,9 +4,9 @@
 //
 // A Shop separates the state in the API server (`believes`, `heardAgo`,
 // `sellsAt`) from the actual state (`darkFor`, the booths, the passengers).
-import type { Film, PodThing, Thing } from '../board/film.ts';
+import type { Film, PodThing, FilmItem } from '../board/film.ts';
 import { countUntil, lastBeat } from '../board/reel.ts';
-import type { Reel, Things } from '../board/reel.ts';
+import type { FilmReader, FilmItems } from '../board/reel.ts';
 import type { Millis } from '../../engine/index.ts';
 import type { BoothState } from '../art/harbour.ts';
 import { crowdAt } from './crowd.ts';
@@ -62,7 +62,7 @@ function letterOf(film: Film, pod: string): string {
 }
 
 /** Names the Pods that are ready in an EndpointSlice, and so get requests. */
-function endsOf(things: Things): ReadonlySet<string> {
+function endsOf(things: FilmItems): ReadonlySet<string> {
   return new Set([...things.values()].flatMap((thing) => (
     thing.kind === 'slice' ? thing.ends : [])).flatMap(({ pod, isReady }) => (
     pod !== undefined && isReady ? pod : [])));
@@ -77,13 +77,13 @@ function stateOf({ fill }: PodThing, isDark: boolean): BoothState {
   }
 }
 
-function isPod(thing: Thing): thing is PodThing {
+function isPod(thing: FilmItem): thing is PodThing {
   return thing.kind === 'pod';
 }
 
 /** Returns the shop's state at time t. The result depends only on the recorded
  *  run and t. */
-export function shopAt(reel: Reel, t: Millis): Shop {
+export function shopAt(reel: FilmReader, t: Millis): Shop {
   const { film } = reel;
   const things = reel.at(t);
   const ends = endsOf(things);

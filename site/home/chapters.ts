@@ -2,7 +2,7 @@
 // down and whether Kubernetes has noticed. Each phase has a caption and a
 // segment on the time slider.
 import type { Millis } from '../../engine/index.ts';
-import type { Reel } from '../board/reel.ts';
+import type { FilmReader } from '../board/reel.ts';
 import { shopAt, turnsOf } from '../harbour/shop.ts';
 import type { Shop } from '../harbour/shop.ts';
 
@@ -18,7 +18,7 @@ export type Chapter =
   /** The power is back, but the shop has not fully recovered. */
   | 'returns';
 
-export interface Stretch {
+export interface Phase {
   readonly chapter: Chapter;
   readonly from: Millis;
   readonly to: Millis;
@@ -46,9 +46,9 @@ export function chapterOf({ machines, sellsAt }: Shop): Chapter {
 
 /** Divides a time range into phases, merging very short ones into the next. */
 export function stretchesOf(
-  reel: Reel, from: Millis, to: Millis,
-): readonly Stretch[] {
-  const stretches: Stretch[] = [];
+  reel: FilmReader, from: Millis, to: Millis,
+): readonly Phase[] {
+  const stretches: Phase[] = [];
   const times = [from, ...turnsOf(reel.film, from, to)];
   for (const [index, time] of times.entries()) {
     const end = times[index + 1] ?? to;

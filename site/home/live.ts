@@ -2,14 +2,14 @@
 // current time and whether Kubernetes names are shown.
 import type { Millis } from '../../engine/index.ts';
 import { shopAt } from '../harbour/shop.ts';
-import type { Stretch } from './chapters.ts';
+import type { Phase } from './chapters.ts';
 import type { Press } from './messages.ts';
 import { BEGINS_MS, OPENS_MS } from './opening.ts';
 import { Runner } from './run.ts';
 import type { Run } from './run.ts';
 import { Screen } from './screen.ts';
 import { momentAt, partsOf } from './track.ts';
-import type { Part } from './track.ts';
+import type { TrackSegment } from './track.ts';
 
 /** The wall time in which a long phase is played. Shorter ones run in real
  *  time. */
@@ -137,7 +137,7 @@ export class Live {
 
   // ---- time ----
 
-  get #stretches(): readonly Stretch[] {
+  get #stretches(): readonly Phase[] {
     const { stretches = [] } = this.#run ?? {};
     return stretches.length > 0 ? stretches
       : [{ chapter: 'well', from: BEGINS_MS, to: this.#latest }];
@@ -147,7 +147,7 @@ export class Live {
     return (this.#run?.stretches.length ?? 0) === 0;
   }
 
-  get #parts(): readonly Part[] {
+  get #parts(): readonly TrackSegment[] {
     return partsOf(this.#stretches, this.#isOpen);
   }
 

@@ -9,7 +9,7 @@ export interface Press {
   readonly text: string;
 }
 
-export interface RunWanted {
+export interface RunRequest {
   /** The request ID, echoed in every response about this run. */
   readonly id: number;
   readonly presses: readonly Press[];
@@ -17,6 +17,6 @@ export interface RunWanted {
   readonly until: readonly Millis[];
 }
 
-export type RunSaid =
+export type RunResponse =
   | { readonly id: number; readonly film: Film; readonly isWhole: boolean }
   | { readonly id: number; readonly failed: string };

@@ -1,12 +1,12 @@
 // Asks a web worker to simulate the home page demo with the user's power switch
 // presses, and delivers the results.
-import { Reel } from '../board/reel.ts';
+import { FilmReader } from '../board/reel.ts';
 import { turnsOf } from '../harbour/shop.ts';
 import { workerFailure } from '../client/load-failure.ts';
 import { startWorker } from '../worker/start-worker.ts';
 import { stretchesOf } from './chapters.ts';
-import type { Stretch } from './chapters.ts';
-import type { Press, RunSaid, RunWanted } from './messages.ts';
+import type { Phase } from './chapters.ts';
+import type { Press, RunResponse, RunRequest } from './messages.ts';
 import { BEGINS_MS } from './opening.ts';
 
 /** The length of the first, partial result: long enough for Kubernetes to
@@ -20,15 +20,15 @@ const LAST_MS = 16_000;
 
 /** The part of the demo that has been simulated so far. */
 export interface Run {
-  readonly reel: Reel;
+  readonly reel: FilmReader;
   readonly presses: readonly Press[];
   /** The run's phases. Empty until a power switch is pressed. */
-  readonly stretches: readonly Stretch[];
+  readonly stretches: readonly Phase[];
   readonly isWhole: boolean;
 }
 
 function runOf(
-  reel: Reel, presses: readonly Press[], isWhole: boolean,
+  reel: FilmReader, presses: readonly Press[], isWhole: boolean,
 ): Run {
   const last = presses.at(-1);
   if (last === undefined) return { reel, presses, stretches: [], isWhole };
@@ -48,10 +48,10 @@ export class Runner {
 
   constructor(show: (run: Run) => void, fail: (why: string) => void) {
     this.#worker.addEventListener('message', ({ data }) => {
-      const said = data as RunSaid;
+      const said = data as RunResponse;
       if (said.id !== this.#id) return;
       if ('failed' in said) fail(said.failed);
-      else show(runOf(new Reel(said.film), this.#presses, said.isWhole));
+      else show(runOf(new FilmReader(said.film), this.#presses, said.isWhole));
     });
     this.#worker.addEventListener('error', (event) => {
       fail(workerFailure(event).message);
@@ -64,7 +64,7 @@ export class Runner {
     this.#id += 1;
     const until = presses.length === 0
       ? [at + SOON_MS] : [at + SOON_MS, at + LATER_MS];
-    const wanted: RunWanted = { id: this.#id, presses, until };
+    const wanted: RunRequest = { id: this.#id, presses, until };
     this.#worker.postMessage(wanted);
   }
 }

@@ -1,26 +1,26 @@
 // Renders one frame of the home page demo, updating only the elements that
 // changed.
 import { html, Html } from '../../engine/entry/drawing.ts';
-import type { Reel } from '../board/reel.ts';
+import type { FilmReader } from '../board/reel.ts';
 import { aloud } from '../harbour/aloud.ts';
 import { layersOf } from '../harbour/draw.ts';
 import { NARROW, WIDE } from '../harbour/layouts.ts';
 import { shopAt } from '../harbour/shop.ts';
 import type { Shop } from '../harbour/shop.ts';
-import type { Stretch } from './chapters.ts';
+import type { Phase } from './chapters.ts';
 import { playSign, switchName, switchWords } from './controls.ts';
 import { lastSentence, sentence } from './sentences.ts';
 import type { Mention } from './sentences.ts';
 import { placeOf, placeText, trackView } from './track.ts';
-import type { Part } from './track.ts';
+import type { TrackSegment } from './track.ts';
 
 export interface Scene {
   readonly shop: Shop;
-  readonly reel: Reel;
+  readonly reel: FilmReader;
   /** The playback speed, in simulated milliseconds per wall millisecond. */
   readonly speed: number;
-  readonly stretches: readonly Stretch[];
-  readonly parts: readonly Part[];
+  readonly stretches: readonly Phase[];
+  readonly parts: readonly TrackSegment[];
   readonly isOpen: boolean;
   readonly isPlaying: boolean;
   readonly hasEnded: boolean;

@@ -4,13 +4,13 @@ import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { oneOf, seconds } from '../harbour/names.ts';
 import type { Machine, Shop } from '../harbour/shop.ts';
-import type { Chapter, Stretch } from './chapters.ts';
+import type { Chapter, Phase } from './chapters.ts';
 
 /** Renders a Kubernetes word with the glossary card for `term`. */
 export type Mention =
   (word: string, term: 'node' | 'pod' | 'api-server') => Html;
 
-export interface Telling {
+export interface CaptionInput {
   /** The shop's state at the start of the phase. */
   readonly shop: Shop;
   /** The phases before this one. */
@@ -61,13 +61,13 @@ interface Told {
   readonly short: string;
   /** The phase's relative width on the slider. */
   readonly width: number;
-  readonly say: (telling: Telling, words: Words) => Html;
+  readonly say: (telling: CaptionInput, words: Words) => Html;
 }
 
 const KNOWS: readonly Chapter[] = ['seen', 'replaced', 'all-seen'];
 
 function backAgain(
-  { before, shop }: Telling, { kubernetes }: Words,
+  { before, shop }: CaptionInput, { kubernetes }: Words,
 ): Html {
   return KNOWS.includes(before.at(-1) ?? 'well')
     ? html`The power is back, and <b>${kubernetes} has heard of it</b>.
@@ -127,7 +127,7 @@ export const CHAPTERS: Readonly<Record<Chapter, Told>> = {
   },
 };
 
-export function sentence(stretch: Stretch, telling: Telling): Html {
+export function sentence(stretch: Phase, telling: CaptionInput): Html {
   const { mention } = telling;
   return CHAPTERS[stretch.chapter]
     .say(telling, mention ? named(mention) : PLAIN);

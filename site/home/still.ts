@@ -2,8 +2,8 @@
 // readers without JavaScript, how long a power cut goes unnoticed.
 import { parseYaml } from '../../grader/base/yaml.ts';
 import { filmOf } from '../board/film-of.ts';
-import { Reel } from '../board/reel.ts';
-import { Playing } from '../cluster/playing.ts';
+import { FilmReader } from '../board/reel.ts';
+import { ScriptRunner } from '../cluster/playing.ts';
 import { readStory } from '../cluster/story.ts';
 import { shopAt } from '../harbour/shop.ts';
 import SHOP from '../harbour/shop.txt?raw';
@@ -24,7 +24,7 @@ export interface Still {
 export async function still(): Promise<Still> {
   const story = readStory(SHOP);
   const cut = { at: OPENS_MS + 1, text: 'crash node-2', input: '' };
-  const playing = await Playing.begin({
+  const playing = await ScriptRunner.begin({
     ...story, deeds: [...story.deeds, cut],
   }, {
     parseYaml,
@@ -33,7 +33,7 @@ export async function still(): Promise<Still> {
     },
   });
   await playing.playTo(cut.at + NOTICED_BY_MS);
-  const reel = new Reel(filmOf(playing.cluster.entries(), {
+  const reel = new FilmReader(filmOf(playing.cluster.entries(), {
     to: playing.now,
   }));
   const unseen = stretchesOf(reel, cut.at, playing.now)[0]!;

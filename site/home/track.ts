@@ -4,7 +4,7 @@ import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import type { Millis } from '../../engine/index.ts';
 import { seconds } from '../harbour/names.ts';
-import type { Stretch } from './chapters.ts';
+import type { Phase } from './chapters.ts';
 import { CHAPTERS } from './sentences.ts';
 
 /** The maximum value of the range input. */
@@ -16,7 +16,7 @@ const SO_FAR = 200;
 const STRETCHES_MAX = 4;
 
 /** A phase with its position on the slider. */
-export interface Part extends Stretch {
+export interface TrackSegment extends Phase {
   readonly left: number;
   readonly right: number;
 }
@@ -24,10 +24,10 @@ export interface Part extends Stretch {
 /** Lays out the phases on the slider. `isOpen` is true until a power switch is
  *  pressed. */
 export function partsOf(
-  stretches: readonly Stretch[], isOpen: boolean,
-): readonly Part[] {
+  stretches: readonly Phase[], isOpen: boolean,
+): readonly TrackSegment[] {
   const shown = stretches.slice(-STRETCHES_MAX);
-  const widthOf = ({ chapter }: Stretch): number => CHAPTERS[chapter].width;
+  const widthOf = ({ chapter }: Phase): number => CHAPTERS[chapter].width;
   const sum = shown.reduce((all, each) => all + widthOf(each), 0);
   const scale = (isOpen ? SO_FAR : TRACK_MAX) / sum;
   let left = 0;
@@ -39,14 +39,16 @@ export function partsOf(
   });
 }
 
-export function placeOf(parts: readonly Part[], t: Millis): number {
+export function placeOf(parts: readonly TrackSegment[], t: Millis): number {
   const part = parts.findLast(({ from }) => from <= t) ?? parts[0]!;
   const { from, to, left, right } = part;
   const share = to > from ? (t - from) / (to - from) : 1;
   return left + (right - left) * Math.max(0, Math.min(1, share));
 }
 
-export function momentAt(parts: readonly Part[], value: number): Millis {
+export function momentAt(
+  parts: readonly TrackSegment[], value: number,
+): Millis {
   const part = parts.find(({ right }) => value <= right) ?? parts.at(-1)!;
   const { from, to, left, right } = part;
   const share = Math.max(0, Math.min(1, (value - left) / (right - left)));
@@ -64,7 +66,7 @@ function name(x: number, long: string, short: string, isNow = false): Html {
 }
 
 /** Describes the slider's position for screen readers. */
-export function placeText(parts: readonly Part[], t: Millis): string {
+export function placeText(parts: readonly TrackSegment[], t: Millis): string {
   const part = parts.findLast(({ from }) => from <= t) ?? parts[0]!;
   const { chapter, from, to } = part;
   return `${CHAPTERS[chapter].name(seconds(to - from))}, ${
@@ -72,7 +74,7 @@ export function placeText(parts: readonly Part[], t: Millis): string {
 }
 
 export function trackView(
-  parts: readonly Part[], t: Millis, isOpen: boolean,
+  parts: readonly TrackSegment[], t: Millis, isOpen: boolean,
 ): Html {
   const now = placeOf(parts, t);
   const drawn = parts.map(({ chapter, from, to, left, right }) => {

@@ -3,7 +3,7 @@
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { person } from '../art/people.ts';
-import type { Doing } from '../art/people.ts';
+import type { Activity } from '../art/people.ts';
 import { EDGE, INK, path, YOURS } from '../art/svg.ts';
 
 export type Crew = readonly {
@@ -15,7 +15,7 @@ export type Crew = readonly {
 
 type Whose = 'yours' | 'next' | 'ours';
 
-const LOOKS: Readonly<Record<Whose, readonly [Doing, string]>> = {
+const LOOKS: Readonly<Record<Whose, readonly [Activity, string]>> = {
   yours: ['acts', YOURS], next: ['away', INK], ours: ['nothing', EDGE],
 };
 

@@ -1,6 +1,6 @@
 // Plays the demo shown after passing an exercise, once, in eight seconds. With
 // reduced motion, it shows only the final frame.
-import { Reel } from '../board/reel.ts';
+import { FilmReader } from '../board/reel.ts';
 import type { Millis } from '../../engine/index.ts';
 import { picture } from './picture.ts';
 import type { ShopRun } from './shop-run.ts';
@@ -25,7 +25,7 @@ function timeAt({ from, film: { to }, done }: ShopRun, share: number): Millis {
 
 /** Plays the animation inside `host`. Returns a function that stops it. */
 export function playIn(host: HTMLElement, run: ShopRun): () => void {
-  const reel = new Reel(run.film);
+  const reel = new FilmReader(run.film);
   const speed = (run.done.at(-1)!.at - run.from) / (LASTS_MS * WORK);
   let share = reduced.matches ? 1 : 0;
   const draw = (): void => {

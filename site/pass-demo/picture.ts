@@ -13,14 +13,14 @@ import { person } from '../art/people.ts';
 import {
   box, EDGE, INK, moved, path, SURFACE, words, YOURS,
 } from '../art/svg.ts';
-import type { Reel } from '../board/reel.ts';
+import type { FilmReader } from '../board/reel.ts';
 import { houses, people, standsIn } from '../harbour/draw.ts';
 import { seconds } from '../harbour/names.ts';
 import { shopAt } from '../harbour/shop.ts';
 import type { Machine, Shop } from '../harbour/shop.ts';
 import { BEYOND, placesFor } from './places.ts';
-import type { Places } from './places.ts';
-import type { ContainerShown, Done, ShopRun } from './shop-run.ts';
+import type { DemoLayout } from './places.ts';
+import type { ContainerShown, DemoAction, ShopRun } from './shop-run.ts';
 
 export interface Moment {
   /** The simulated time. */
@@ -57,7 +57,7 @@ function desk(x: number, y: number, half: number, isYours: boolean): Html {
 /** Draws a running node's kubelet at its desk, or its kube-proxy if that is
  *  what the learner wrote. */
 function kubeletIn(
-  { node, number, darkFor }: Machine, run: ShopRun, places: Places,
+  { node, number, darkFor }: Machine, run: ShopRun, places: DemoLayout,
   dutyFor: string,
 ): Html {
   const { desk: { x: left, y }, kubelet: scale, width, office } = places;
@@ -75,7 +75,7 @@ function kubeletIn(
 /** Draws a Pod's containers in the window of its booth until the Pod is
  *  ready. */
 function opening(
-  shop: Shop, { containers }: ShopRun, places: Places,
+  shop: Shop, { containers }: ShopRun, places: DemoLayout,
 ): Html {
   const stands = shop.machines.slice(0, places.houses.length)
     .filter(({ darkFor }) => darkFor === undefined)
@@ -109,11 +109,11 @@ export const SHEET_MS = 700;
 /** Draws the learner's recent writes as sheets flying to the nodes they
  *  concern. */
 function sheets(
-  { done }: ShopRun, shop: Shop, places: Places, speed: number,
+  { done }: ShopRun, shop: Shop, places: DemoLayout, speed: number,
 ): Html {
   const { office } = places;
   if (office === undefined) return html``;
-  const nodeOf = ({ object }: Done): number => shop.machines
+  const nodeOf = ({ object }: DemoAction): number => shop.machines
     .findIndex(({ node, booths }) => (object === `node/${node}`
       || booths.some(({ pod }) => pod === object)));
   const all = done.filter(({ isYours }) => isYours).flatMap((each, index) => {
@@ -130,7 +130,7 @@ function sheets(
 }
 
 function officeOf(
-  { name }: ShopRun, places: Places, dutyFor: string,
+  { name }: ShopRun, places: DemoLayout, dutyFor: string,
 ): Html {
   const { office } = places;
   if (office === undefined) return html``;
@@ -152,7 +152,7 @@ function officeOf(
  *  funnel. */
 const DECK = [148, 60, 166, 130, 76];
 
-function ship(shop: Shop, places: Places, sailed: number): Html {
+function ship(shop: Shop, places: DemoLayout, sailed: number): Html {
   const { ferry: { x, y, scale }, sails, count, width } = places;
   const aboard = Math.min(ABOARD_MAX, Math.ceil(shop.onBoard / 4));
   const left = x + sails * sailed;
@@ -171,7 +171,7 @@ function ship(shop: Shop, places: Places, sailed: number): Html {
 
 /** Draws a whole frame. `speed` is in simulated seconds per wall second. */
 export function picture(
-  run: ShopRun, reel: Reel, { at, sailed, isNarrow }: Moment, speed = 1,
+  run: ShopRun, reel: FilmReader, { at, sailed, isNarrow }: Moment, speed = 1,
 ): Html {
   const places = placesFor(isNarrow, roleOnNodes(run) === undefined);
   const shop = shopAt(reel, at);
@@ -192,7 +192,7 @@ export function picture(
 
 /** Returns when the learner's component started: when its node was last powered
  *  on, or else 0. */
-function dutySince({ yours }: ShopRun, { film }: Reel): Millis {
+function dutySince({ yours }: ShopRun, { film }: FilmReader): Millis {
   const node = yours.split('/')[1];
   return film.changes.findLast(([, name, thing]) => (
     name === `down/${node}` && thing === null))?.[0] ?? 0;

@@ -2,7 +2,7 @@
 // and water extend beyond both edges to fill any window.
 import type { Layout } from '../harbour/layouts.ts';
 
-export interface Places extends Layout {
+export interface DemoLayout extends Layout {
   /** The position of the kubelet's desk in its house. `x` defaults to the
    *  center. */
   readonly desk: { readonly x?: number; readonly y: number };
@@ -23,7 +23,7 @@ export interface Places extends Layout {
 /** How far the drawing extends beyond its viewBox, in pixels. */
 export const BEYOND = 1_200;
 
-const WIDE: Places = {
+const WIDE: DemoLayout = {
   width: 1440, height: 404, top: 20, ground: 336,
   houses: [{ x: 48, width: 552 }, { x: 628, width: 436 }],
   quay: { width: 1084, piles: [60, 120, 1002, 1062], depth: 78 },
@@ -36,7 +36,7 @@ const WIDE: Places = {
   desk: { x: 84, y: 172 }, kubelet: 1.75, sails: 26,
 };
 
-const WIDE_OFFICE: Places = {
+const WIDE_OFFICE: DemoLayout = {
   ...WIDE,
   houses: [{ x: 286, width: 452 }, { x: 766, width: 298 }],
   booths: { top: 86, scale: 1.24, left: 92 },
@@ -46,7 +46,7 @@ const WIDE_OFFICE: Places = {
   },
 };
 
-const NARROW: Places = {
+const NARROW: DemoLayout = {
   width: 390, height: 366, top: 10, ground: 264,
   houses: [{ x: 10, width: 208 }, { x: 230, width: 150 }],
   quay: { width: 390, piles: [10, 374], depth: 102 },
@@ -59,7 +59,7 @@ const NARROW: Places = {
   desk: { y: 108 }, kubelet: 0.95, sails: 26,
 };
 
-const NARROW_OFFICE: Places = {
+const NARROW_OFFICE: DemoLayout = {
   ...NARROW,
   height: 392, top: 112, ground: 290,
   booths: { top: 72, scale: 0.64, left: 0 },
@@ -71,7 +71,7 @@ const NARROW_OFFICE: Places = {
   },
 };
 
-export function placesFor(isNarrow: boolean, hasOffice: boolean): Places {
+export function placesFor(isNarrow: boolean, hasOffice: boolean): DemoLayout {
   if (isNarrow) return hasOffice ? NARROW_OFFICE : NARROW;
   return hasOffice ? WIDE_OFFICE : WIDE;
 }

@@ -3,7 +3,7 @@
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
-import { Reel } from '../board/reel.ts';
+import { FilmReader } from '../board/reel.ts';
 import { inline } from '../client/inline.ts';
 import { link } from '../client/link.ts';
 import { isLoadFailure } from '../client/load-failure.ts';
@@ -19,7 +19,7 @@ import { playIn } from './film.ts';
 import type { ShopRun } from './shop-run.ts';
 import { headlineOf, sentenceOf } from './telling.ts';
 
-export interface Triumph {
+export interface PassDemo {
   readonly bench: Bench;
   readonly verdict: Verdict;
   readonly play: () => Promise<ShopRun>;
@@ -59,7 +59,7 @@ async function crewOf({ data: { crew, slug } }: Bench): Promise<Html> {
   return crewView(crew, new Set(passed.map(([name]) => name)).add(slug), slug);
 }
 
-function viewOf({ bench: { data }, verdict }: Triumph, run: ShopRun): Html {
+function viewOf({ bench: { data }, verdict }: PassDemo, run: ShopRun): Html {
   const { points, pointsMax } = verdict;
   const { title, next = { title: 'the whole course', href: link('/course/') } }
     = data;
@@ -67,7 +67,8 @@ function viewOf({ bench: { data }, verdict }: Triumph, run: ShopRun): Html {
     <strong>${title}</strong> <span>${points} of ${pointsMax} points, ${
     countText(verdict)}</span></p><h1 id="on-duty" tabindex="-1"
     aria-describedby="on-duty-says">${headlineOf(run)}</h1><p class="says"
-    id="on-duty-says">${inline(sentenceOf(run, new Reel(run.film)))}</p></div>
+    id="on-duty-says">${inline(
+      sentenceOf(run, new FilmReader(run.film)))}</p></div>
     <div class="scene"></div><div class="wide below"><div class="crew"></div>
     <div class="ways"><a class="button primary large" href="${next.href
     }">Next: ${next.title}</a><a class="button large" href="${
@@ -79,7 +80,7 @@ function viewOf({ bench: { data }, verdict }: Triumph, run: ShopRun): Html {
 
 /** Runs and shows the demo, reporting errors in the workbench. An automatic
  *  demo is skipped if the learner has typed or clicked in the meantime. */
-export async function goOnDuty(triumph: Triumph): Promise<void> {
+export async function goOnDuty(triumph: PassDemo): Promise<void> {
   const { bench, play, isAsked, isCurrent } = triumph;
   if (!hasWork(bench.data)) return;
   let isBusy = false;
@@ -102,7 +103,7 @@ export async function goOnDuty(triumph: Triumph): Promise<void> {
   }
 }
 
-function open(triumph: Triumph, run: ShopRun, crew: Html): void {
+function open(triumph: PassDemo, run: ShopRun, crew: Html): void {
   const { bench: { root, editor } } = triumph;
   const before = document.activeElement;
   const region = document.createElement('section');

@@ -14,7 +14,7 @@ export interface ContainerShown {
   readonly changes: (readonly [t: Millis, state: ContainerState])[];
 }
 
-export interface Done {
+export interface DemoAction {
   readonly deed: Deed;
   readonly at: Millis;
   /** The time between the triggering event and this action. */
@@ -36,7 +36,7 @@ export interface ShopRun {
   /** The simulated time at which the animation starts. */
   readonly from: Millis;
   readonly film: Film;
-  readonly done: readonly Done[];
+  readonly done: readonly DemoAction[];
   /** Empty unless the learner's component is a kubelet. */
   readonly containers: readonly ContainerShown[];
   /** The URL fragment that opens the end of the run on /cluster/. */

@@ -2,11 +2,11 @@
 // filling the exercise's template with facts from the run.
 import type { Blank } from '../../grader/shop/index.ts';
 import type { Millis } from '../../engine/index.ts';
-import type { Reel } from '../board/reel.ts';
+import type { FilmReader } from '../board/reel.ts';
 import { capital } from '../client/capitalize.ts';
 import { shopAt } from '../harbour/shop.ts';
 import type { Booth, Machine } from '../harbour/shop.ts';
-import type { Done, ShopRun } from './shop-run.ts';
+import type { DemoAction, ShopRun } from './shop-run.ts';
 
 const BLANK = /\{(\w+)\}/g;
 
@@ -17,7 +17,9 @@ interface Place {
 
 /** Finds the booth and node of the Pod that an action affected, looking just
  *  before the action if it deleted the Pod. */
-function placeOf(reel: Reel, { object, at }: Done): Place | undefined {
+function placeOf(
+  reel: FilmReader, { object, at }: DemoAction,
+): Place | undefined {
   const { to } = reel.film;
   return [at, at - 1, to].flatMap((t) => (
     shopAt(reel, t).machines.flatMap((machine) => (
@@ -47,7 +49,7 @@ function placesOf(places: readonly Place[]): string {
 /** Counts the successful or failed requests sent from `since` on, optionally
  *  only those to the Pod `at`. */
 function asksSince(
-  { film }: Reel, since: Millis, isAnswered: 0 | 1, at?: string,
+  { film }: FilmReader, since: Millis, isAnswered: 0 | 1, at?: string,
 ): number {
   return film.users.flatMap(({ asks }) => asks)
     .filter(([sent, , pod, answer]) => sent >= since && answer === isAnswered
@@ -66,7 +68,7 @@ function secondsText(ms: Millis): string {
 }
 
 /** Lists the actions' delays, such as '0.5 and 11.5 seconds'. */
-function waitsOf(done: readonly Done[]): string {
+function waitsOf(done: readonly DemoAction[]): string {
   return `${listed(done.map(({ after }) => (
     String(Math.round(after / 100) / 10))))} seconds`;
 }
@@ -75,12 +77,12 @@ export function headlineOf({ name }: ShopRun): string {
   return `Your ${name} is on duty.`;
 }
 
-export function sentenceOf(run: ShopRun, reel: Reel): string {
+export function sentenceOf(run: ShopRun, reel: FilmReader): string {
   const own = run.done.filter(({ isYours }) => isYours);
   const last = run.done.at(-1)!;
   const place = placeOf(reel, last);
   const number = place?.machine.number ?? Number(last.object.split('-').at(-1));
-  const letter = (done: Done): string => (
+  const letter = (done: DemoAction): string => (
     `counter ${placeOf(reel, done)?.booth.letter ?? ''}`);
   const blanks: Readonly<Record<Blank, () => string>> = {
     old: () => letter(own.at(-1)!),

@@ -5,7 +5,7 @@ import { doorEntries } from './door.ts';
 import { memberName } from './entry.ts';
 
 /** The reference URLs for a declaration and its members. */
-export interface Place {
+export interface DocLink {
   readonly href: string;
   /** The URL prefix for members, such as '…#ctx.' for `log`. */
   readonly members: string;
@@ -15,9 +15,9 @@ export interface Place {
 
 /** Reference URLs keyed by file and name, such as
  *  '/engine/machinery/api/key.d.ts keyOf'. */
-export type Places = Readonly<Record<string, Place>>;
+export type DocLinks = Readonly<Record<string, DocLink>>;
 
-export function editorPlaces(): Places {
+export function editorPlaces(): DocLinks {
   return Object.fromEntries(doorEntries().map((entry) => {
     const { file, declaredAs, room, name, kind } = entry;
     const signature = entry.signature.map(({ text }) => text).join('');

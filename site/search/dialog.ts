@@ -6,7 +6,7 @@ import type { Html } from '../../engine/entry/drawing.ts';
 import { link } from '../client/link.ts';
 import { excerpt, marked } from './excerpt.ts';
 import { find } from './find.ts';
-import type { Found } from './find.ts';
+import type { SearchHit } from './find.ts';
 import { OPTIONS } from './options.ts';
 import type { Section } from './options.ts';
 import styles from './search.css?url';
@@ -48,7 +48,7 @@ function index(): Promise<MiniSearch<Section>> {
   return loading;
 }
 
-function row({ id, kind, title, heading, text, terms }: Found): Html {
+function row({ id, kind, title, heading, text, terms }: SearchHit): Html {
   const stems = new Set(terms);
   return html`<li><a href="${link(`/${id}`)}">
     <span class="kind">${kind}</span>

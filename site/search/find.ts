@@ -4,7 +4,7 @@ import type { SearchResult } from 'minisearch';
 import { isStopWord, stemOf, wordsOf } from './options.ts';
 import type { Section } from './options.ts';
 
-export type Found = SearchResult & Section;
+export type SearchHit = SearchResult & Section;
 
 /** Returns a query's words without stop words, such as 'tolerates' for 'what
  *  does tolerates do'. If all are stop words, keeps the last, which may be a
@@ -18,20 +18,20 @@ function tellingWords(query: string): string[] {
 /** Returns the sections that match all words or, failing that, any word. A
  *  glossary term that the query names ranks first, even if mistyped, followed
  *  by a page that it names. */
-export function find(index: MiniSearch<Section>, query: string): Found[] {
+export function find(index: MiniSearch<Section>, query: string): SearchHit[] {
   const words = tellingWords(query);
   const wanted = words.join(' ');
   const all = index.search(wanted);
   const found = (all.length > 0 ? all
-    : index.search(wanted, { combineWith: 'OR' })) as Found[];
+    : index.search(wanted, { combineWith: 'OR' })) as SearchHit[];
   const term = `glossary/#${words.map(stemOf).join('-')}`;
   const page = `/${words.join('-').toLowerCase()}/`;
   const [word = '', ...others] = words.map(stemOf);
   const isMistyped = others.length === 0
     && !found.some(({ terms }) => terms.includes(word));
-  const isMeant = ({ id, terms }: Found): boolean => id === term
+  const isMeant = ({ id, terms }: SearchHit): boolean => id === term
     || (isMistyped && terms.some((each) => id === `glossary/#${each}`));
-  const rankOf = (each: Found): number =>
+  const rankOf = (each: SearchHit): number =>
     (isMeant(each) ? 0 : (each.id as string).endsWith(page) ? 1 : 2);
   return found.toSorted((a, b) => rankOf(a) - rankOf(b));
 }

@@ -1,15 +1,15 @@
 // The tab that compares the learner's code with the reference solution. Until
 // the exercise is passed, it asks for confirmation first.
 import type { Bench } from './bench.ts';
-import type { Saving } from './saving.ts';
+import type { Autosave } from './saving.ts';
 import type { Comparison } from './comparison.ts';
 
-export class Comparing {
+export class SolutionTab {
   readonly #bench: Bench;
-  readonly #saving: Saving;
+  readonly #saving: Autosave;
   #comparison: Comparison | undefined;
 
-  constructor(bench: Bench, saving: Saving) {
+  constructor(bench: Bench, saving: Autosave) {
     this.#bench = bench;
     this.#saving = saving;
   }

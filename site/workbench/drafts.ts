@@ -1,13 +1,13 @@
 // Saves last-moment edits to localStorage when the page is closed, because an
 // asynchronous IndexedDB write may not finish. The draft is moved to the
 // database the next time that the exercise is opened.
-import type { Typed } from './saved-text.ts';
+import type { PendingEdit } from './saved-text.ts';
 
 const PREFIX = 'clusterwright-draft';
 
 /** Saves a draft. `tab` is the browser tab's ID, so that tabs closed together
  *  do not overwrite each other. */
-export function keepDraft(slug: string, tab: string, typed: Typed): void {
+export function keepDraft(slug: string, tab: string, typed: PendingEdit): void {
   try {
     localStorage.setItem(`${PREFIX}/${slug}/${tab}`, JSON.stringify(typed));
   } catch {
@@ -27,7 +27,7 @@ export function dropDraft(slug: string, tab: string): void {
 /** Passes each of an exercise's drafts to `take`, and deletes it if that
  *  returns true. */
 export async function takeDrafts(
-  slug: string, take: (typed: Typed) => Promise<boolean>,
+  slug: string, take: (typed: PendingEdit) => Promise<boolean>,
 ): Promise<void> {
   for (const name of draftNames(slug)) {
     const typed = draftIn(localStorage.getItem(name));
@@ -46,9 +46,9 @@ function draftNames(slug: string): string[] {
   }
 }
 
-function draftIn(json: string | null): Typed | undefined {
+function draftIn(json: string | null): PendingEdit | undefined {
   try {
-    const draft = JSON.parse(json ?? '') as Partial<Typed>;
+    const draft = JSON.parse(json ?? '') as Partial<PendingEdit>;
     const { text, savedAt, over } = draft;
     return typeof text === 'string' && typeof savedAt === 'string'
       ? { text, savedAt, over } : undefined;

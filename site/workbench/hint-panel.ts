@@ -4,14 +4,14 @@ import { firstFailed } from '../../grader/verdict/verdict.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 import type { Bench } from './bench.ts';
 import { hintsView } from './hints.ts';
-import type { Saving } from './saving.ts';
+import type { Autosave } from './saving.ts';
 
 export class HintPanel {
   readonly #bench: Bench;
-  readonly #saving: Saving;
+  readonly #saving: Autosave;
   #failed: string | undefined;
 
-  constructor(bench: Bench, saving: Saving) {
+  constructor(bench: Bench, saving: Autosave) {
     this.#bench = bench;
     this.#saving = saving;
   }

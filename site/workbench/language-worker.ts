@@ -7,7 +7,7 @@ import type { VirtualTypeScriptEnvironment } from '@typescript/vfs';
 import ts from 'typescript';
 import { SubmissionError } from '../../grader/sandbox/sandbox.ts';
 import { INSTEAD, newerSyntax, programOf } from '../../grader/sandbox/index.ts';
-import type { Places } from '../reference/editor-places.ts';
+import type { DocLinks } from '../reference/editor-places.ts';
 import type {
   Completion, Hover, LanguageMethods, Problem,
 } from './language.ts';
@@ -21,7 +21,7 @@ const FILE = '/exercise/learner.ts';
 const IGNORED = new Set([6133, 6192, 6196, 1501]);
 
 let environment: VirtualTypeScriptEnvironment | undefined;
-let places: Places = {};
+let places: DocLinks = {};
 
 function service(): ts.LanguageService {
   if (environment === undefined) throw new Error('init comes first');
@@ -63,7 +63,7 @@ function symbolAt(at: number): ts.Symbol | undefined {
 
 const methods: LanguageMethods = {
   async init(files, text) {
-    places = JSON.parse(files['/reference.json'] ?? '{}') as Places;
+    places = JSON.parse(files['/reference.json'] ?? '{}') as DocLinks;
     const system = createSystem(new Map([
       ...Object.entries(files), [FILE, text],
     ]));

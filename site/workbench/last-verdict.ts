@@ -6,7 +6,7 @@ import type { UseStore } from 'idb-keyval';
 import { VERDICT_VERSION } from '../../grader/verdict/verdict.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 
-export interface Judged {
+export interface GradedText {
   readonly verdict: Verdict;
   readonly text: string;
 }
@@ -17,7 +17,9 @@ function opened(): UseStore {
   return store ??= createStore('clusterwright-verdicts', 'last');
 }
 
-export async function keepVerdict(slug: string, judged: Judged): Promise<void> {
+export async function keepVerdict(
+  slug: string, judged: GradedText,
+): Promise<void> {
   await set(slug, judged, opened()).catch(() => {
     // Ignore the error. The result is still shown, but is lost on reload.
   });
@@ -25,8 +27,10 @@ export async function keepVerdict(slug: string, judged: Judged): Promise<void> {
 
 /** Returns the stored verdict, or undefined if there is none in the current
  *  format. */
-export async function lastVerdict(slug: string): Promise<Judged | undefined> {
-  const judged = await get<Judged>(slug, opened()).catch(() => undefined);
+export async function lastVerdict(
+  slug: string,
+): Promise<GradedText | undefined> {
+  const judged = await get<GradedText>(slug, opened()).catch(() => undefined);
   return judged?.verdict.version === VERDICT_VERSION ? judged : undefined;
 }
 

@@ -1,7 +1,7 @@
 // Formats the language service's information about a name: its signature, doc
 // comment and link to the API reference.
 import ts from 'typescript';
-import type { Place, Places } from '../reference/editor-places.ts';
+import type { DocLink, DocLinks } from '../reference/editor-places.ts';
 import type { CallHelp, Told } from './language.ts';
 
 type Parts = readonly ts.SymbolDisplayPart[] | undefined;
@@ -24,10 +24,10 @@ function parameterText(parts: Parts): string {
   ) => `${first.toLowerCase()}${rest}${mark}${first}${rest}`);
 }
 
-type Found = Pick<Place, 'href' | 'signature'>;
+type Found = Pick<DocLink, 'href' | 'signature'>;
 
 function placeOf(
-  symbol: ts.Symbol | undefined, places: Places,
+  symbol: ts.Symbol | undefined, places: DocLinks,
 ): Found | undefined {
   for (const declaration of symbol?.declarations ?? []) {
     const { fileName } = declaration.getSourceFile();
@@ -46,7 +46,7 @@ function placeOf(
 export function told(
   info: { readonly displayParts?: Parts; readonly documentation?: Parts },
   symbol: ts.Symbol | undefined,
-  places: Places,
+  places: DocLinks,
 ): Told {
   const place = placeOf(symbol, places);
   return {

@@ -4,7 +4,7 @@ import { failureLink } from '../client/link.ts';
 import { undoing } from './bench.ts';
 import type { Bench } from './bench.ts';
 import { pointOf } from './replay-point.ts';
-import type { Running } from './running.ts';
+import type { GradingRunner } from './running.ts';
 import type { Shared } from './share.ts';
 
 /** The longest link, in characters, that common chat apps accept in one
@@ -12,7 +12,9 @@ import type { Shared } from './share.ts';
 const SHORT = 2_000;
 
 /** Offers to load the code in the page's URL fragment, if there is any. */
-export async function arrive(bench: Bench, running: Running): Promise<void> {
+export async function arrive(
+  bench: Bench, running: GradingRunner,
+): Promise<void> {
   const { LinkError, sharedIn } = await import('./share.ts');
   try {
     const shared = await sharedIn(location.hash, bench.data.slug);
@@ -23,7 +25,7 @@ export async function arrive(bench: Bench, running: Running): Promise<void> {
   }
 }
 
-function offer(shared: Shared, bench: Bench, running: Running): void {
+function offer(shared: Shared, bench: Bench, running: GradingRunner): void {
   const { data: { checks }, editor, replace, part, notice } = bench;
   const { text, check, point } = shared;
   if (text === editor.text && point === undefined) return;
@@ -46,7 +48,7 @@ function offer(shared: Shared, bench: Bench, running: Running): void {
 /** Copies a link to the current code or, given a failed check, to the code that
  *  failed it. */
 export async function copyLink(
-  bench: Bench, running: Running, check?: string,
+  bench: Bench, running: GradingRunner, check?: string,
 ): Promise<void> {
   const { data: { slug, file, withCard }, editor, notice } = bench;
   const failed = check === undefined ? undefined : running.resultOf(check);

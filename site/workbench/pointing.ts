@@ -6,7 +6,7 @@ import type { Bench } from './bench.ts';
 import type { Lens } from './lens.ts';
 import { choosePanel } from './tabs.ts';
 
-export class Pointing {
+export class LineMarker {
   readonly #bench: Bench;
   #lens: Lens | undefined;
   /** The ID of the check that the highlight belongs to. */

@@ -9,12 +9,12 @@ import type { HintPanel } from './hint-panel.ts';
 import type { Judge, JudgeMaker, Known } from './judge.ts';
 import { Stopped } from './judge.ts';
 import { lastVerdict } from './last-verdict.ts';
-import { Pointing } from './pointing.ts';
+import { LineMarker } from './pointing.ts';
 import { pointOf } from './replay-point.ts';
 import type { Replaying } from './replay-dialog.ts';
 import type { ReplayPoint } from './replay-point.ts';
 import { ResultPanel } from './result-panel.ts';
-import type { Saving } from './saving.ts';
+import type { Autosave } from './saving.ts';
 import { choosePanel } from './tabs.ts';
 import type { Values } from './values.ts';
 
@@ -22,12 +22,12 @@ import type { Values } from './values.ts';
  *  remaining trials while the learner reads the provisional verdict. */
 type Round = 'none' | 'first' | 'behind';
 
-export class Running {
+export class GradingRunner {
   readonly #bench: Bench;
-  readonly #saving: Saving;
+  readonly #saving: Autosave;
   readonly #hints: HintPanel;
   readonly #panel: ResultPanel;
-  readonly #pointing: Pointing;
+  readonly #pointing: LineMarker;
   #values: Values | undefined;
   #decisions: Decisions | undefined;
   #makeJudge: JudgeMaker | undefined;
@@ -40,12 +40,12 @@ export class Running {
   /** The current run's number, used to ignore results from earlier runs. */
   #run = 0;
 
-  constructor(bench: Bench, saving: Saving, hints: HintPanel) {
+  constructor(bench: Bench, saving: Autosave, hints: HintPanel) {
     this.#bench = bench;
     this.#saving = saving;
     this.#hints = hints;
     this.#panel = new ResultPanel(bench);
-    this.#pointing = new Pointing(bench);
+    this.#pointing = new LineMarker(bench);
   }
 
   /** The last verdict that was shown. */

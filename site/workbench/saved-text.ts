@@ -16,14 +16,14 @@ const REMOVED_MIN = 40;
 /** Deleting at least this many characters counts as replacing the text. */
 const REPLACED_MIN = 200;
 
-export interface Typed extends Pick<Written, 'text' | 'savedAt'> {
+export interface PendingEdit extends Pick<Written, 'text' | 'savedAt'> {
   /** The `savedAt` of the version that this edit is based on, if there was
    *  one. */
   readonly over?: string | undefined;
 }
 
 /** The state of one browser tab's editing session. */
-export interface Sitting {
+export interface TabSession {
   /** A unique ID for this tab. */
   readonly id: string;
   readonly beganAt: string;
@@ -41,7 +41,7 @@ export interface Outcome {
 
 /** Saves the learner's code. Returns undefined if storage is unavailable. */
 export async function saveText(
-  slug: string, typed: Typed, sitting: Sitting,
+  slug: string, typed: PendingEdit, sitting: TabSession,
 ): Promise<Outcome | undefined> {
   let isConflict = false;
   const now = await change(slug, (old) => {
@@ -55,7 +55,7 @@ export async function saveText(
 }
 
 function written(
-  old: ExerciseProgress, { text, savedAt }: Typed, sitting: Sitting,
+  old: ExerciseProgress, { text, savedAt }: PendingEdit, sitting: TabSession,
 ): ExerciseProgress {
   const { beganAt, judged } = sitting;
   const removed = removedFrom(old.text ?? '', text);
@@ -77,7 +77,7 @@ function isDue(
 /** Puts a conflicting edit into the history, replacing this tab's previous one
  *  on the same base version. */
 function putAside(
-  old: ExerciseProgress, { text, savedAt, over }: Typed, tab: string,
+  old: ExerciseProgress, { text, savedAt, over }: PendingEdit, tab: string,
 ): ExerciseProgress {
   const aside = `${tab}/${over}`;
   const others = (old.earlier ?? []).filter((one) => one['aside'] !== aside);
@@ -119,7 +119,7 @@ export function settle(
 
 /** Merges a draft that a tab could not store before it was closed. */
 export function absorb(
-  slug: string, { text, savedAt, over }: Typed,
+  slug: string, { text, savedAt, over }: PendingEdit,
 ): Promise<ExerciseProgress | undefined> {
   return change(slug, (old) => (
     currentOf(old) === undefined || old.savedAt === over

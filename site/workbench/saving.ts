@@ -8,7 +8,7 @@ import { dropDraft, keepDraft, takeDrafts } from './drafts.ts';
 import { keepVerdict } from './last-verdict.ts';
 import { listenToOtherTabs, tellOtherTabs } from './other-tabs.ts';
 import { askToPersist } from './persisting.ts';
-import type { Typed } from './saved-text.ts';
+import type { PendingEdit } from './saved-text.ts';
 import { change, workOn } from './store.ts';
 import { timeAfter, whenText } from './when.ts';
 
@@ -32,7 +32,7 @@ export interface TextHost {
   ask(savedAt: string): void;
 }
 
-export class Saving {
+export class Autosave {
   readonly #bench: Part;
   readonly #slug: string;
   readonly #sitting = {
@@ -44,7 +44,7 @@ export class Saving {
   #work: ExerciseProgress;
   #judged: string | undefined;
   /** The edit that has not been stored yet. */
-  #typed: Typed | undefined;
+  #typed: PendingEdit | undefined;
   #isAsking = false;
   #last: Promise<void> = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -59,11 +59,11 @@ export class Saving {
     this.#listen();
   }
 
-  static async of(bench: Part, slug: string): Promise<Saving> {
+  static async of(bench: Part, slug: string): Promise<Autosave> {
     await takeDrafts(slug, async (typed) => (
       await (await texts()).absorb(slug, typed) !== undefined
     ));
-    return new Saving(bench, slug, await workOn(slug));
+    return new Autosave(bench, slug, await workOn(slug));
   }
 
   /** The exercise's saved progress. */

@@ -2,15 +2,15 @@
 // Whichever text is replaced stays in the history.
 import { undoing } from './bench.ts';
 import type { Bench } from './bench.ts';
-import type { Saving, TextHost } from './saving.ts';
+import type { Autosave, TextHost } from './saving.ts';
 import { workOn } from './store.ts';
 import { whenText } from './when.ts';
 
 export class Versions implements TextHost {
   readonly #bench: Bench;
-  readonly #saving: Saving;
+  readonly #saving: Autosave;
 
-  constructor(bench: Bench, saving: Saving) {
+  constructor(bench: Bench, saving: Autosave) {
     this.#bench = bench;
     this.#saving = saving;
   }

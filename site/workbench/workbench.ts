@@ -4,13 +4,13 @@
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 import type { WorkbenchData } from '../build/exercise-page.ts';
 import type { Bench, Offer } from './bench.ts';
-import { Comparing } from './comparing.ts';
+import { SolutionTab } from './comparing.ts';
 import { Editor } from './editor.ts';
 import { HintPanel } from './hint-panel.ts';
 import type { JudgeMaker } from './judge.ts';
 import { Language } from './language.ts';
-import { Running } from './running.ts';
-import { Saving } from './saving.ts';
+import { GradingRunner } from './running.ts';
+import { Autosave } from './saving.ts';
 import { workOn } from './store.ts';
 import { isDeletedAfterAWeek } from './persisting.ts';
 import { choosePanel, chooseTab } from './tabs.ts';
@@ -18,10 +18,10 @@ import type { Versions } from './versions.ts';
 
 export class Workbench extends HTMLElement {
   #bench!: Bench;
-  #saving!: Saving;
+  #saving!: Autosave;
   #hints!: HintPanel;
-  #running!: Running;
-  #comparing!: Comparing;
+  #running!: GradingRunner;
+  #comparing!: SolutionTab;
   #versions: Versions | undefined;
   #makeJudge: JudgeMaker | undefined;
 
@@ -29,12 +29,12 @@ export class Workbench extends HTMLElement {
     const text = this.#part('script').textContent;
     const data = JSON.parse(text ?? '') as WorkbenchData;
     const part = this.#part.bind(this);
-    this.#saving = await Saving.of({ part }, data.slug);
+    this.#saving = await Autosave.of({ part }, data.slug);
     this.#bench = this.#open(data);
     this.#hints = new HintPanel(this.#bench, this.#saving);
-    this.#running = new Running(this.#bench, this.#saving, this.#hints);
+    this.#running = new GradingRunner(this.#bench, this.#saving, this.#hints);
     this.#running.judgedBy(this.#makeJudge);
-    this.#comparing = new Comparing(this.#bench, this.#saving);
+    this.#comparing = new SolutionTab(this.#bench, this.#saving);
     this.#saving.tellOfOtherTabs({
       follow: (text) => void this.#inVersions((its) => its.follow(text)),
       ask: (savedAt) => void this.#inVersions((its) => its.ask(savedAt)),

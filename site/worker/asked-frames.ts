@@ -5,7 +5,7 @@ type Asks =
   | { readonly kind: 'open-frame'; readonly id: number }
   | { readonly kind: 'close-frame'; readonly id: number };
 
-export class AskedFrames {
+export class FrameRequester {
   readonly #say: (asks: Asks) => void;
   readonly #awaited = new Map<number, (port: MessagePort) => void>();
   #asked = 0;

@@ -6,18 +6,18 @@ import {
 } from '../../grader/scenario/index.ts';
 import { parseYaml } from '../../grader/base/yaml.ts';
 import { completionsOf } from '../cluster/completions.ts';
-import type { Nameable } from '../cluster/completions.ts';
+import type { KnownNames } from '../cluster/completions.ts';
 import type {
   Components, FromCluster, ToCluster,
 } from '../cluster/messages.ts';
 import { meantBy } from '../cluster/meant.ts';
 import { isSentence } from '../cluster/playing.ts';
-import { Projector } from '../cluster/projector.ts';
-import type { ProjectorHost } from '../cluster/projector.ts';
+import { Playback } from '../cluster/projector.ts';
+import type { PlaybackHost } from '../cluster/projector.ts';
 import {
   isDeed, readStory, sentenceOf, storyText,
 } from '../cluster/story.ts';
-import { AskedFrames } from './asked-frames.ts';
+import { FrameRequester } from './asked-frames.ts';
 import { FrameSandboxes } from './frame-sandbox.ts';
 import { hop } from './hop.ts';
 
@@ -25,9 +25,9 @@ function say(message: FromCluster): void {
   postMessage(message);
 }
 
-const frames = new AskedFrames(say);
+const frames = new FrameRequester(say);
 let sandboxes: FrameSandboxes | undefined;
-let projector: Projector | undefined;
+let projector: Playback | undefined;
 
 /** Returns the slot of the first `use` line for which code was provided. */
 function yoursIn(
@@ -40,7 +40,7 @@ function yoursIn(
 
 function hostWith(
   components: Components, yours: string | undefined,
-): ProjectorHost {
+): PlaybackHost {
   return {
     ...(yours === undefined ? {} : { yours }),
     now: () => performance.now(),
@@ -67,8 +67,8 @@ function hostWith(
 }
 
 function nameable(
-  { state, cluster }: Projector, files: readonly string[],
-): Nameable {
+  { state, cluster }: Playback, files: readonly string[],
+): KnownNames {
   return {
     verbs: verbsLoaded(), files,
     components: cluster.components, nodes: cluster.nodes,
@@ -133,7 +133,7 @@ async function enter(
   }
 }
 
-function journalOf({ cluster }: Projector): Blob {
+function journalOf({ cluster }: Playback): Blob {
   const lines: string[] = [];
   for (const entry of cluster.entries()) {
     lines.push(`${JSON.stringify(entry)}\n`);
@@ -146,7 +146,7 @@ async function answer(message: ToCluster): Promise<void> {
     const { text, at, isPlaying, components } = message;
     const story = readStory(text);
     const yours = yoursIn(story.uses, components);
-    projector = await Projector.open(story, at, hostWith(components, yours));
+    projector = await Playback.open(story, at, hostWith(components, yours));
     if (isPlaying) projector.play(1);
     return;
   }

@@ -5,7 +5,7 @@ import { Frames } from './frames.ts';
 import type { FromWorker, ToWorker } from './messages.ts';
 import { startWorker } from './start-worker.ts';
 
-export interface Hearing {
+export interface WorkerListener {
   hear(said: FromWorker): void;
   /** Called when the worker has failed and cannot be used any more. */
   fail(error: Error): void;
@@ -15,7 +15,7 @@ export class GraderWorker {
   readonly #worker: Worker;
   readonly #frames = new Frames();
 
-  constructor({ hear, fail }: Hearing) {
+  constructor({ hear, fail }: WorkerListener) {
     this.#worker = startWorker('judge');
     this.#worker.addEventListener('message', ({ data }) => {
       const said = data as FromWorker;

@@ -6,7 +6,7 @@ import type { SideBySide } from '../../grader/judge/side-by-side.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 import { fetchJson } from '../client/versioned-files.ts';
 import { loadGround } from '../grounds/load.ts';
-import type { Prepared } from '../grounds/load.ts';
+import type { LoadedGround } from '../grounds/load.ts';
 import { forgetLoadFailure, loadFailure } from '../client/load-failure.ts';
 import type { PlayerData } from '../widgets/player/data.ts';
 import type { ShopRun } from '../pass-demo/shop-run.ts';
@@ -41,7 +41,7 @@ interface Waiting {
 
 interface Case {
   readonly exercise: string;
-  readonly prepared: Prepared;
+  readonly prepared: LoadedGround;
   readonly tools: JudgeTools;
   readonly key: string | undefined;
 }

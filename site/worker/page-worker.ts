@@ -14,7 +14,7 @@ import type { Verdict } from '../../grader/verdict/verdict.ts';
 import type { PlayerData } from '../widgets/player/data.ts';
 import type { ShopRun } from '../pass-demo/shop-run.ts';
 import type { ValuesSeen } from '../workbench/judge.ts';
-import { AskedFrames } from './asked-frames.ts';
+import { FrameRequester } from './asked-frames.ts';
 import { loadExercise, loadPlayed, NotLoaded } from './exercise-parts.ts';
 import { FrameSandboxes } from './frame-sandbox.ts';
 import { hop } from './hop.ts';
@@ -25,7 +25,7 @@ function say(message: FromWorker): void {
   postMessage(message);
 }
 
-const frames = new AskedFrames(say);
+const frames = new FrameRequester(say);
 const sandboxes = new FrameSandboxes(frames.open);
 const engines: RemoteEngine[] = [];
 /** Ends what is under way. */

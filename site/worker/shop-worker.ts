@@ -3,33 +3,33 @@
 // the presses are replayed on a fresh cluster.
 import { parseYaml } from '../../grader/base/yaml.ts';
 import { filmOf } from '../board/film-of.ts';
-import { Playing } from '../cluster/playing.ts';
+import { ScriptRunner } from '../cluster/playing.ts';
 import { readStory } from '../cluster/story.ts';
 import SHOP from '../harbour/shop.txt?raw';
-import type { RunSaid, RunWanted } from '../home/messages.ts';
+import type { RunResponse, RunRequest } from '../home/messages.ts';
 import { BEGINS_MS } from '../home/opening.ts';
 import { hop } from './hop.ts';
 
 /** The simulated time to run between checks for a newer request. */
 const SLICE_MS = 10_000;
 
-let wanted: RunWanted | undefined;
+let wanted: RunRequest | undefined;
 let isBusy = false;
-let playing: Playing | undefined;
+let playing: ScriptRunner | undefined;
 /** The switch presses that `playing` has applied, as JSON. */
 let played = '';
 /** A fresh cluster prepared in advance, so that the next press responds
  *  quickly. */
-let next: Promise<Playing> | undefined;
+let next: Promise<ScriptRunner> | undefined;
 
-function say(said: RunSaid): void {
+function say(said: RunResponse): void {
   postMessage(said);
 }
 
 /** Starts a cluster and runs it to the earliest time at which a switch can be
  *  pressed. */
-async function open(): Promise<Playing> {
-  const shop = await Playing.begin(readStory(SHOP), {
+async function open(): Promise<ScriptRunner> {
+  const shop = await ScriptRunner.begin(readStory(SHOP), {
     parseYaml, options: { hop },
     readFile(name) {
       throw new Error(`the shop has no file ${name}`);
@@ -39,7 +39,7 @@ async function open(): Promise<Playing> {
   return shop;
 }
 
-async function begin({ presses }: RunWanted): Promise<Playing> {
+async function begin({ presses }: RunRequest): Promise<ScriptRunner> {
   const text = JSON.stringify(presses);
   if (playing !== undefined && text === played) return playing;
   const ready = next ?? open();
@@ -54,7 +54,7 @@ async function begin({ presses }: RunWanted): Promise<Playing> {
   return shop;
 }
 
-async function play(wish: RunWanted): Promise<void> {
+async function play(wish: RunRequest): Promise<void> {
   const shop = await begin(wish);
   for (const [index, until] of wish.until.entries()) {
     while (shop.now < until) {
@@ -68,7 +68,7 @@ async function play(wish: RunWanted): Promise<void> {
 }
 
 export async function hear({ data }: MessageEvent): Promise<void> {
-  wanted = data as RunWanted;
+  wanted = data as RunRequest;
   if (isBusy) return;
   isBusy = true;
   for (let wish; wish !== wanted;) {

@@ -1,9 +1,9 @@
 // The interactive part of the etcd browser widget: handles key selection, the
 // revision slider and compaction.
 import { chosen, renew, storyView } from '../panel/panel.ts';
-import type { Panel, Told } from '../panel/panel.ts';
+import type { Panel, Caption } from '../panel/panel.ts';
 import { firstValueOf, lookInto, refusalOf, storeOf } from './look.ts';
-import type { History, Look } from './look.ts';
+import type { History, KeyRead } from './look.ts';
 import { rulerView, stripView } from './strips.ts';
 import { compactionTold, readingTold } from './telling.ts';
 import { answerView, compactWords, KEY_GROUP } from './view.ts';
@@ -14,7 +14,7 @@ export function attach(frame: HTMLElement, data: unknown): Panel {
   const key = (): string => history.keys[chosen(frame, KEY_GROUP)]!;
   let store = storeOf(history);
 
-  function show(tell: (look: Look) => Told = readingTold): void {
+  function show(tell: (look: KeyRead) => Caption = readingTold): void {
     const look = lookInto(store, history, key(), handle.valueAsNumber);
     renew(frame, {
       '.story': storyView(tell(look)),

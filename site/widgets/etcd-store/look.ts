@@ -27,7 +27,7 @@ export interface History {
   readonly writes: readonly Write[];
 }
 
-export interface Look {
+export interface KeyRead {
   readonly history: History;
   readonly key: EtcdKey;
   readonly at: Revision;
@@ -58,7 +58,7 @@ export function refusalOf(request: () => void): string | undefined {
 
 export function lookInto(
   store: SnapshotStore, history: History, key: EtcdKey, at: Revision,
-): Look {
+): KeyRead {
   let found: KeyValue | undefined;
   const error = refusalOf(() => {
     [found] = store.range(key, undefined, at).found;

@@ -5,7 +5,7 @@ import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { Change, EtcdKey, Revision }
   from '../../../engine/entry/mvcc-store.ts';
-import type { History, Look } from './look.ts';
+import type { History, KeyRead } from './look.ts';
 import { gistOf } from './telling.ts';
 
 export const STRIP_HEIGHT = 48;
@@ -31,14 +31,14 @@ function middleOf(history: History, revision: Revision): string {
 }
 
 /** Shades the revisions before the compaction point, if there are any. */
-function darkView({ history, compacted }: Look, y: number, height: number) {
+function darkView({ history, compacted }: KeyRead, y: number, height: number) {
   return compacted > history.first && html`<rect class="compacted" y="${y}"
     height="${height}" width="${middleOf(history, compacted - 0.5)}"/>`;
 }
 
 /** Draws a value or a tombstone. `until` is the revision of the key's next
  *  change. */
-function changeView(look: Look, change: Change, until: Revision): Html {
+function changeView(look: KeyRead, change: Change, until: Revision): Html {
   const { history, found, forgotten } = look;
   const { key, now, revision } = change;
   const isForgotten = forgotten.includes(change);
@@ -56,7 +56,7 @@ function changeView(look: Look, change: Change, until: Revision): Html {
     y="29">${gistOf(now) ?? `v${now.version}`}</text>`}</g>`;
 }
 
-export function stripView(look: Look, key: EtcdKey): Html {
+export function stripView(look: KeyRead, key: EtcdKey): Html {
   const { history, at } = look;
   const changes = history.changes.filter((change) => change.key === key);
   const x = middleOf(history, at);
@@ -67,7 +67,7 @@ export function stripView(look: Look, key: EtcdKey): Html {
 }
 
 /** Draws the slider's track, labeled with revision numbers. */
-export function rulerView(look: Look): Html {
+export function rulerView(look: KeyRead): Html {
   const { history, at, compacted } = look;
   const { first, last } = history;
   const numbers = Array.from({ length: last - first + 1 }, (_, index) => {

@@ -1,7 +1,7 @@
 // Captions for the etcd browser widget.
 import type { KeyValue } from '../../../engine/entry/mvcc-store.ts';
-import type { Told } from '../panel/panel.ts';
-import type { Look } from './look.ts';
+import type { Caption } from '../panel/panel.ts';
+import type { KeyRead } from './look.ts';
 
 /** Returns the first value in a ConfigMap's data. */
 export function gistOf({ value }: KeyValue): string | undefined {
@@ -9,7 +9,7 @@ export function gistOf({ value }: KeyValue): string | undefined {
   return Object.values(data)[0];
 }
 
-export function readingTold(look: Look): Told {
+export function readingTold(look: KeyRead): Caption {
   const { history, key, at, found, error, compacted } = look;
   if (error !== undefined) {
     return {
@@ -34,7 +34,7 @@ export function readingTold(look: Look): Told {
 }
 
 /** Describes a compaction. `refusal` is etcd's error message if it failed. */
-export function compactionTold(look: Look, refusal?: string): Told {
+export function compactionTold(look: KeyRead, refusal?: string): Caption {
   const { history, at, forgotten } = look;
   if (refusal !== undefined) {
     return {

@@ -6,13 +6,13 @@ import type { EtcdKey } from '../../../engine/entry/mvcc-store.ts';
 import { headView } from '../panel/panel.ts';
 import { yamlLines } from '../player/yaml.ts';
 import { firstValueOf, lookInto, storeOf } from './look.ts';
-import type { History, Look } from './look.ts';
+import type { History, KeyRead } from './look.ts';
 import { rulerView, STRIP_HEIGHT, stripView } from './strips.ts';
 import { readingTold } from './telling.ts';
 
 export const KEY_GROUP = 'store-key';
 
-export function answerView({ key, at, found, error }: Look): Html {
+export function answerView({ key, at, found, error }: KeyRead): Html {
   const asked = html`<p class="asked mono">etcdctl get <b>--rev=${at}</b> ${
     key}</p>`;
   if (error !== undefined) {
@@ -32,11 +32,11 @@ export function answerView({ key, at, found, error }: Look): Html {
     yamlLines(found.value).join('\n')}</pre>`;
 }
 
-export function compactWords({ at }: Look): Html {
+export function compactWords({ at }: KeyRead): Html {
   return html`Compact up to ${at}`;
 }
 
-function keyRow(look: Look, key: EtcdKey, index: number): Html {
+function keyRow(look: KeyRead, key: EtcdKey, index: number): Html {
   const cut = key.lastIndexOf('/') + 1;
   return html`<label class="key-row"><span class="key"><input type="radio"
     name="${KEY_GROUP}" value="${index}" autocomplete="off" disabled${

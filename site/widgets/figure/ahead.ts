@@ -1,7 +1,7 @@
 // Scans a journal in advance for image pulls and container starts. The journal
 // records an operation when it ends, but a figure has to show it in progress.
 import type { JournalEntry, Millis } from '../../../engine/index.ts';
-import type { Ahead } from './machines.ts';
+import type { EndTimes } from './machines.ts';
 import { machineOf } from './names.ts';
 
 export interface Pull {
@@ -12,12 +12,12 @@ export interface Pull {
   readonly until: Millis;
 }
 
-export interface Foreseen extends Ahead {
+export interface Lookahead extends EndTimes {
   /** All image pulls, sorted by start time. */
   readonly pulls: readonly Pull[];
 }
 
-export function foreseen(entries: readonly JournalEntry[]): Foreseen {
+export function foreseen(entries: readonly JournalEntry[]): Lookahead {
   const pulls: Pull[] = [];
   /** Pulls and start times in order, keyed by node, Pod and container. */
   const images = new Map<string, Pull[]>();

@@ -7,7 +7,7 @@ import type { JournalEntry } from '../../../engine/index.ts';
  *  between. */
 const PAUSE_MICROS = 30_000_000;
 
-export class Answers {
+export class RepeatFilter {
   readonly #last = new Map<string, readonly [answer: string, at: number]>();
   /** The most recent failed cloud API call. */
   #failed: JournalEntry | undefined;
@@ -37,6 +37,6 @@ export class Answers {
 export function withoutRepeats(
   entries: readonly JournalEntry[],
 ): readonly JournalEntry[] {
-  const answers = new Answers();
+  const answers = new RepeatFilter();
   return entries.filter((entry) => !answers.isRepeated(entry));
 }

@@ -2,7 +2,7 @@
 // to.
 import type { JournalEntry, Millis } from '../../../engine/index.ts';
 import type { v1 } from '../../../engine/index.ts';
-import type { Ask } from './figure.ts';
+import type { UserRequest } from './figure.ts';
 
 /** Requests are included from this long before the figure's first step. */
 const BEFORE_MS = 5_000;
@@ -11,11 +11,11 @@ const BEFORE_MS = 5_000;
 const ALIKE_MS = 1_000;
 
 /** Extracts requests from journal entries, which must be passed in order. */
-export class AskReader {
+export class RequestReader {
   /** Maps each Pod's key to its node. */
   readonly #nodes = new Map<string, string>();
 
-  read(entry: JournalEntry): Ask | undefined {
+  read(entry: JournalEntry): UserRequest | undefined {
     if (entry.kind === 'stored' && entry.resource === 'pods') {
       const { nodeName } = (entry.after as v1.Pod | undefined)?.spec ?? {};
       // Keep deleted Pods in the map, because requests may still go to them.
@@ -35,8 +35,10 @@ export class AskReader {
 
 /** Merges similar requests, so that page size does not grow with the request
  *  rate. Never merges across a step, where counts must be exact. */
-function joined(asks: readonly Ask[], steps: readonly Millis[]): Ask[] {
-  const alike = new Map<string, Ask>();
+function joined(
+  asks: readonly UserRequest[], steps: readonly Millis[],
+): UserRequest[] {
+  const alike = new Map<string, UserRequest>();
   let passed = 0;
   for (const ask of asks) {
     const [sent, over, node, isAnswered] = ask;
@@ -53,9 +55,9 @@ function joined(asks: readonly Ask[], steps: readonly Millis[]): Ask[] {
  *  order. */
 export function asksIn(
   entries: readonly JournalEntry[], steps: readonly Millis[],
-): readonly Ask[] {
+): readonly UserRequest[] {
   const [from, to] = [steps[0] ?? 0, steps.at(-1) ?? Infinity];
-  const reader = new AskReader();
+  const reader = new RequestReader();
   const asks = entries.flatMap((entry) => {
     const ask = reader.read(entry);
     if (ask === undefined || entry.kind !== 'routed') return [];

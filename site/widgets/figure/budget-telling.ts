@@ -1,6 +1,6 @@
 // Captions for PodDisruptionBudget updates caused by an eviction.
 import type { EntryOf } from '../../../engine/index.ts';
-import type { Telling } from './figure.ts';
+import type { Captions } from './figure.ts';
 
 interface Budget {
   readonly status?: { readonly disruptionsAllowed?: number };
@@ -11,7 +11,7 @@ interface Budget {
  *  updates. */
 export function budgetTelling(
   { resource, before, after, by, key }: EntryOf<'stored'>,
-): Telling | undefined {
+): Captions | undefined {
   if (!resource.startsWith('poddisruptionbudgets') || !after
     || by !== 'kubectl' || before === undefined) return undefined;
   const left = (after as Budget).status?.disruptionsAllowed ?? 0;

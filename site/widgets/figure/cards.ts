@@ -8,7 +8,7 @@ import {
 import type {
   ApiObject, EndpointSlice, Resource, v1,
 } from '../../../engine/index.ts';
-import type { Card, Written } from './figure.ts';
+import type { Card, CardField } from './figure.ts';
 import { podsText } from './names.ts';
 
 export const SLICES = 'endpointslices.discovery.k8s.io';
@@ -77,7 +77,7 @@ function podCard(pod: v1.Pod): Omit<Card, 'kind' | 'resource'> {
   const expected = status?.nominatedNodeName;
   const nobody = expected !== undefined ? `soon ${expected}`
     : refused ? 'none takes it' : 'nobody yet';
-  const fields: Written[] = [
+  const fields: CardField[] = [
     ['Pod', shortKey(keyOf(pod))],
     ['node', nodeName ?? nobody],
     ['phase', status?.phase ?? 'Pending'],
@@ -151,7 +151,7 @@ export function addressOf({ spec, status }: v1.Service): string | undefined {
 }
 
 function serviceCard(service: v1.Service): Omit<Card, 'kind' | 'resource'> {
-  const name: Written = ['Service', shortKey(keyOf(service))];
+  const name: CardField = ['Service', shortKey(keyOf(service))];
   const address = addressOf(service);
   if (address === undefined) return { fields: [name] };
   const port = service.spec.ports?.[0]?.nodePort ?? 'none';
@@ -168,7 +168,7 @@ export function staysOnCounter(resource: string): boolean {
 /** Shows a ConfigMap's first entry and its resourceVersion. */
 function configMapCard(map: v1.ConfigMap): Omit<Card, 'kind' | 'resource'> {
   const entries = Object.entries(map.data ?? {}).slice(0, 1)
-    .map(([name, value]): Written => (
+    .map(([name, value]): CardField => (
       [fitted(name, ENTRY_MAX), fitted(value, ENTRY_MAX)]));
   return {
     fields: [
@@ -198,7 +198,7 @@ function fieldsOf(resource: string, object: ApiObject) {
     default: {
       const kind = KINDS.get(resource);
       const progress = kind?.progress?.(object) ?? '';
-      const name: Written
+      const name: CardField
         = [kind?.kind ?? object.kind, shortKey(keyOf(object))];
       return {
         fields: progress === '' ? [name] : [name, ['has', progress] as const],

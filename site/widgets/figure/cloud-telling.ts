@@ -3,7 +3,7 @@
 import { conditionOf } from '../../../engine/index.ts';
 import type { EntryOf, v1 } from '../../../engine/index.ts';
 import { addressOf, CLOUD_TAINTS, PENDING, shortKey } from './cards.ts';
-import type { Telling } from './figure.ts';
+import type { Captions } from './figure.ts';
 import { CLOUD_MANAGER, deskOf, quoted } from './names.ts';
 
 const MANAGER = `The ${CLOUD_MANAGER}`;
@@ -73,7 +73,7 @@ function answered({ op, target, detail }: EntryOf<'cloud'>): Words {
   }
 }
 
-function healthTelling({ target, detail }: EntryOf<'cloud'>): Telling {
+function healthTelling({ target, detail }: EntryOf<'cloud'>): Captions {
   const [node, verdict] = detail.split(' ');
   const balancer = `load balancer of *${shortKey(target)}*`;
   return {
@@ -89,7 +89,7 @@ function healthTelling({ target, detail }: EntryOf<'cloud'>): Telling {
   };
 }
 
-export function providerTelling(entry: EntryOf<'cloud'>): Telling {
+export function providerTelling(entry: EntryOf<'cloud'>): Captions {
   const { op, target, result, detail } = entry;
   if (op === 'healthCheck') return healthTelling(entry);
   const doing = 'asks the provider';
@@ -219,7 +219,7 @@ function orphanWords(entry: Stored, name: string): Words | undefined {
 
 /** Returns the caption for a cloud-specific write, or undefined for any other
  *  write. */
-export function cloudWriteTelling(entry: Stored): Telling | undefined {
+export function cloudWriteTelling(entry: Stored): Captions | undefined {
   const name = shortKey(entry.key);
   const { resource, before, after } = entry;
   const found = resource === 'nodes' ? nodeWords(entry, name)

@@ -9,11 +9,11 @@ import type { Field } from '../../art/counter.ts';
 import { hears, isLost, writes } from '../../art/lines.ts';
 import { plate } from '../../art/press.ts';
 import { words } from '../../art/svg.ts';
-import type { Provider, Room, Written } from './figure.ts';
+import type { Provider, Room, CardField } from './figure.ts';
 import { PROVIDER } from './names.ts';
 import { widthOf } from './on-counter.ts';
 import { focusOf } from './places.ts';
-import type { Places } from './places.ts';
+import type { Layout } from './places.ts';
 import { isInTrouble, roomsOf } from './scene.ts';
 import type { Named, Scene } from './scene.ts';
 
@@ -33,18 +33,18 @@ function isAway({ things }: Scene): boolean {
 /** Returns the card fields of each load balancer, newest first. */
 function balancersOf(
   scene: Scene, isNarrow = false,
-): readonly (readonly Written[])[] {
+): readonly (readonly CardField[])[] {
   const provider = scene.things.get(PROVIDER) as Provider | undefined;
   return (provider?.balancers ?? []).map(({ service, address, avoids }) => {
     const nodes = avoids.filter((node) => scene.things.has(`node/${node}`));
-    const verdict: Written = nodes.length === 0 ? ['sends to', 'all nodes']
+    const verdict: CardField = nodes.length === 0 ? ['sends to', 'all nodes']
       : ['avoids', nodes.length > 1 ? `${nodes.length} nodes` : nodes[0]!];
     const label = isNarrow ? 'balancer' : `balancer of ${fitted(service, 12)}`;
     return [[label, address], verdict] as const;
   }).reverse();
 }
 
-function machinesOf(scene: Scene): readonly Written[] {
+function machinesOf(scene: Scene): readonly CardField[] {
   return roomsOf(scene).map(([name, room]) => [name, listed(room)]);
 }
 
@@ -61,7 +61,7 @@ function chosenMachines(scene: Scene, max: number): readonly string[] {
 /** Makes a card's fields, and highlights those that are new since the step
  *  before. */
 function fieldsOf(
-  now: readonly Written[], before: readonly Written[], letters: number,
+  now: readonly CardField[], before: readonly CardField[], letters: number,
 ): readonly Field[] {
   const old = new Set(before.map((field) => field.join()));
   return now.map(([label, whole]) => {
@@ -75,7 +75,7 @@ function fieldsOf(
   });
 }
 
-function cardsView(scene: Scene, { width, isNarrow }: Places): Html {
+function cardsView(scene: Scene, { width, isNarrow }: Layout): Html {
   const earlier = { ...scene, things: scene.before };
   const names = chosenMachines(scene, isNarrow ? 1 : MACHINES_MAX);
   const machines = fieldsOf(machinesOf(scene).filter(([name]) => (
@@ -93,7 +93,7 @@ function cardsView(scene: Scene, { width, isNarrow }: Places): Html {
 
 /** Draws the arrows for a component's call to the provider and for the
  *  response. */
-function askView(scene: Scene, places: Places, bottom: number): Html {
+function askView(scene: Scene, places: Layout, bottom: number): Html {
   const { who, travel, sheet = '' } = scene.step;
   const x = places.people.get(who);
   if (x === undefined || (travel !== 'asks' && travel !== 'unanswered')) {
@@ -113,7 +113,7 @@ function askView(scene: Scene, places: Places, bottom: number): Html {
 /** Returns the provider's drawing and its height, or undefined if the cluster
  *  has no provider. */
 export function cloudView(
-  scene: Scene, places: Places,
+  scene: Scene, places: Layout,
 ): { readonly view: Html; readonly height: number } | undefined {
   const provider = scene.things.get(PROVIDER) as Provider | undefined;
   if (provider === undefined) return undefined;

@@ -1,13 +1,13 @@
 // Captions for ConfigMap writes, which mention the new resourceVersion.
 import type { EntryOf } from '../../../engine/index.ts';
 import { CONFIG_MAPS, shortKey } from './cards.ts';
-import type { Telling } from './figure.ts';
+import type { Captions } from './figure.ts';
 
 /** Returns the caption for a ConfigMap write, or undefined for other resources.
  *  `who` names the writer, such as 'the scheduler'. */
 export function configMapTelling(
   { resource, key, before, rv }: EntryOf<'stored'>, who: string,
-): Telling | undefined {
+): Captions | undefined {
   if (resource !== CONFIG_MAPS) return undefined;
   const name = shortKey(key);
   const verb = before === undefined ? 'create' : 'change';

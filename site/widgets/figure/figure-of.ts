@@ -6,8 +6,8 @@ import type {
 } from '../../../engine/index.ts';
 import { foreseen } from './ahead.ts';
 import { asksIn } from './asks.ts';
-import type { Change, FigureData, Step, Thing } from './figure.ts';
-import { Ground } from './ground.ts';
+import type { Change, FigureData, Step, FigureItem } from './figure.ts';
+import { FigureState } from './ground.ts';
 import { deskOf, homeOf, machineOf, PROVIDER } from './names.ts';
 import { stretchesOf } from './stretches.ts';
 import { tellingOf } from './telling.ts';
@@ -104,10 +104,10 @@ export function figureOf(
   const ahead = foreseen(entries);
   const all: Change[] = [];
   const steps: Step[] = [];
-  const put = (name: string, thing: Thing | null): void => {
+  const put = (name: string, thing: FigureItem | null): void => {
     all.push([steps.length, name, thing]);
   };
-  const ground = new Ground(put, {
+  const ground = new FigureState(put, {
     ahead, ...(objects === undefined ? {} : { objects }),
   });
   const end = events.at(-1)?.index ?? -1;

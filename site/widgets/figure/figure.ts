@@ -8,14 +8,14 @@ import type { ContainerKind, ContainerState } from '../../art/containers.ts';
 import type { Strips } from '../requests/strips.ts';
 
 /** One field of an object's card, as a label and a value. */
-export type Written = readonly [label: string, value: string];
+export type CardField = readonly [label: string, value: string];
 
 /** A card that shows one object as stored in the API server. */
 export interface Card {
   readonly kind: 'card';
   /** The object's resource, such as 'pods' or 'deployments.apps'. */
   readonly resource: string;
-  readonly fields: readonly Written[];
+  readonly fields: readonly CardField[];
   /** The node that a Pod is bound to, or a Node object's own name. */
   readonly node?: string;
   /** Set for a Pod that has not been scheduled. */
@@ -71,7 +71,7 @@ export interface Absent {
 
 /** A replica of a control plane component, stored under a name such as
  *  'seat/etcd/cp-1'. */
-export interface Seat {
+export interface ReplicaState {
   readonly kind: 'seat';
   readonly slot: string;
   readonly machine: string;
@@ -100,12 +100,13 @@ export interface Provider {
   readonly balancers: readonly Balancer[];
 }
 
-export type Thing = Card | Room | MachinePod | Absent | Seat | Provider;
+export type FigureItem =
+  Card | Room | MachinePod | Absent | ReplicaState | Provider;
 
 /** The kind of arrow drawn for a step. 'alone' has none. 'asks' and
  *  'unanswered' point to the cloud provider, and the others to or from the API
  *  server. */
-export type Travel =
+export type ArrowKind =
   | 'writes' | 'hears' | 'refused' | 'times out' | 'lost' | 'alone' | 'fault'
   | 'asks' | 'unanswered';
 
@@ -118,7 +119,7 @@ export interface Step {
   readonly says: string;
   /** A second caption line that gives the reason or says what comes next. */
   readonly because?: string;
-  readonly travel: Travel;
+  readonly travel: ArrowKind;
   /** The component involved, such as 'kube-scheduler' or 'kubelet/node-1'. */
   readonly who: string;
   /** The label on the message, such as 'shop goes to node-1'. */
@@ -130,27 +131,27 @@ export interface Step {
 }
 
 /** A step's captions and the kind of its arrow. */
-export type Telling =
+export type Captions =
   Pick<Step, 'says' | 'because' | 'sheet' | 'doing' | 'travel'>;
 
 /** Sets an item's state from a step on, or removes the item if the state is
  *  null. Cards are named after their objects, as in 'pod/web'. Other names look
  *  like 'room/node-1', 'on/node-1/UID' and 'absent/kube-scheduler'. */
 export type Change =
-  readonly [step: number, name: string, thing: Thing | null];
+  readonly [step: number, name: string, thing: FigureItem | null];
 
 /** Records an item's new state, or its removal if `thing` is null. */
-export type Put = (name: string, thing: Thing | null) => void;
+export type Put = (name: string, thing: FigureItem | null) => void;
 
 /** A user request: when it was sent and finished, the node that it went to (''
  *  for none), and 1 if it succeeded. With a count, it represents that many
  *  similar requests within one second. */
-export type Ask = readonly [
+export type UserRequest = readonly [
   sent: Millis, over: Millis, node: string, isAnswered: 0 | 1, count?: number,
 ];
 
 /** A segment of the slider, as its first step and its label. */
-export type Stretch = readonly [step: number, name: string];
+export type Segment = readonly [step: number, name: string];
 
 export interface FigureData {
   /** The components drawn above the API server, in order. */
@@ -160,9 +161,9 @@ export interface FigureData {
   readonly steps: readonly Step[];
   /** The changes, sorted by step. The initial state has step 0. */
   readonly changes: readonly Change[];
-  readonly stretches: readonly Stretch[];
+  readonly stretches: readonly Segment[];
   /** User requests, sorted by send time. Absent if the run has no traffic. */
-  readonly asks?: readonly Ask[];
+  readonly asks?: readonly UserRequest[];
   /** Each client's request history so far. Only set for live runs. */
   readonly strips?: Strips;
 }

@@ -5,13 +5,13 @@ import type { EntryOf, JournalEntry, v1 } from '../../../engine/index.ts';
 import { cardOf, CONFIG_MAPS, SLICES, staysOnCounter } from './cards.ts';
 import { Cloud } from './cloud.ts';
 import { Faults } from './faults.ts';
-import type { Put, Thing } from './figure.ts';
+import type { Put, FigureItem } from './figure.ts';
 import { Machines } from './machines.ts';
-import type { Ahead } from './machines.ts';
+import type { EndTimes } from './machines.ts';
 import { Plane } from './plane.ts';
 
-export interface GroundOptions {
-  readonly ahead: Ahead;
+export interface FigureStateOptions {
+  readonly ahead: EndTimes;
   /** Name prefixes of the objects that get a card, so 'pod/web' also matches
    *  pod/web-x2x. The default is every object that the cluster does not create
    *  itself. */
@@ -20,7 +20,7 @@ export interface GroundOptions {
 
 const OWN = /^(service|endpointslice)\/kubernetes\b|\/kube-|^\w+\/kube-/;
 
-export class Ground {
+export class FigureState {
   readonly #put: Put;
   readonly #objects: readonly string[] | undefined;
   readonly #last = new Map<string, string>();
@@ -32,7 +32,7 @@ export class Ground {
    *  'kubelet/node-1'. */
   readonly away = new Set<string>();
 
-  constructor(put: Put, { ahead, objects }: GroundOptions) {
+  constructor(put: Put, { ahead, objects }: FigureStateOptions) {
     this.#put = put;
     this.#objects = objects;
     const changed: Put = (name, thing) => this.#changed(name, thing);
@@ -57,7 +57,7 @@ export class Ground {
   }
 
   /** Records an item's state if it has changed. */
-  #changed(name: string, thing: Thing | null): void {
+  #changed(name: string, thing: FigureItem | null): void {
     this.#notice(name, thing);
     const text = JSON.stringify(thing);
     if (this.#last.get(name) === text) return;
@@ -66,7 +66,7 @@ export class Ground {
     this.#put(name, thing);
   }
 
-  #notice(name: string, thing: Thing | null): void {
+  #notice(name: string, thing: FigureItem | null): void {
     const [kind, ...rest] = name.split('/');
     const who = rest.join('/');
     const isAway = kind === 'absent' ? thing !== null

@@ -2,12 +2,12 @@
 // state. Its cost does not grow with the length of the run.
 import type { JournalEntry } from '../../../engine/index.ts';
 import { StripReader } from '../requests/strip-reader.ts';
-import { AskReader } from './asks.ts';
+import { RequestReader } from './asks.ts';
 import type {
-  Ask, Change, FigureData, Step, Thing,
+  UserRequest, Change, FigureData, Step, FigureItem,
 } from './figure.ts';
 import { isAbove, stepOf } from './figure-of.ts';
-import { Ground } from './ground.ts';
+import { FigureState } from './ground.ts';
 
 /** How long user requests are kept. */
 const REMEMBERED_MS = 60_000;
@@ -25,13 +25,13 @@ export interface LiveOptions {
 
 export class LiveFigure {
   readonly #options: LiveOptions;
-  readonly #ground: Ground;
-  readonly #things = new Map<string, Thing>();
+  readonly #ground: FigureState;
+  readonly #things = new Map<string, FigureItem>();
   /** The previous state of the items that the last step changed. */
-  #old = new Map<string, Thing | undefined>();
+  #old = new Map<string, FigureItem | undefined>();
   readonly #people: string[];
-  readonly #askReader = new AskReader();
-  #asks: Ask[] = [];
+  readonly #askReader = new RequestReader();
+  #asks: UserRequest[] = [];
   readonly #stripReader = new StripReader();
   #step: Step | undefined;
   /** The name of a card that is shown for the last step only. */
@@ -42,7 +42,7 @@ export class LiveFigure {
   constructor(options: LiveOptions) {
     this.#options = options;
     this.#people = [...options.people];
-    this.#ground = new Ground(
+    this.#ground = new FigureState(
       (name, thing) => this.#put(name, thing), { ahead: UNKNOWN },
     );
   }
@@ -106,7 +106,7 @@ export class LiveFigure {
     this.#passing = undefined;
   }
 
-  #put(name: string, thing: Thing | null): void {
+  #put(name: string, thing: FigureItem | null): void {
     if (!this.#old.has(name)) this.#old.set(name, this.#things.get(name));
     this.#things.delete(name);
     if (thing !== null) this.#things.set(name, thing);

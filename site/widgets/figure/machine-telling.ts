@@ -3,7 +3,7 @@
 import type { EntryOf } from '../../../engine/index.ts';
 import { capital } from '../../client/capitalize.ts';
 import { shortKey } from './cards.ts';
-import type { Telling } from './figure.ts';
+import type { Captions } from './figure.ts';
 import { called, machineOf, PROVIDER, quoted, RESIDENTS } from './names.ts';
 
 type Call = readonly [says: string, doing: string];
@@ -27,7 +27,7 @@ const CALLS: Readonly<Record<string, Call>> = {
 
 export function runtimeTelling(
   { op, pod, container, result, detail }: EntryOf<'cri'>,
-): Telling {
+): Captions {
   const [says = `The runtime has done ${op}.`, doing = op] = CALLS[op] ?? [];
   const named = (text: string): string => text
     .replace('POD', shortKey(pod)).replace('CONTAINER', container ?? '');
@@ -53,7 +53,7 @@ const SIGNALS: Readonly<Record<string, string>> = {
   SIGKILL: 'is ended by force', SIGTERM: 'is asked to end',
 };
 
-export function processTelling(entry: EntryOf<'process'>): Telling {
+export function processTelling(entry: EntryOf<'process'>): Captions {
   const { container, what, exitCode = 0, signal = '', actor } = entry;
   const machine = machineOf(actor) ?? '';
   if (what === 'started') {
@@ -87,7 +87,7 @@ const QUESTIONS: Readonly<Record<string, string>> = {
   startup: 'has started', liveness: 'is well', readiness: 'is ready',
 };
 
-export function probeTelling(entry: EntryOf<'probe'>): Telling {
+export function probeTelling(entry: EntryOf<'probe'>): Captions {
   const { container, probe, result, output } = entry;
   const isYes = result === 'success';
   return {
@@ -118,7 +118,7 @@ function cloudFault(what: string, target: string): Fault | undefined {
 
 export function faultTelling(
   { what, target }: EntryOf<'fault'>, wasFrozen = false,
-): Telling {
+): Captions {
   const machine = machineOf(target);
   const isEvery = RESIDENTS.includes(target);
   const who = isEvery ? `every ${target}` : called(target);

@@ -20,7 +20,7 @@ interface Held {
 }
 
 /** Looks up when a slow operation will end, from later journal entries. */
-export interface Ahead {
+export interface EndTimes {
   /** Returns when an image pull finishes, or undefined if it does not in this
    *  run. */
   imageUntil(node: string, pod: string, container: string, from: Millis):
@@ -65,7 +65,7 @@ function isRestarted({ spec }: v1.Pod, { kind }: Running, code: number) {
 
 export class Machines {
   readonly #put: Put;
-  readonly #ahead: Ahead;
+  readonly #ahead: EndTimes;
   readonly #rooms = new Map<string, Room>();
   /** Machines whose VM and Node are both deleted. Each is drawn as an empty lot
    *  until a new Node joins. */
@@ -78,7 +78,7 @@ export class Machines {
   /** The Pod objects in the API server, by key. */
   readonly #written = new Map<string, v1.Pod>();
 
-  constructor(put: Put, ahead: Ahead) {
+  constructor(put: Put, ahead: EndTimes) {
     this.#put = put;
     this.#ahead = ahead;
   }

@@ -4,7 +4,7 @@ import type { EntryOf } from '../../../engine/index.ts';
 import { capital } from '../../client/capitalize.ts';
 import { FATES } from '../requests/fates.ts';
 import { cardOf, shortKey, SLICES } from './cards.ts';
-import type { Telling } from './figure.ts';
+import type { Captions } from './figure.ts';
 import { called, podsText } from './names.ts';
 
 type Rules = EntryOf<'rules'>['change']['put'][number];
@@ -22,7 +22,7 @@ function ruleWords({ service, cluster, local, isInternalLocal }: Rules) {
 
 export function rulesTelling(
   { by, node, change }: EntryOf<'rules'>, yours?: string,
-): Telling {
+): Captions {
   if (by === 'world') {
     return {
       travel: 'fault', doing: '', says: `The rules of *${node}* are wiped out.`,
@@ -50,7 +50,7 @@ export function rulesTelling(
  *  EndpointSlice. */
 export function proxyHearing(
   { actor, resource, key, type, object }: EntryOf<'saw'>, yours?: string,
-): Telling | undefined {
+): Captions | undefined {
   const isSlice = resource === SLICES;
   if (!actor.startsWith('kube-proxy/')) return undefined;
   if (!isSlice && resource !== 'services') return undefined;
@@ -69,7 +69,7 @@ export function proxyHearing(
   };
 }
 
-export function routedTelling(entry: EntryOf<'routed'>): Telling {
+export function routedTelling(entry: EntryOf<'routed'>): Captions {
   const { client, service, host, endpoint, outcome, attempts } = entry;
   const whom = host ?? shortKey(service);
   const went = endpoint === undefined ? 'It came to no Pod.'

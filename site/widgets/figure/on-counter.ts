@@ -4,8 +4,8 @@ import { fitted } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { card, cardWidth, counter } from '../../art/counter.ts';
 import type { CardLook, Field } from '../../art/counter.ts';
-import type { Card, Room, Written } from './figure.ts';
-import type { Places } from './places.ts';
+import type { Card, Room, CardField } from './figure.ts';
+import type { Layout } from './places.ts';
 import { cardsOf, isInTrouble } from './scene.ts';
 import type { Scene } from './scene.ts';
 
@@ -33,7 +33,7 @@ const MARK_MAX = 'network-unavailable'.length;
 
 /** Estimates a field's width in pixels. Monospace values are wider than
  *  prose. */
-export function widthOf([label, value]: Written, isWords: boolean): number {
+export function widthOf([label, value]: CardField, isWords: boolean): number {
   return Math.max(label.length * 6.3, value.length * (isWords ? 7.7 : 8.6))
     + 18;
 }
@@ -138,7 +138,7 @@ function chosen(
   };
 }
 
-export function counterView(scene: Scene, places: Places): readonly Html[] {
+export function counterView(scene: Scene, places: Layout): readonly Html[] {
   const { counter: { x, y, width, height }, isNarrow } = places;
   const isDown = scene.things.has('absent/kube-apiserver');
   const isClosed = isDown || scene.things.has('absent/etcd');

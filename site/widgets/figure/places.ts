@@ -7,7 +7,7 @@ import { isInTrouble, roomsOf } from './scene.ts';
 import type { Named, Scene } from './scene.ts';
 import { hasVisitors } from './visitors.ts';
 
-export interface Spot {
+export interface Rect {
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -21,7 +21,7 @@ export type RoomSize = 'whole' | 'strip' | 'cell';
 export interface PlacedRoom {
   readonly name: string;
   readonly room: Room;
-  readonly spot: Spot;
+  readonly spot: Rect;
   readonly size: RoomSize;
 }
 
@@ -32,7 +32,7 @@ export interface Zone {
   readonly y: number;
 }
 
-export interface Places {
+export interface Layout {
   readonly width: number;
   readonly height: number;
   readonly isNarrow: boolean;
@@ -42,7 +42,7 @@ export interface Places {
   readonly people: ReadonlyMap<string, number>;
   /** The number of idle components that do not fit. */
   readonly others: number;
-  readonly counter: Spot;
+  readonly counter: Rect;
   readonly rooms: readonly PlacedRoom[];
   readonly zones: readonly Zone[];
 }
@@ -95,7 +95,7 @@ interface Placed {
 const ZONE_NAME = 18;
 
 /** Lays out machines in groups by zone, each below its label. */
-function byZone(rooms: readonly Named<Room>[], spot: Spot): Placed {
+function byZone(rooms: readonly Named<Room>[], spot: Rect): Placed {
   const zones = new Map<string, Named<Room>[]>();
   for (const each of rooms) {
     const zone = each[1].zone ?? '';
@@ -123,7 +123,7 @@ function byZone(rooms: readonly Named<Room>[], spot: Spot): Placed {
 }
 
 function cells(
-  rooms: readonly Named<Room>[], { x, y, width, height }: Spot,
+  rooms: readonly Named<Room>[], { x, y, width, height }: Rect,
 ): readonly PlacedRoom[] {
   const columns = Math.ceil(Math.sqrt(rooms.length * width / height / 1.4));
   const rows = Math.ceil(rooms.length / columns);
@@ -209,7 +209,7 @@ function narrowRooms(scene: Scene, y: number): Placed {
   return { rooms: [...whole, ...strips], zones: [] };
 }
 
-export function placesOf(scene: Scene, isNarrow = false): Places {
+export function placesOf(scene: Scene, isNarrow = false): Layout {
   const { data } = scene;
   const shown = shownPeople(data, scene, isNarrow ? 2 : 4);
   const desks = isNarrow ? [28, 206] : DESKS[shown.length]!;

@@ -3,13 +3,13 @@
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { box, disc, INK, PAPER, TROUBLE, words } from '../../art/svg.ts';
-import type { Seat } from './figure.ts';
+import type { ReplicaState } from './figure.ts';
 
 /** How many of the latest Raft log entries are drawn. */
 const ENTRIES = 8;
 export const LEGEND_HEIGHT = 28;
 
-type Standing = Pick<Seat, 'isLeading' | 'isTrouble'>;
+type Standing = Pick<ReplicaState, 'isLeading' | 'isTrouble'>;
 
 export function looksOf({ isLeading, isTrouble }: Standing): string {
   return isTrouble ? 'bold trouble' : isLeading ? 'bold' : 'soft';
@@ -34,7 +34,8 @@ function bar(x: number, y: number, isCommitted: boolean): Html {
  *  longest log's last index. Committed entries are filled, uncommitted ones are
  *  hollow, and missing ones are omitted. */
 export function bars(
-  [, last, commit]: NonNullable<Seat['log']>, end: number, right: number,
+  [, last, commit]: NonNullable<ReplicaState['log']>,
+  end: number, right: number,
 ): Html {
   return html`${Array.from({ length: ENTRIES }, (_, place) => {
     const index = end - ENTRIES + 1 + place;

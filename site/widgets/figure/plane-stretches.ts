@@ -1,6 +1,6 @@
 // Labels the slider segments of a run in which a control plane replica fails,
 // by how many replicas are left or which one holds the Lease.
-import type { FigureData, Seat } from './figure.ts';
+import type { FigureData, ReplicaState } from './figure.ts';
 import { SEATS } from './names.ts';
 
 type Told = Pick<FigureData, 'steps' | 'changes'>;
@@ -14,7 +14,7 @@ function slotHit({ changes }: Told): string | undefined {
     slot === name && step === away[0]!.step)));
 }
 
-function leaderWords(seats: readonly Seat[]): string {
+function leaderWords(seats: readonly ReplicaState[]): string {
   const believers = seats.filter(({ isLeading }) => isLeading);
   const [one, ...more] = believers.filter(({ isAway }) => !isAway);
   if (one === undefined) {
@@ -24,7 +24,7 @@ function leaderWords(seats: readonly Seat[]): string {
 }
 
 function countWords(
-  slot: string, seats: readonly Seat[], hasLost: boolean,
+  slot: string, seats: readonly ReplicaState[], hasLost: boolean,
 ): string {
   const left = seats.filter(({ isAway }) => !isAway).length;
   if (left === seats.length) return hasLost ? 'all are back' : 'all is well';
@@ -37,7 +37,7 @@ function countWords(
 export function planeLife(told: Told): readonly string[] | undefined {
   const slot = slotHit(told);
   if (slot === undefined) return undefined;
-  const seats = new Map<string, Seat>();
+  const seats = new Map<string, ReplicaState>();
   let next = 0;
   let hasLost = false;
   return told.steps.map((_, step) => {

@@ -5,7 +5,7 @@ import type { Html } from '../../../engine/entry/drawing.ts';
 import { pressable } from '../../art/press.ts';
 import { box, EDGE, moved, PAPER, SURFACE, UNLIT, words }
   from '../../art/svg.ts';
-import type { Room, Seat } from './figure.ts';
+import type { Room, ReplicaState } from './figure.ts';
 import { podsText, SEATS } from './names.ts';
 import { bars, dot, looksOf } from './plane-signs.ts';
 import { podsOn } from './scene.ts';
@@ -44,7 +44,7 @@ function headView(scene: Scene, machine: string, width: number): Html {
     : pressable({ object: `node/${machine}`, name: machine }, head);
 }
 
-function cellView(scene: Scene, seat: Seat, width: number): Html {
+function cellView(scene: Scene, seat: ReplicaState, width: number): Html {
   const name = `${seat.slot}/${seat.machine}`;
   const line = lineOf(scene);
   const cell = html`${dot(9, line / 2, seat)}${
@@ -59,7 +59,7 @@ function cellView(scene: Scene, seat: Seat, width: number): Html {
 
 export interface Row {
   /** The replicas on each machine in this row. */
-  readonly houses: readonly (readonly Seat[])[];
+  readonly houses: readonly (readonly ReplicaState[])[];
   readonly columns: number;
   readonly width: number;
   /** The last index of the longest etcd member's log. */

@@ -3,12 +3,12 @@
 import { SAID } from '../../../engine/index.ts';
 import type { EntryOf } from '../../../engine/index.ts';
 import { capital } from '../../client/capitalize.ts';
-import type { Telling } from './figure.ts';
+import type { Captions } from './figure.ts';
 import { called } from './names.ts';
 
-export function raftTelling(entry: EntryOf<'raft'>): Telling {
+export function raftTelling(entry: EntryOf<'raft'>): Captions {
   const { actor, change, role, term, leader, lastIndex, commit } = entry;
-  const tell = (says: string, because: string): Telling =>
+  const tell = (says: string, because: string): Captions =>
     ({ travel: 'alone', doing: '', says: `*${actor}* ${says}.`, because });
   if (change === 'log') {
     return tell(`has ${lastIndex} entries, and knows ${commit} as committed`,
@@ -45,7 +45,7 @@ const SAYINGS: readonly (readonly [string, string, string, string])[] = [
  *  for any other message. */
 export function replicaTelling(
   { actor, text }: EntryOf<'says'>,
-): Telling | undefined {
+): Captions | undefined {
   const found = SAYINGS.find(([said]) => text.startsWith(said));
   if (found === undefined) return undefined;
   const [, does, doing, because] = found;

@@ -5,7 +5,7 @@ import type { Html } from '../../../engine/entry/drawing.ts';
 import { pressable } from '../../art/press.ts';
 import { box, EDGE, moved, PAPER, SURFACE, UNLIT, words }
   from '../../art/svg.ts';
-import type { Room, Seat } from './figure.ts';
+import type { Room, ReplicaState } from './figure.ts';
 import { podsText, SEATS } from './names.ts';
 import { bars, dot, LEGEND_HEIGHT, legendView, looksOf }
   from './plane-signs.ts';
@@ -24,16 +24,20 @@ const LOG = 20;
 const WIDTH_MIN = 230;
 
 /** Describes an etcd member's log, such as 'term 2, 58 of 60 committed'. */
-export function logWords([term, last, commit]: NonNullable<Seat['log']>) {
+export function logWords(
+  [term, last, commit]: NonNullable<ReplicaState['log']>,
+) {
   return `term ${term}, ${commit} of ${last} committed`;
 }
 
-function logView(log: NonNullable<Seat['log']>, end: number, width: number) {
+function logView(
+  log: NonNullable<ReplicaState['log']>, end: number, width: number,
+) {
   return html`${words(10, 13, logWords(log), 't12 soft')}${
     bars(log, end, width - 8)}`;
 }
 
-function seatView(scene: Scene, seat: Seat, width: number): Html {
+function seatView(scene: Scene, seat: ReplicaState, width: number): Html {
   const { slot, machine, says } = seat;
   const name = `${slot}/${machine}`;
   const line = html`${box(4, 1, width - 8, LINE - 2, {
@@ -46,12 +50,12 @@ function seatView(scene: Scene, seat: Seat, width: number): Html {
     : pressable({ object: `part/${name}`, name: `${name} ${says}` }, line);
 }
 
-function heightOf(seats: readonly Seat[]): number {
+function heightOf(seats: readonly ReplicaState[]): number {
   return seats.reduce((sum, { log }) => sum + LINE + (log ? LOG : 0), HEAD + 6);
 }
 
 function houseView(
-  scene: Scene, seats: readonly Seat[], width: number, height: number,
+  scene: Scene, seats: readonly ReplicaState[], width: number, height: number,
   end: number,
 ): Html {
   const { machine } = seats[0]!;
@@ -91,7 +95,7 @@ function housesView(scene: Scene, { houses, columns, width, end }: Row) {
 export function planeView(
   scene: Scene, width: number,
 ): { readonly view: readonly Html[]; readonly height: number } | undefined {
-  const houses = new Map<string, Seat[]>();
+  const houses = new Map<string, ReplicaState[]>();
   for (const seat of seatsOf(scene)) {
     houses.set(seat.machine, [...houses.get(seat.machine) ?? [], seat]);
   }

@@ -4,7 +4,7 @@ import {
   Leaders, machineOfReplica, REPLICATED, replicaWords, withoutMachine,
 } from '../../../engine/index.ts';
 import type { JournalEntry, Replica } from '../../../engine/index.ts';
-import type { Absent, Put, Seat } from './figure.ts';
+import type { Absent, Put, ReplicaState } from './figure.ts';
 
 export class Plane {
   readonly #put: Put;
@@ -36,7 +36,7 @@ function isAtWork({ does, away }: Replica): boolean {
   return away === undefined && (does === 'leads' || does === 'serves');
 }
 
-function seatOf(replica: Replica): Seat {
+function seatOf(replica: Replica): ReplicaState {
   const { name, does, away, log } = replica;
   const isTrouble = away !== undefined || does === 'has no leader';
   return {

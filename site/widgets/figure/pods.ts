@@ -9,7 +9,7 @@ import {
   box, EDGE, INK, moved, ON_UNLIT, path, SURFACE, TROUBLE, words,
 } from '../../art/svg.ts';
 import type { Container, MachinePod } from './figure.ts';
-import type { Spot } from './places.ts';
+import type { Rect } from './places.ts';
 
 const WORDS: Readonly<Record<ContainerState, string>> = {
   todo: 'not yet', image: 'image comes', runs: 'runs', ready: 'running',
@@ -53,7 +53,7 @@ function sharedTile(
 /** Draws a Pod's frame, dashed in the warning color if its API object is
  *  gone. */
 function frame(
-  { width, height }: Spot, isOrphan: boolean, isPressable = false,
+  { width, height }: Rect, isOrphan: boolean, isPressable = false,
 ): Html {
   return html`${isPressable && box(0, 3, width, height, {
     fill: isOrphan ? TROUBLE : INK, round: 7,
@@ -119,7 +119,7 @@ function column(containers: readonly Container[], now: number, height: number) {
   });
 }
 
-export interface Look {
+export interface PodOptions {
   readonly now: number;
   readonly isNarrow: boolean;
   /** All backoff delays by the end of the run, in seconds, so that every step
@@ -136,7 +136,7 @@ function said(pod: MachinePod): string {
 }
 
 function asButton(
-  pod: MachinePod, { isPressable = false }: Look, what: Html,
+  pod: MachinePod, { isPressable = false }: PodOptions, what: Html,
 ): Html {
   const { name } = pod;
   return isPressable
@@ -146,7 +146,7 @@ function asButton(
 
 /** Draws one Pod in full detail. */
 export function podView(
-  pod: MachinePod, spot: Spot, look: Look,
+  pod: MachinePod, spot: Rect, look: PodOptions,
 ): Html {
   const { now, isNarrow, longest, isPressable = false } = look;
   const { containers, isOrphan = false, name } = pod;
@@ -187,7 +187,7 @@ function tileOf(pod: MachinePod, now: number, size: number): Html {
   });
 }
 
-function smallPod(pod: MachinePod, spot: Spot, look: Look): Html {
+function smallPod(pod: MachinePod, spot: Rect, look: PodOptions): Html {
   const { now, isPressable = false } = look;
   const { x, y, width, height } = spot;
   const size = height > 80 ? 48 : 26;
@@ -205,7 +205,7 @@ const SQUARE = 22;
 
 /** Draws many Pods as unlabeled tiles, as many as fit, with the total count. */
 function crowd(
-  pods: readonly MachinePod[], area: Spot, look: Look,
+  pods: readonly MachinePod[], area: Rect, look: PodOptions,
 ): Html {
   const columns = Math.floor(area.width / (SQUARE + 3));
   const rows = Math.floor((area.height - 18) / (SQUARE + 3));
@@ -225,7 +225,7 @@ const CROWD = 9;
 
 /** Draws all Pods on a machine, as large as the area allows. */
 export function podsView(
-  pods: readonly MachinePod[], area: Spot, look: Look,
+  pods: readonly MachinePod[], area: Rect, look: PodOptions,
 ): readonly Html[] {
   if (pods.length === 0) return [];
   if (pods.length === 1) {
@@ -245,7 +245,7 @@ export function podsView(
 
 /** Draws the Pods that were running when the machine lost power. */
 export function darkPods(
-  pods: readonly MachinePod[], { x, y, width }: Spot,
+  pods: readonly MachinePod[], { x, y, width }: Rect,
 ): Html {
   const [first] = pods;
   if (first === undefined) return html``;

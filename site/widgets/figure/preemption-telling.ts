@@ -2,7 +2,7 @@
 // their resources.
 import { conditionOf, isTerminating } from '../../../engine/index.ts';
 import type { EntryOf, v1 } from '../../../engine/index.ts';
-import type { Telling } from './figure.ts';
+import type { Captions } from './figure.ts';
 
 /** Returns true if the scheduler has preempted this Pod. */
 function leavesForAnother(pod: v1.Pod): boolean {
@@ -15,7 +15,7 @@ function leavesForAnother(pod: v1.Pod): boolean {
 export function preemptionTelling(
   { before, after, by, verb, subresource, resource }: EntryOf<'stored'>,
   name: string,
-): Telling | undefined {
+): Captions | undefined {
   if (resource !== 'pods' || !by.startsWith('kube-scheduler')
     || !before || !after
     || subresource === 'binding') return undefined;
@@ -38,7 +38,7 @@ export function preemptionTelling(
     : nominated(pod, name, node);
 }
 
-function endAsked({ metadata }: v1.Pod, name: string): Telling {
+function endAsked({ metadata }: v1.Pod, name: string): Captions {
   const { deletionGracePeriodSeconds: grace = 0 } = metadata as {
     readonly deletionGracePeriodSeconds?: number;
   };
@@ -52,7 +52,7 @@ function endAsked({ metadata }: v1.Pod, name: string): Telling {
 
 function nominated(
   pod: v1.Pod, name: string, node: string | undefined,
-): Telling {
+): Captions {
   if (node === undefined) {
     return {
       travel: 'writes', sheet: `no room for ${name} after all`,

@@ -2,12 +2,12 @@
 import type { EntryOf } from '../../../engine/index.ts';
 import { capital } from '../../client/capitalize.ts';
 import { shortKey } from './cards.ts';
-import type { Telling } from './figure.ts';
+import type { Captions } from './figure.ts';
 import { called, quoted } from './names.ts';
 
 export function requestTelling(
   entry: EntryOf<'request'>, yours?: string,
-): Telling {
+): Captions {
   const { actor, code, message = '', reason, request, key } = entry;
   const who = capital(called(actor, yours));
   const name = request.verb === 'list' ? request.resource : shortKey(key);

@@ -3,7 +3,7 @@
 import { fitted, html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { person } from '../../art/people.ts';
-import type { Doing } from '../../art/people.ts';
+import type { Activity } from '../../art/people.ts';
 import { words } from '../../art/svg.ts';
 import type { Absent } from './figure.ts';
 import { AWAY, RESIDENTS, runsYours } from './names.ts';
@@ -17,21 +17,21 @@ export const RESIDENT_X = 120;
 const DESK = 132;
 const NAME = 70;
 
-export interface Resident {
+export interface NodeAgent {
   /** The component's role, such as 'kube-proxy'. */
   readonly role: string;
-  readonly doing: Doing;
+  readonly doing: Activity;
   readonly says: string;
 }
 
-const ORDER: readonly Doing[] = ['acts', 'hears', 'crashed', 'nothing'];
+const ORDER: readonly Activity[] = ['acts', 'hears', 'crashed', 'nothing'];
 
 /** Returns the components to draw on a node: the acting one, then failed ones,
  *  then idle ones. */
 export function residentsOn(
   { data, step, things }: Scene, node: string,
-): readonly Resident[] {
-  return RESIDENTS.flatMap((role): Resident[] => {
+): readonly NodeAgent[] {
+  return RESIDENTS.flatMap((role): NodeAgent[] => {
     const name = `${role}/${node}`;
     const absent = things.get(`absent/${name}`) as Absent | undefined;
     if (absent) return [{ role, doing: 'crashed', says: AWAY[absent.why] }];
@@ -44,7 +44,7 @@ export function residentsOn(
   }).sort((a, b) => ORDER.indexOf(a.doing) - ORDER.indexOf(b.doing));
 }
 
-export function absentOn(scene: Scene, node: string): readonly Resident[] {
+export function absentOn(scene: Scene, node: string): readonly NodeAgent[] {
   return residentsOn(scene, node).filter(({ doing }) => doing === 'crashed');
 }
 

@@ -4,7 +4,7 @@ import { html, shortTime } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { lot, shutter, soldSign } from '../../art/cloud.ts';
 import { person } from '../../art/people.ts';
-import type { Doing } from '../../art/people.ts';
+import type { Activity } from '../../art/people.ts';
 import {
   box, EDGE, INK, moved, path, SURFACE, TROUBLE, UNLIT, words, YOURS,
 } from '../../art/svg.ts';
@@ -12,7 +12,7 @@ import { plate, pressable } from '../../art/press.ts';
 import type { Room } from './figure.ts';
 import { machineOf, podsText } from './names.ts';
 import { FLOOR, WIDE } from './places.ts';
-import type { PlacedRoom, Places } from './places.ts';
+import type { PlacedRoom, Layout } from './places.ts';
 import { darkPods, podsView } from './pods.ts';
 import { absentOn, residentsOn, residentsView } from './residents.ts';
 import { isInTrouble, longestWaits, podsOn } from './scene.ts';
@@ -37,7 +37,7 @@ function inLines(text: string): readonly string[] {
 }
 
 function doingIn(scene: Scene, { name, room }: PlacedRoom): {
-  readonly doing: Doing; readonly says: string;
+  readonly doing: Activity; readonly says: string;
 } {
   const { step } = scene;
   if (room.kubelet !== 'works') {
@@ -225,7 +225,7 @@ function cell(scene: Scene, placed: PlacedRoom): Html {
   ]));
 }
 
-export function roomsView(scene: Scene, places: Places): readonly Html[] {
+export function roomsView(scene: Scene, places: Layout): readonly Html[] {
   const zones = places.zones.map(({ name, x, y }) => (
     words(x, y, name === '' ? 'no zone' : `zone ${name}`, 't12 bold soft')));
   return [...zones, ...places.rooms.map((placed) => {

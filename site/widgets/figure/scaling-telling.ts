@@ -2,7 +2,7 @@
 // and the reason for the replica count.
 import { conditionOf } from '../../../engine/index.ts';
 import type { ApiObject, EntryOf } from '../../../engine/index.ts';
-import type { Telling } from './figure.ts';
+import type { Captions } from './figure.ts';
 import { podsText } from './names.ts';
 
 interface Scaler extends ApiObject {
@@ -30,7 +30,7 @@ interface Target {
  *  other writes, or if there is no measurement. */
 export function scalingTelling(
   { resource, after, key, subresource }: EntryOf<'stored'>,
-): Telling | undefined {
+): Captions | undefined {
   if (!resource.startsWith('horizontalpodautoscalers') || !after
     || subresource !== 'status') return undefined;
   const scaler = after as Scaler;

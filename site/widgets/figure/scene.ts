@@ -1,7 +1,7 @@
 // Computes what a figure shows at a given step, as a pure function of its data.
 import type { Millis } from '../../../engine/index.ts';
 import type {
-  Card, FigureData, MachinePod, Room, Seat, Step, Thing,
+  Card, FigureData, MachinePod, Room, ReplicaState, Step, FigureItem,
 } from './figure.ts';
 import { SEATS } from './names.ts';
 
@@ -11,9 +11,9 @@ export interface Scene {
   readonly step: Step;
   /** The simulated time. During playback it advances toward the next step. */
   readonly now: Millis;
-  readonly things: ReadonlyMap<string, Thing>;
+  readonly things: ReadonlyMap<string, FigureItem>;
   /** The state at the previous step, used to highlight changes. */
-  readonly before: ReadonlyMap<string, Thing>;
+  readonly before: ReadonlyMap<string, FigureItem>;
   /** Set if the figure is interactive, so components, machines and Pods are
    *  buttons. */
   readonly press?: {
@@ -23,8 +23,10 @@ export interface Scene {
 }
 
 /** Returns the figure's items at a step, least recently changed first. */
-function thingsAt({ changes }: FigureData, step: number): Map<string, Thing> {
-  const things = new Map<string, Thing>();
+function thingsAt(
+  { changes }: FigureData, step: number,
+): Map<string, FigureItem> {
+  const things = new Map<string, FigureItem>();
   for (const [from, name, thing] of changes) {
     if (from > step) break;
     things.delete(name);
@@ -65,7 +67,7 @@ export function longestWaits(data: FigureData): readonly number[] {
 
 export type Named<T> = readonly [name: string, thing: T];
 
-function ofKind<T extends Thing>(
+function ofKind<T extends FigureItem>(
   { things }: Scene, kind: T['kind'],
 ): readonly Named<T>[] {
   return [...things].filter((each): each is [string, T] =>
@@ -74,10 +76,10 @@ function ofKind<T extends Thing>(
 
 /** Returns the control plane replicas, sorted by machine and then by
  *  component. */
-export function seatsOf(scene: Scene): readonly Seat[] {
+export function seatsOf(scene: Scene): readonly ReplicaState[] {
   const slots = Object.keys(SEATS);
-  return ofKind<Seat>(scene, 'seat').map(([, seat]) => seat).sort((a, b) =>
-    a.machine.localeCompare(b.machine, 'en')
+  return ofKind<ReplicaState>(scene, 'seat').map(([, seat]) => seat)
+    .sort((a, b) => a.machine.localeCompare(b.machine, 'en')
       || slots.indexOf(a.slot) - slots.indexOf(b.slot));
 }
 

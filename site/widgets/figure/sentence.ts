@@ -11,10 +11,10 @@ export function sentenceView(text: string): Html {
 
 /** How a learner's run first diverged from the expected one: through a wrong
  *  step or a missing step. */
-export type Wrong = 'step' | 'missing';
+export type MistakeKind = 'step' | 'missing';
 
 export function toldView(
-  { says, because = '' }: Step, wrong?: Wrong,
+  { says, because = '' }: Step, wrong?: MistakeKind,
 ): Html {
   const mark = (text: string): Html => html`<span class="first-wrong">${
     text}</span>`;

@@ -2,7 +2,7 @@
 // subject: a cloud event, a node or component failure, control plane replicas,
 // or the lifecycle of the first Pod.
 import { PENDING } from './cards.ts';
-import type { Card, Change, MachinePod, Step, Stretch } from './figure.ts';
+import type { Card, Change, MachinePod, Step, Segment } from './figure.ts';
 import { PROVIDER } from './names.ts';
 import { planeLife } from './plane-stretches.ts';
 
@@ -151,12 +151,12 @@ function cloudLife({ steps, changes }: Told): readonly string[] | undefined {
     marks.findLast(([from = Infinity]) => from <= step)![1]));
 }
 
-export function stretchesOf(told: Told): readonly Stretch[] {
+export function stretchesOf(told: Told): readonly Segment[] {
   const hero = heroOf(told);
   const names = cloudLife(told) ?? silenceOf(told) ?? planeLife(told)
     ?? (hero === undefined ? configMapLife(told) : podLife(told, hero))
     ?? told.steps.map(() => 'quiet');
-  const all = names.flatMap((name, step): Stretch[] => (
+  const all = names.flatMap((name, step): Segment[] => (
     name === names[step - 1] ? [] : [[step, name]]));
   return all.slice(0, STRETCHES_MAX);
 }

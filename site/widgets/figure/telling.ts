@@ -14,7 +14,7 @@ import { budgetTelling } from './budget-telling.ts';
 import { cardOf, shortKey, SLICES } from './cards.ts';
 import { cloudWriteTelling, providerTelling } from './cloud-telling.ts';
 import { configMapTelling } from './config-map-telling.ts';
-import type { Telling } from './figure.ts';
+import type { Captions } from './figure.ts';
 import {
   faultTelling, probeTelling, processTelling, runtimeTelling,
 } from './machine-telling.ts';
@@ -45,7 +45,7 @@ function newFacts(
 type Stored = EntryOf<'stored'>;
 
 /** The context that a caption needs besides the journal entry. */
-export interface Around {
+export interface CaptionContext {
   readonly yours?: string;
   /** The components that are currently down. */
   readonly away: ReadonlySet<string>;
@@ -53,7 +53,7 @@ export interface Around {
   readonly wasFrozen?: boolean;
 }
 
-interface Write extends Around {
+interface Write extends CaptionContext {
   readonly entry: Stored;
   /** The writer's name in prose, such as 'the scheduler'. */
   readonly who: string;
@@ -61,7 +61,7 @@ interface Write extends Around {
   readonly name: string;
 }
 
-function podCreated({ entry, who, name, away }: Write): Telling {
+function podCreated({ entry, who, name, away }: Write): Captions {
   const isPlaced = (entry.after as v1.Pod).spec.nodeName !== undefined;
   const isTyped = entry.by === 'kubectl';
   return {
@@ -80,7 +80,7 @@ function podCreated({ entry, who, name, away }: Write): Telling {
   };
 }
 
-function podBound({ entry, who, name, away }: Write): Telling {
+function podBound({ entry, who, name, away }: Write): Captions {
   const { nodeName = '' } = (entry.after as v1.Pod).spec;
   return {
     travel: 'writes', sheet: `${name} goes to ${nodeName}`,
@@ -94,7 +94,7 @@ function podBound({ entry, who, name, away }: Write): Telling {
   };
 }
 
-function deleted({ entry, who, name }: Write): Telling {
+function deleted({ entry, who, name }: Write): Captions {
   const { after, resource } = entry;
   if (after === undefined) {
     return {
@@ -157,7 +157,7 @@ function smallFact(
     ? 'it is no longer ready' : undefined;
 }
 
-function podWritten({ entry, who, name }: Write): Telling {
+function podWritten({ entry, who, name }: Write): Captions {
   const pod = entry.after as v1.Pod;
   const facts = newFacts('pods', entry.before, pod);
   const refused = refusedText(pod);
@@ -219,7 +219,7 @@ function marksChanged({ before, after }: Stored): Marks | undefined {
     } : undefined;
 }
 
-function nodeWritten({ entry, who, name }: Write): Telling {
+function nodeWritten({ entry, who, name }: Write): Captions {
   const facts = entry.after === undefined ? []
     : newFacts('nodes', entry.before, entry.after);
   const isOwn = machineOf(entry.by) === name;
@@ -257,7 +257,7 @@ function nodeWritten({ entry, who, name }: Write): Telling {
   };
 }
 
-function otherWritten({ entry, who, name }: Write): Telling {
+function otherWritten({ entry, who, name }: Write): Captions {
   const { resource, before, after, verb, subresource, key } = entry;
   if (resource === LEASES) {
     const node = key.split('/').at(-1) ?? key;
@@ -305,7 +305,7 @@ function otherWritten({ entry, who, name }: Write): Telling {
   };
 }
 
-function storedTelling(entry: Stored, around: Around): Telling {
+function storedTelling(entry: Stored, around: CaptionContext): Captions {
   const { resource, before, after, subresource, verb } = entry;
   const write: Write = {
     ...around, entry, who: called(entry.by, around.yours),
@@ -336,7 +336,7 @@ function storedTelling(entry: Stored, around: Around): Telling {
   return subresource === 'binding' ? podBound(write) : podWritten(write);
 }
 
-function heard(entry: EntryOf<'saw'>, yours?: string): Telling {
+function heard(entry: EntryOf<'saw'>, yours?: string): Captions {
   const { actor, resource, key, type, object } = entry;
   const who = capital(called(actor, yours));
   const isPod = resource === 'pods';
@@ -357,7 +357,9 @@ function heard(entry: EntryOf<'saw'>, yours?: string): Telling {
 }
 
 /** Returns the captions for any journal entry. */
-export function tellingOf(entry: JournalEntry, around: Around): Telling {
+export function tellingOf(
+  entry: JournalEntry, around: CaptionContext,
+): Captions {
   const { yours } = around;
   switch (entry.kind) {
     case 'stored': return storedTelling(entry, around);

@@ -4,7 +4,7 @@ import { fitted, html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { hears, isLost, sheet, silence, writes } from '../../art/lines.ts';
 import { person } from '../../art/people.ts';
-import type { Doing } from '../../art/people.ts';
+import type { Activity } from '../../art/people.ts';
 import { plate } from '../../art/press.ts';
 import { INK, moved, words, YOURS } from '../../art/svg.ts';
 import type { Point } from '../../art/svg.ts';
@@ -13,7 +13,7 @@ import type { Absent } from './figure.ts';
 import { AWAY, homeOf, machineOf, roleOf } from './names.ts';
 import { counterView } from './on-counter.ts';
 import { placesOf } from './places.ts';
-import type { Places } from './places.ts';
+import type { Layout } from './places.ts';
 import { planeView } from './plane-view.ts';
 import { RESIDENT_X } from './residents.ts';
 import { KUBELET_X, roomsView } from './rooms.ts';
@@ -22,7 +22,7 @@ import type { Scene } from './scene.ts';
 
 function doingOf(
   { step, things, number, data }: Scene, name: string,
-): { readonly doing: Doing; readonly says: string } {
+): { readonly doing: Activity; readonly says: string } {
   const isManaged = /^(?!controllers\/).*(-controller|-collector)$/.test(name);
   const absent = (things.get(`absent/${name}`) ?? (isManaged
     ? things.get('absent/kube-controller-manager') : undefined)
@@ -38,7 +38,7 @@ function doingOf(
   return { doing: 'nothing', says: hasGone ? 'has gone' : 'nothing to do' };
 }
 
-function peopleView(scene: Scene, places: Places): readonly Html[] {
+function peopleView(scene: Scene, places: Layout): readonly Html[] {
   const { base, people, isNarrow, others, width } = places;
   const desks = [...people.values()];
   const views = [...people].map(([name, x], place) => {
@@ -81,7 +81,7 @@ interface Way {
 
 /** Returns the endpoints of the arrow from the acting component to the API
  *  server. */
-function wayOf(scene: Scene, places: Places): Way | undefined {
+function wayOf(scene: Scene, places: Layout): Way | undefined {
   const { counter, base, people, rooms } = places;
   const { who } = scene.step;
   const x = people.get(who);
@@ -98,7 +98,7 @@ function wayOf(scene: Scene, places: Places): Way | undefined {
   };
 }
 
-function travelView(scene: Scene, places: Places): Html {
+function travelView(scene: Scene, places: Layout): Html {
   const way = wayOf(scene, places);
   const { travel, sheet: paper = '' } = scene.step;
   if (way === undefined) return html``;
@@ -127,7 +127,7 @@ function travelView(scene: Scene, places: Places): Html {
 
 /** Draws a dotted or cut line from each machine that has stopped reporting. */
 function silences(
-  { things }: Scene, { rooms, counter }: Places,
+  { things }: Scene, { rooms, counter }: Layout,
 ): readonly Html[] {
   return rooms.flatMap(({ name, size, room, spot }) => {
     if (size !== 'whole' || !isInTrouble(room)) return [];

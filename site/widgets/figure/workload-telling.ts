@@ -4,7 +4,7 @@ import { conditionOf, groupResource, WORKLOADS }
   from '../../../engine/index.ts';
 import type { ApiObject, EntryOf } from '../../../engine/index.ts';
 import { capital } from '../../client/capitalize.ts';
-import type { Telling } from './figure.ts';
+import type { Captions } from './figure.ts';
 import { podsText } from './names.ts';
 
 const KINDS = new Set(WORKLOADS.map(groupResource));
@@ -34,7 +34,7 @@ function imagesOf({ spec }: Like): readonly string[] {
  *  rollout. Returns undefined for any other write. */
 export function workloadTelling(
   { resource, before, after, key }: EntryOf<'stored'>, who: string,
-): Telling | undefined {
+): Captions | undefined {
   if (!KINDS.has(resource) || after === undefined) return undefined;
   const [old, now] = [before as Like | undefined, after as Like];
   const name = key.slice(key.indexOf('/') + 1);

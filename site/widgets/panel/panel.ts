@@ -15,17 +15,17 @@ export interface Panel {
 export type Attach = (frame: HTMLElement, data: unknown) => Panel;
 
 /** A widget's caption, with names between asterisks, and its explanation. */
-export interface Told {
+export interface Caption {
   readonly says: string;
   readonly because: string;
 }
 
-export function storyView({ says, because }: Told): Html {
+export function storyView({ says, because }: Caption): Html {
   return html`<p class="tells">${sentenceView(says)}</p><p class="why">${
     because}</p>`;
 }
 
-export function headView(told: Told): Html {
+export function headView(told: Caption): Html {
   return html`<div class="head"><div class="story" role="status">${
     storyView(told)}</div><p class="where"><span>simulated</span></p></div>`;
 }

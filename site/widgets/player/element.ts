@@ -1,7 +1,7 @@
 // <cw-player>: brings the built markup to life. What it shows is a function
 // of the data and the step; it keeps nothing else but the selection.
 import type { PlayerData } from './data.ts';
-import type { Following } from './follow.ts';
+import type { RequestTracing } from './follow.ts';
 import type { Tab } from './inspector.ts';
 import { objectAt, stepText, wrongAt, wrongStep } from './stage.ts';
 import { stopsOf, timeText } from '../../../engine/entry/drawing.ts';
@@ -31,7 +31,7 @@ export class Player extends HTMLElement {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #frames: ReturnType<typeof setInterval> | undefined;
   #isListening = false;
-  #following: Following | undefined;
+  #following: RequestTracing | undefined;
 
   connectedCallback(): void {
     const text = this.querySelector('script')?.textContent;
@@ -312,8 +312,8 @@ export class Player extends HTMLElement {
   async #follow(pressed: HTMLElement, event: MouseEvent): Promise<void> {
     this.pause();
     if (this.#view !== 'picture') this.#open('picture');
-    const { Following } = await import('./follow.ts');
-    this.#following ??= new Following(this);
+    const { RequestTracing } = await import('./follow.ts');
+    this.#following ??= new RequestTracing(this);
     await this.#following.press(pressed, event, this.#data, this.#step);
   }
 

@@ -3,20 +3,20 @@
 import type { LessonRun } from '../../client/lesson-run.ts';
 import { workerFailure } from '../../client/load-failure.ts';
 import { RequestPanel, wantedBy } from '../requests/panel.ts';
-import type { Followed, Wanted } from '../requests/request-log.ts';
+import type { TracedRequest, RequestQuery } from '../requests/request-log.ts';
 import { startWorker } from '../../worker/start-worker.ts';
 import type { PlayerData } from './data.ts';
 
-export interface FollowWanted {
+export interface TraceRequest {
   readonly id: number;
   readonly run: LessonRun;
   readonly seed: string;
-  readonly wanted: Wanted;
+  readonly wanted: RequestQuery;
 }
 
-export interface FollowSaid {
+export interface TraceResponse {
   readonly id: number;
-  readonly followed?: Followed;
+  readonly followed?: TracedRequest;
   readonly failed?: string;
 }
 
@@ -25,27 +25,27 @@ let worker: Worker | undefined;
 let asked = 0;
 
 function follow(
-  run: LessonRun, seed: string, wanted: Wanted,
-): Promise<Followed | undefined> {
+  run: LessonRun, seed: string, wanted: RequestQuery,
+): Promise<TracedRequest | undefined> {
   const own = worker ??= startWorker('requests');
   const id = asked += 1;
   const over = new AbortController();
-  return new Promise<Followed | undefined>((resolve, reject) => {
+  return new Promise<TracedRequest | undefined>((resolve, reject) => {
     own.addEventListener('error', (event) => {
       own.terminate();
       worker = undefined;
       reject(workerFailure(event));
     }, { signal: over.signal });
-    own.addEventListener('message', ({ data }: MessageEvent<FollowSaid>) => {
+    own.addEventListener('message', ({ data }: MessageEvent<TraceResponse>) => {
       if (data.id !== id) return;
       if (data.failed === undefined) resolve(data.followed);
       else reject(new Error(data.failed));
     }, { signal: over.signal });
-    own.postMessage({ id, run, seed, wanted } satisfies FollowWanted);
+    own.postMessage({ id, run, seed, wanted } satisfies TraceRequest);
   }).finally(() => over.abort());
 }
 
-export class Following {
+export class RequestTracing {
   readonly #panel: RequestPanel;
 
   constructor(player: HTMLElement) {

@@ -10,12 +10,12 @@ const SAME_MS = 1;
 
 /** Recorded steps by event index. `with` holds those that match an event, and
  *  `after` the unmatched ones that follow it. */
-export interface Beside {
+export interface MatchedSteps {
   readonly with: ReadonlyMap<number, RecordedStep>;
   readonly after: ReadonlyMap<number, readonly RecordedStep[]>;
 }
 
-export function besideOf(data: PlayerData): Beside {
+export function besideOf(data: PlayerData): MatchedSteps {
   const stops = stopsOf(data);
   const matched = new Map<number, RecordedStep>();
   const after = new Map<number, RecordedStep[]>();

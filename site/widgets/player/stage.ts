@@ -1,6 +1,6 @@
 // The small parts of a player that change with every step.
 import { stopsOf, timeText } from '../../../engine/entry/drawing.ts';
-import type { Wrong } from '../figure/sentence.ts';
+import type { MistakeKind } from '../figure/sentence.ts';
 import type { PlayerData } from './data.ts';
 
 export function stepText(data: PlayerData, step: number): string {
@@ -21,7 +21,9 @@ export function wrongStep(
 
 /** Tells what is wrong at a step: the step itself, or that one is missing after
  *  it. */
-export function wrongAt(data: PlayerData, step: number): Wrong | undefined {
+export function wrongAt(
+  data: PlayerData, step: number,
+): MistakeKind | undefined {
   if (wrongStep(data) !== step) return undefined;
   const isNamed = data.events[step]?.index === data.firstWrong;
   return isNamed ? 'step' : 'missing';

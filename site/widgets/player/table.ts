@@ -2,7 +2,7 @@
 import type { Fold, LaneEvent, PlayerData } from './data.ts';
 import { gutter } from './gutter.ts';
 import { besideOf, recordedCell, recordedRow } from './recorded.ts';
-import type { Beside } from './recorded.ts';
+import type { MatchedSteps } from './recorded.ts';
 import { html, shortTime, stopsOf, timeText }
   from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
@@ -11,7 +11,8 @@ import type { Html } from '../../../engine/entry/drawing.ts';
 const LINE_MAX = 26;
 
 function eventRow(
-  data: PlayerData, event: LaneEvent, step: number, beside: Beside | undefined,
+  data: PlayerData, event: LaneEvent, step: number,
+  beside: MatchedSteps | undefined,
 ): Html {
   const isWatch = event.kind === 'watch';
   const who = isWatch ? event.to : event.actor;

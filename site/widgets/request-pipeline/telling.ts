@@ -1,7 +1,7 @@
 // Labels and captions for the stages of the API server's request pipeline.
 import type { Guard } from '../../../engine/index.ts';
 import { capital } from '../../client/capitalize.ts';
-import type { Told } from '../panel/panel.ts';
+import type { Caption } from '../panel/panel.ts';
 import type { Visit } from './visit.ts';
 
 interface Post {
@@ -29,7 +29,7 @@ export const POSTS: Readonly<Record<Guard, Post>> = {
 
 export const GUARDS = Object.keys(POSTS) as readonly Guard[];
 
-export const WAITING: Told = {
+export const WAITING: Caption = {
   says: 'A request waits at the door of the API server.',
   because: 'Choose who sends what. Guess how far it gets, then send it.',
 };
@@ -62,7 +62,7 @@ export function deedOf(visit: Visit, guard: Guard): string {
   }
 }
 
-export function visitTold(visit: Visit): Told {
+export function visitTold(visit: Visit): Caption {
   const { code, refusal, user, passed, lines } = visit;
   const guard = refuserOf(visit);
   if (guard === undefined) {

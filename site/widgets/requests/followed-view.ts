@@ -5,13 +5,13 @@ import type { Html } from '../../../engine/entry/drawing.ts';
 import type { TraceStep } from '../../../engine/index.ts';
 import { sentenceView } from '../figure/sentence.ts';
 import { FATES } from './fates.ts';
-import type { Followed } from './request-log.ts';
+import type { TracedRequest } from './request-log.ts';
 import { routeView, shareText } from './route-view.ts';
 
 /** The most endpoints to list for screen readers. */
 const TARGETS_MAX = 8;
 
-function lostWords({ lost }: Followed): string {
+function lostWords({ lost }: TracedRequest): string {
   if (lost === undefined || lost.count < 2) return '';
   const { number, count, alike } = lost;
   const pod = alike < 2 ? ''
@@ -19,7 +19,7 @@ function lostWords({ lost }: Followed): string {
   return ` It is number ${number} of ${count} lost${pod}.`;
 }
 
-export function answerView(followed: Followed): Html {
+export function answerView(followed: TracedRequest): Html {
   const { client, clock, trace: { outcome, steps } } = followed;
   const last = outcome === 'ok' ? steps.at(-1)
     : steps.findLast(({ isFatal }) => isFatal);
@@ -52,7 +52,7 @@ function stepView(step: TraceStep, place: number): Html {
     lines.join('\n')}</code></pre>`}</div></li>`;
 }
 
-export function followedView({ client, trace }: Followed): Html {
+export function followedView({ client, trace }: TracedRequest): Html {
   return html`<div class="picture">${routeView(client, trace, false)}${
     routeView(client, trace, true)}</div><ol class="hops">${
     trace.steps.map(stepView)}</ol>`;

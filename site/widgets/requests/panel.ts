@@ -4,10 +4,11 @@ import { html } from '../../../engine/entry/drawing.ts';
 import { isLoadFailure, loadFailure } from '../../client/load-failure.ts';
 import styles from '../../styles/followed.css?url';
 import { answerView, followedView } from './followed-view.ts';
-import type { Followed, Neighbour, Wanted } from './request-log.ts';
+import type { TracedRequest, Neighbour, RequestQuery } from './request-log.ts';
 import { xOf } from './strip-view.ts';
 
-export type Follow = (wanted: Wanted) => Promise<Followed | undefined>;
+export type Follow =
+  (wanted: RequestQuery) => Promise<TracedRequest | undefined>;
 
 const BUTTONS: Readonly<Record<Neighbour, string>> = {
   earlierLost: 'Previous lost', laterLost: 'Next lost',
@@ -42,7 +43,7 @@ function loadStyles(): Promise<unknown> {
 export function wantedBy(
   pressed: HTMLElement | SVGElement, { clientX, clientY }: MouseEvent,
   now: number,
-): Wanted {
+): RequestQuery {
   const { ask, from, to, client, sent } = pressed.dataset;
   if (ask === 'strip') {
     const { left, top, width, height } = pressed.getBoundingClientRect();
@@ -60,7 +61,7 @@ export class RequestPanel {
   readonly #panel = document.createElement('div');
   readonly #pin = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   #follow: Follow | undefined;
-  #shown: Followed | undefined;
+  #shown: TracedRequest | undefined;
   /** Counts lookups, so that a late response to an earlier one is ignored. */
   #asked = 0;
 
@@ -88,7 +89,7 @@ export class RequestPanel {
     });
   }
 
-  async open(wanted: Wanted, follow: Follow): Promise<void> {
+  async open(wanted: RequestQuery, follow: Follow): Promise<void> {
     this.#follow = follow;
     const asked = this.#asked;
     await loadStyles();
@@ -132,7 +133,7 @@ export class RequestPanel {
     this.#offer(undefined);
   }
 
-  #offer(followed: Followed | undefined): void {
+  #offer(followed: TracedRequest | undefined): void {
     this.#shown = followed;
     for (const neighbour of Object.keys(BUTTONS) as Neighbour[]) {
       // Use aria-disabled, because a disabled button would lose the focus.
@@ -141,7 +142,7 @@ export class RequestPanel {
     }
   }
 
-  async #show(wanted: Wanted): Promise<void> {
+  async #show(wanted: RequestQuery): Promise<void> {
     const asked = this.#asked += 1;
     try {
       const followed = await this.#follow!(wanted);
@@ -155,7 +156,7 @@ export class RequestPanel {
     }
   }
 
-  #draw(followed: Followed): void {
+  #draw(followed: TracedRequest): void {
     this.#part('.gist').innerHTML = answerView(followed).text;
     this.#part('.route').innerHTML = followedView(followed).text;
     this.#offer(followed);

@@ -7,7 +7,7 @@ import type {
 
 /** Selects a request by its journal index, or as the one sent closest to a
  *  time. */
-export type Wanted =
+export type RequestQuery =
   | { readonly index: number }
   | {
     readonly near: Millis;
@@ -19,7 +19,7 @@ export type Wanted =
 
 export type Neighbour = 'earlierLost' | 'laterLost' | 'earlier' | 'later';
 
-export interface Followed {
+export interface TracedRequest {
   readonly client: string;
   /** The send time: `sent` on the cluster's clock, and `clock` relative to the
    *  figure's start. */
@@ -52,7 +52,9 @@ function preferred(
   return some.length > 0 ? some : all;
 }
 
-function chosenOf(all: readonly Routed[], wanted: Wanted): Routed | undefined {
+function chosenOf(
+  all: readonly Routed[], wanted: RequestQuery,
+): Routed | undefined {
   if ('index' in wanted) return all.find(({ index }) => index === wanted.index);
   const own = preferred(all, ({ client }) => client === wanted.client);
   const gap = ({ sentAt }: Routed): number => (
@@ -92,8 +94,8 @@ export class RequestLog {
   /** Finds and traces a request, among those for which `isShown` returns
    *  true. */
   follow(
-    wanted: Wanted, isShown: (request: Routed) => boolean,
-  ): Followed | undefined {
+    wanted: RequestQuery, isShown: (request: Routed) => boolean,
+  ): TracedRequest | undefined {
     const all = this.#requests.filter(isShown)
       .sort((a, b) => a.sentAt - b.sentAt);
     const found = chosenOf(all, wanted);

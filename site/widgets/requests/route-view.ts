@@ -7,14 +7,14 @@ import {
   box, disc, EDGE, INK, moved, OK, PAPER, path, short, SURFACE, TROUBLE, words,
 } from '../../art/svg.ts';
 import type { Point } from '../../art/svg.ts';
-import type { Spot } from '../figure/places.ts';
+import type { Rect } from '../figure/places.ts';
 import { routeOf } from './route.ts';
 import type { Stage, Station } from './route.ts';
 import { roomView, stationView } from './station-view.ts';
 
 interface Placed {
   readonly station: Station;
-  readonly spot: Spot;
+  readonly spot: Rect;
   /** The points at which the route enters and leaves this stop. */
   readonly entry: Point;
   readonly exit: Point;

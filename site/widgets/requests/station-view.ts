@@ -7,7 +7,7 @@ import { passenger } from '../../art/passengers.ts';
 import {
   box, EDGE, INK, moved, ON_UNLIT, PAPER, path, polygon, SURFACE, UNLIT, words,
 } from '../../art/svg.ts';
-import type { Spot } from '../figure/places.ts';
+import type { Rect } from '../figure/places.ts';
 import type { Station } from './route.ts';
 
 /** The minimum width at which a node's name goes beside its Pod instead of
@@ -25,7 +25,7 @@ function isOff(damage: Station['damage']): damage is 'dark' | 'sold' {
 }
 
 export function roomView(
-  { node = '', damage }: Station, { x, y, width, height }: Spot,
+  { node = '', damage }: Station, { x, y, width, height }: Rect,
 ): Html {
   const isDark = isOff(damage);
   return moved(x, y, [
@@ -38,7 +38,7 @@ export function roomView(
   ]);
 }
 
-function podView({ name, damage }: Station, { width, height }: Spot): Html {
+function podView({ name, damage }: Station, { width, height }: Rect): Html {
   const isRoomy = width >= ROOMY;
   const isDark = isOff(damage);
   const [top, wide] = isRoomy ? [7, width - 100] : [24, width - 14];
@@ -64,7 +64,7 @@ function podView({ name, damage }: Station, { width, height }: Spot): Html {
 }
 
 /** Draws a proxy rule or an established connection as a signpost. */
-function signView({ name }: Station, { width, height }: Spot): Html {
+function signView({ name }: Station, { width, height }: Rect): Html {
   const wide = Math.min(168, width - 28);
   const left = (width - wide) / 2;
   const top = Math.max(24, height / 2 - 22);
@@ -80,7 +80,7 @@ function signView({ name }: Station, { width, height }: Spot): Html {
 }
 
 export function stationView(
-  station: Station, spot: Spot, isAnswered: boolean,
+  station: Station, spot: Rect, isAnswered: boolean,
 ): Html {
   const { kind, name, damage } = station;
   const { x, y, width, height } = spot;

@@ -4,7 +4,7 @@ import { keyOf, parseQuantity } from '../../../engine/index.ts';
 import type { JournalEntry, v1 } from '../../../engine/index.ts';
 
 /** A Pod that has not yet finished. */
-export interface Guest {
+export interface DayPod {
   readonly name: string;
   readonly cpus: number;
   /** The Pod's node. Absent while it is unscheduled. */
@@ -23,7 +23,7 @@ export interface Hour {
   /** The hour of the day, such as 20 for 20:00. */
   readonly hour: number;
   /** Each cluster's Pods, in the order in which they were scheduled. */
-  readonly sides: readonly [readonly Guest[], readonly Guest[]];
+  readonly sides: readonly [readonly DayPod[], readonly DayPod[]];
 }
 
 export interface Day {
@@ -76,7 +76,7 @@ function livesIn(entries: Iterable<JournalEntry>): readonly Life[] {
   return [...lives.values()];
 }
 
-function guestsAt(lives: readonly Life[], hour: number): readonly Guest[] {
+function guestsAt(lives: readonly Life[], hour: number): readonly DayPod[] {
   return lives
     .filter(({ came, left = Infinity }) => came <= hour && hour < left)
     .sort((a, b) => (a.placed ?? Infinity) - (b.placed ?? Infinity))

@@ -5,7 +5,7 @@ import type { Html } from '../../../engine/entry/drawing.ts';
 import {
   box, CHANGED, EDGE, INK, moved, PAPER, path, SURFACE, TROUBLE, words,
 } from '../../art/svg.ts';
-import type { Guest, Machine } from './day.ts';
+import type { DayPod, Machine } from './day.ts';
 
 const WIDTH = 420;
 /** The width reserved for a node's name, in pixels. */
@@ -16,7 +16,7 @@ const GAP = 10;
 const PIER = 46;
 const BOX = 34;
 
-function guestBox({ name, isNew, node }: Guest, width: number): Html {
+function guestBox({ name, isNew, node }: DayPod, width: number): Html {
   const waits = node === undefined;
   return html`${box(2, 0, width - 4, BOX, {
     fill: isNew && !waits ? CHANGED : waits ? 'none' : PAPER, round: 6,
@@ -26,7 +26,7 @@ function guestBox({ name, isNew, node }: Guest, width: number): Html {
 }
 
 function row(
-  { name, cpus }: Machine, guests: readonly Guest[], unit: number,
+  { name, cpus }: Machine, guests: readonly DayPod[], unit: number,
 ): Html {
   const width = cpus * unit;
   const there = guests.filter(({ node }) => node === name);
@@ -48,7 +48,7 @@ function row(
 
 /** Draws the unscheduled Pods and, below them, each node with its Pods. */
 export function sidePicture(
-  machines: readonly Machine[], guests: readonly Guest[],
+  machines: readonly Machine[], guests: readonly DayPod[],
 ): Html {
   const most = Math.max(...machines.map(({ cpus }) => cpus));
   const unit = (WIDTH - NAME - 2) / most;
@@ -69,7 +69,7 @@ export function sidePicture(
 
 /** Describes one cluster for screen readers. */
 export function sideWords(
-  machines: readonly Machine[], guests: readonly Guest[],
+  machines: readonly Machine[], guests: readonly DayPod[],
 ): string {
   const namesOn = (node?: string): string => guests
     .filter((guest) => guest.node === node).map(({ name }) => name).join(', ');

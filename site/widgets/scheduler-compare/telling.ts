@@ -1,11 +1,11 @@
 // Captions for the scheduler comparison: what happened in an hour, and the
 // result under each strategy.
-import type { Day, Guest, Machine } from './day.ts';
+import type { Day, DayPod, Machine } from './day.ts';
 
 /** The strategies' names, in the order of `Hour.sides`. */
 export const STRATEGIES = ['Spread out', 'Packed'] as const;
 
-export interface Told {
+export interface Caption {
   /** The caption, with names between asterisks. */
   readonly says: string;
   readonly because: string;
@@ -19,7 +19,7 @@ export function cpusText(cpus: number): string {
   return cpus === 1 ? '1 CPU' : `${cpus} CPUs`;
 }
 
-function namesOf(guests: readonly Guest[]): ReadonlySet<string> {
+function namesOf(guests: readonly DayPod[]): ReadonlySet<string> {
   return new Set(guests.map(({ name }) => name));
 }
 
@@ -28,7 +28,9 @@ function list(names: readonly string[]): string {
 }
 
 /** Describes where a Pod is under each strategy. */
-function whereText(sides: readonly (readonly Guest[])[], name: string): string {
+function whereText(
+  sides: readonly (readonly DayPod[])[], name: string,
+): string {
   return sides.map((guests, side) => {
     const guest = guests.find((each) => each.name === name);
     const where = guest === undefined ? 'it has left'
@@ -40,7 +42,7 @@ function whereText(sides: readonly (readonly Guest[])[], name: string): string {
 /** Returns a Pod that was pending in either cluster and has just been
  *  scheduled. */
 function startedLate(
-  before: readonly (readonly Guest[])[], now: readonly (readonly Guest[])[],
+  before: readonly (readonly DayPod[])[], now: readonly (readonly DayPod[])[],
 ): string | undefined {
   return now.flatMap((guests, side) => {
     const waited = new Set(before[side]!.flatMap(({ name, node }) => (
@@ -53,8 +55,8 @@ function startedLate(
 /** Describes the Pods that finished since the previous step, and in which
  *  cluster if not in both. */
 function leavingText(
-  before: readonly (readonly Guest[])[], now: readonly (readonly Guest[])[],
-): Told {
+  before: readonly (readonly DayPod[])[], now: readonly (readonly DayPod[])[],
+): Caption {
   const gone = before.map((guests, side) => guests.map(({ name }) => name)
     .filter((name) => !namesOf(now[side]!).has(name)));
   const names = [...new Set(gone.flat())];
@@ -68,7 +70,7 @@ function leavingText(
   };
 }
 
-export function tellingOf({ hours }: Day, step: number): Told {
+export function tellingOf({ hours }: Day, step: number): Caption {
   const { hour, sides } = hours[step]!;
   const before = hours[step - 1]?.sides ?? [[], []];
   const known = namesOf(before.flat());
@@ -98,7 +100,7 @@ export interface Cost {
 }
 
 export function costOf(
-  machines: readonly Machine[], guests: readonly Guest[],
+  machines: readonly Machine[], guests: readonly DayPod[],
 ): Cost {
   const on = machines.map(({ name, cpus }) => {
     const there = guests.filter(({ node }) => node === name);

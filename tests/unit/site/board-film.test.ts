@@ -4,12 +4,12 @@ import { createCluster } from '../../../engine/index.ts';
 import type { Cluster } from '../../../engine/index.ts';
 import { filmOf } from '../../../site/board/film-of.ts';
 import type { Film, PodThing } from '../../../site/board/film.ts';
-import { Reel } from '../../../site/board/reel.ts';
+import { FilmReader } from '../../../site/board/reel.ts';
 
 const SECOND = 1_000;
 
 function shown(film: Film, t: number, name: string): unknown {
-  return new Reel(film).at(t).get(name);
+  return new FilmReader(film).at(t).get(name);
 }
 
 function withPod(more: object = {}): Cluster {
@@ -69,7 +69,7 @@ test('it shows all that somebody made, whatever its name and namespace', () => {
   ]) cluster.kubectl(line.split(' '));
   cluster.run('5s');
   const film = filmOf(cluster.entries(), { to: 5 * SECOND });
-  const names = [...new Reel(film).at(film.to).keys()]
+  const names = [...new FilmReader(film).at(film.to).keys()]
     .filter((name) => /^(pod|service)\//.test(name));
   assert.deepEqual(names.sort(),
     ['pod/kube-system/dns', 'pod/kube-thing', 'service/kube-dns']);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Change, Film, PodThing } from '../../../site/board/film.ts';
 import {
-  beatsBefore, dotsAt, lastBeat, Reel,
+  beatsBefore, dotsAt, lastBeat, FilmReader,
 } from '../../../site/board/reel.ts';
 
 const POD: PodThing = {
@@ -28,7 +28,7 @@ function replayed(changes: readonly Change[], t: number): [string, unknown][] {
 }
 
 test('a thing is there from its change on, until it is gone', () => {
-  const reel = new Reel(filmWith({
+  const reel = new FilmReader(filmWith({
     changes: [[10, 'pod/web', POD], [20, 'pod/web', null]],
   }));
   assert.equal(reel.at(9).size, 0);
@@ -42,14 +42,14 @@ test('the same moment shows the same, wherever the playhead was', () => {
     [index, `pod/${index * 7 % 90}`, index % 3 === 0 ? null
       : { ...POD, restarts: index }]
   ));
-  const reel = new Reel(filmWith({ changes }));
+  const reel = new FilmReader(filmWith({ changes }));
   for (const t of [999, 0, 500, 499, 501, 63, 64, 65, 998, 3, 700]) {
     assert.deepEqual([...reel.at(t)], replayed(changes, t), `at ${t}`);
   }
 });
 
 test('nothing new is made while nothing has changed', () => {
-  const reel = new Reel(filmWith({ changes: [[10, 'pod/web', POD]] }));
+  const reel = new FilmReader(filmWith({ changes: [[10, 'pod/web', POD]] }));
   assert.equal(reel.at(11), reel.at(5_000));
 });
 
@@ -58,7 +58,7 @@ test('a request counts from the moment it is sent', () => {
     name: 'passengers', service: 'service/web',
     asks: [[0, 5, 'pod/a', 1], [10, 1_010, 'pod/b', 0], [20, 25, 'pod/a', 1]],
   } as const;
-  const reel = new Reel(filmWith({ users: [users] }));
+  const reel = new FilmReader(filmWith({ users: [users] }));
   assert.deepEqual(reel.tallyAt(users, 10), { asked: 1, unanswered: 0 });
   assert.deepEqual(reel.tallyAt(users, 11), { asked: 2, unanswered: 1 });
   assert.deepEqual(reel.tallyAt(users, 90), { asked: 3, unanswered: 1 });

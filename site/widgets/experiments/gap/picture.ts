@@ -8,7 +8,7 @@ import {
   box, CHANGED, EDGE, INK, moved, PAPER, path, SURFACE, TROUBLE, words,
 } from '../../../art/svg.ts';
 import { pane, PANE_WIDTH } from '../pane.ts';
-import type { Change, Copies, GapScene } from './story.ts';
+import type { Change, PodVersions, GapScene } from './story.ts';
 
 const HEIGHT = 222;
 const SHELF = 96;
@@ -22,7 +22,7 @@ const LINES: Readonly<Record<GapScene['line'], string>> = {
 };
 
 /** Draws a card per Pod, flagging those whose version differs from `truth`. */
-function cards(copies: Copies, truth: Copies): readonly Html[] {
+function cards(copies: PodVersions, truth: PodVersions): readonly Html[] {
   return Object.entries(copies).map(([name, version]) => card(
     12 + PLACES.indexOf(name) * 90, 37, [{
       label: `version ${version}`, value: name, width: 80,
@@ -30,7 +30,7 @@ function cards(copies: Copies, truth: Copies): readonly Html[] {
     }]));
 }
 
-function copiesText(copies: Copies): string {
+function copiesText(copies: PodVersions): string {
   return Object.entries(copies).map(([name, version]) => (
     `${name} at version ${version}`)).join(', ') || 'nothing';
 }

@@ -7,7 +7,7 @@ import {
 } from '../../../../engine/realm.ts';
 import type { Component, New, v1 } from '../../../../engine/realm.ts';
 
-export interface Weather {
+export interface GapOptions {
   readonly isCut: boolean;
   /** The number of extra updates to the Pod `web` after all other changes. */
   readonly flood: number;
@@ -93,7 +93,7 @@ function people(flood: number, refused: (by: Refusal) => void): Component {
   });
 }
 
-export function playGap({ isCut, flood }: Weather): GapRun {
+export function playGap({ isCut, flood }: GapOptions): GapRun {
   let refusal: Refusal | undefined;
   const cluster = createCluster({
     nodes: 0,

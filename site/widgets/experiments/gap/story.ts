@@ -5,10 +5,10 @@ import { isTerminating } from '../../../../engine/index.ts';
 import type { EntryOf, JournalEntry } from '../../../../engine/index.ts';
 import type { Experiment, Moment, Variant } from '../experiment.ts';
 import { CONTROLLER, playGap } from './run.ts';
-import type { GapRun, Weather } from './run.ts';
+import type { GapRun, GapOptions } from './run.ts';
 
 /** Maps Pod names to resourceVersions. */
-export type Copies = Readonly<Record<string, number>>;
+export type PodVersions = Readonly<Record<string, number>>;
 
 /** A change in the API server, or several consecutive changes of the same
  *  kind. */
@@ -21,13 +21,13 @@ export interface Change {
 }
 
 export interface GapScene {
-  readonly store: Copies;
+  readonly store: PodVersions;
   /** Changes since the controller's first list. */
   readonly changes: readonly Change[];
   /** The resourceVersion up to which the API server has dropped its watch
    *  history. */
   readonly forgotten: number;
-  readonly cache: Copies;
+  readonly cache: PodVersions;
   /** The last resourceVersion that the controller has seen, or 0 before its
    *  first list. */
   readonly place: number;
@@ -38,7 +38,7 @@ export interface GapScene {
   readonly line: 'whole' | 'list' | 'watch' | 'cut' | 'expired';
 }
 
-const WEATHERS: readonly (readonly [Weather, readonly string[]])[] = [
+const WEATHERS: readonly (readonly [GapOptions, readonly string[]])[] = [
   [{ isCut: true, flood: 120 }, ['cut off,', 'and much happens']],
   [{ isCut: true, flood: 0 }, ['cut off,', 'and little happens']],
   [{ isCut: false, flood: 0 }, ['connected', 'all the time']],
@@ -47,7 +47,7 @@ const HEARD: Readonly<Record<string, string>> = {
   onAdd: 'is born', onUpdate: 'has changed', onDelete: 'is gone',
 };
 
-function put(copies: Copies, name: string, version?: number): Copies {
+function put(copies: PodVersions, name: string, version?: number): PodVersions {
   const others = Object.entries(copies).filter(([each]) => each !== name);
   return Object.fromEntries(
     version === undefined ? others : [...others, [name, version]]);
@@ -188,12 +188,13 @@ class Story {
   }
 }
 
-function variant(weather: Weather): Omit<Variant<GapScene>, 'chosen'> {
+function variant(weather: GapOptions): Omit<Variant<GapScene>, 'chosen'> {
   const run = playGap(weather);
   const story = new Story(run);
   for (const entry of run.entries) story.read(entry);
   const { store, cache, changes, calls } = story.moments.at(-1)!.scene;
-  const text = (copies: Copies): string => Object.entries(copies).sort().join();
+  const text = (copies: PodVersions): string =>
+    Object.entries(copies).sort().join();
   if (text(store) !== text(cache)) {
     throw new Error(`the cache ends as ${text(cache)}, not ${text(store)}`);
   }

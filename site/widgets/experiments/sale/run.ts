@@ -9,7 +9,7 @@ import type { JournalEntry, Millis, v1 } from '../../../../engine/index.ts';
 export type Loss = 'crashed' | 'sold' | 'stopped' | 'sold unheard';
 
 /** The timeline of the recovery. Times are measured from the loss of the VM. */
-export interface Course {
+export interface Recovery {
   readonly loss: Loss;
   readonly provider: string;
   /** Time at which the Node became Unknown. */
@@ -35,7 +35,7 @@ const RUN_MS = 380_000;
 
 /** Returns what a cloud API call says about the lost VM, or undefined if the
  *  entry is unrelated or inconclusive. */
-function answerIn(entry: JournalEntry): Course['answer'] | undefined {
+function answerIn(entry: JournalEntry): Recovery['answer'] | undefined {
   if (entry.kind !== 'cloud' || entry.target !== LOST) return undefined;
   const { op, result, detail } = entry;
   if (op !== 'instanceExists' && op !== 'instanceShutdown') return undefined;
@@ -44,7 +44,7 @@ function answerIn(entry: JournalEntry): Course['answer'] | undefined {
   return detail === 'yes' ? 'stopped' : 'runs';
 }
 
-export function playLoss(loss: Loss, seed = '1'): Course {
+export function playLoss(loss: Loss, seed = '1'): Recovery {
   const cluster = createCluster({ nodes: 3, cloud: 'cumulus', seed });
   cluster.shell(SHOP);
   cluster.run(OPEN_MS);

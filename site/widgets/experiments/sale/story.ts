@@ -5,7 +5,7 @@ import type { Millis } from '../../../../engine/index.ts';
 import type { Experiment, Moment, Variant } from '../experiment.ts';
 import { minutesText } from './picture.ts';
 import { LOST, playLoss } from './run.ts';
-import type { Course, Loss } from './run.ts';
+import type { Recovery, Loss } from './run.ts';
 
 /** One phase of waiting before the Pod is replaced, clipped to the current
  *  time. */
@@ -19,7 +19,7 @@ export interface Shop {
   readonly provider: string;
   readonly machine: 'runs' | 'dark' | 'stopped' | 'gone';
   /** The provider's answer about the VM. Absent until it has been asked. */
-  readonly answer?: Course['answer'];
+  readonly answer?: Recovery['answer'];
   readonly isProviderAway: boolean;
   readonly node: 'Ready' | 'Unknown' | 'deleted';
   readonly pod: 'ready' | 'not ready' | 'has to end' | 'deleted';
@@ -65,7 +65,9 @@ const WAYS: Readonly<Record<Loss, Way>> = {
     option: ['sold,', 'provider away'],
   },
 };
-const ANSWERS: Readonly<Record<Course['answer'], readonly [string, string]>> = {
+const ANSWERS: Readonly<
+  Record<Recovery['answer'], readonly [string, string]>
+> = {
   'runs': ['it runs', 'It cannot see inside. So the Node stays.'],
   'gone': ['it is gone', 'That is no guess: nothing runs there any more.'],
   'stopped': ['it is stopped', 'It may be started again. So the Node stays, '
@@ -77,7 +79,7 @@ const CHOICES: readonly Loss[] = ['sold', 'stopped', 'sold unheard'];
 const TICK_MS = 15_000;
 const BEFORE: Millis = -1;
 
-function shopAt(course: Course, now: Millis): Shop {
+function shopAt(course: Recovery, now: Millis): Shop {
   const { loss, provider, missed, asked, deleted, givenUp, replaced } = course;
   const isDeleted = deleted !== undefined && now >= deleted;
   const waits: readonly Wait[] = [
@@ -99,7 +101,7 @@ function shopAt(course: Course, now: Millis): Shop {
   };
 }
 
-function beginning(crashed: Course, other: Course): readonly Told[] {
+function beginning(crashed: Recovery, other: Recovery): readonly Told[] {
   const [answer, because] = ANSWERS[other.answer];
   const stretch = 'silence';
   return [{
@@ -123,7 +125,7 @@ function beginning(crashed: Course, other: Course): readonly Told[] {
 }
 
 function shortCut(
-  crashed: Course, { deleted, givenUp, replaced }: Course,
+  crashed: Recovery, { deleted, givenUp, replaced }: Recovery,
 ): readonly Told[] {
   return deleted === undefined ? [] : [{
     at: Math.max(deleted, crashed.asked), stretch: 'waiting',
@@ -140,7 +142,7 @@ function shortCut(
   }];
 }
 
-function end(crashed: Course, other: Course): readonly Told[] {
+function end(crashed: Recovery, other: Recovery): readonly Told[] {
   const isShort = other.deleted !== undefined;
   const [one, two] = [crashed, other].map(({ replaced }) => (
     minutesText(replaced)));
@@ -158,7 +160,7 @@ function end(crashed: Course, other: Course): readonly Told[] {
 }
 
 function variant(
-  crashed: Course, other: Course,
+  crashed: Recovery, other: Recovery,
 ): Omit<Variant<SaleScene>, 'chosen'> {
   const told = [beginning, shortCut, end]
     .flatMap((tell) => tell(crashed, other));

@@ -4,7 +4,7 @@ import { createCluster } from '../../../../engine/index.ts';
 import { configmaps, keyOf } from '../../../../engine/realm.ts';
 import type { Component, v1 } from '../../../../engine/realm.ts';
 
-export interface Trouble {
+export interface StormOptions {
   /** The number of updates that arrive during the first sync. */
   readonly changes: number;
   /** The number of syncs that fail before one succeeds. */
@@ -19,7 +19,7 @@ type Doing = { readonly change: number } & (
   | { readonly what: 'heard' }
   | { readonly what: 'took' | 'ended' | 'failed'; readonly worker: number });
 
-export type Happening = Doing & {
+export type QueueEvent = Doing & {
   readonly ms: number;
   /** The queue's length right after the event. */
   readonly length: number;
@@ -50,7 +50,9 @@ function clerk(changes: number): Component {
   };
 }
 
-function controller(trouble: Trouble, happenings: Happening[]): Component {
+function controller(
+  trouble: StormOptions, happenings: QueueEvent[],
+): Component {
   return (ctx) => {
     const queue = ctx.queue(NAME);
     const informer = ctx.informer(configmaps, {
@@ -86,8 +88,8 @@ function controller(trouble: Trouble, happenings: Happening[]): Component {
   };
 }
 
-export function playStorm(trouble: Trouble): readonly Happening[] {
-  const happenings: Happening[] = [];
+export function playStorm(trouble: StormOptions): readonly QueueEvent[] {
+  const happenings: QueueEvent[] = [];
   createCluster({
     nodes: 0,
     slots: {

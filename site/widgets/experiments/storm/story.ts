@@ -2,7 +2,7 @@
 // queue handles a burst of updates to one object, and repeated sync failures.
 import type { Experiment, Moment, Variant } from '../experiment.ts';
 import { playStorm, WORKERS } from './run.ts';
-import type { Happening, Trouble } from './run.ts';
+import type { QueueEvent, StormOptions } from './run.ts';
 
 export interface StormScene {
   readonly queuesChanges: boolean;
@@ -24,7 +24,7 @@ export interface StormScene {
 
 type Told = Omit<Moment<StormScene>, 'scene' | 'stretch'>;
 
-const TROUBLES: readonly (readonly [Trouble, readonly string[]])[] = [
+const TROUBLES: readonly (readonly [StormOptions, readonly string[]])[] = [
   [{ changes: 50, failures: 0, queuesChanges: false }, ['keys,', 'in a storm']],
   [
     { changes: 50, failures: 0, queuesChanges: true },
@@ -43,7 +43,7 @@ function isBusy({ hands }: StormScene): boolean {
 }
 
 function after(
-  scene: StormScene, now: Happening, next: Happening | undefined,
+  scene: StormScene, now: QueueEvent, next: QueueEvent | undefined,
 ): StormScene {
   // A queue passes an item directly to an idle worker, but show it in the queue
   // for one step anyway.
@@ -76,7 +76,7 @@ function heard({ heard: change, isDirty, queuesChanges }: StormScene): Told {
   };
 }
 
-function told(now: Happening, scene: StormScene): Told {
+function told(now: QueueEvent, scene: StormScene): Told {
   if (now.what === 'heard') return heard(scene);
   const { queuesChanges, hands, waiting, waits, passes } = scene;
   const worker = `Worker ${now.worker + 1}`;
@@ -106,7 +106,7 @@ function told(now: Happening, scene: StormScene): Told {
   };
 }
 
-function variant(trouble: Trouble): Omit<Variant<StormScene>, 'chosen'> {
+function variant(trouble: StormOptions): Omit<Variant<StormScene>, 'chosen'> {
   const happenings = playStorm(trouble);
   let scene: StormScene = {
     queuesChanges: trouble.queuesChanges, heard: -1, waiting: 0, passes: 0,

@@ -10,7 +10,7 @@ import {
   box, disc, EDGE, INK, path, SURFACE, TROUBLE, words,
 } from '../../../art/svg.ts';
 import { pane, PANE_WIDTH } from '../pane.ts';
-import type { Count, Deed, Turnstile } from './run.ts';
+import type { Count, Operation, Turnstile } from './run.ts';
 import type { TurnstileScene } from './story.ts';
 
 const HEIGHT = 216;
@@ -22,7 +22,7 @@ function countText({ count, version }: Count): string {
   return `${count}, ${version ? `version ${version}` : 'no version'}`;
 }
 
-function travel(deed: Deed): Html {
+function travel(deed: Operation): Html {
   const x = DESK[deed.who];
   const [desk, edge] = [[x, 76], [x, COUNTER_Y - 1]] as const;
   const text = (count: Count, y: number): Html =>

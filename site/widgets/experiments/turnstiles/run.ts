@@ -9,7 +9,7 @@ export type Turnstile = 'A' | 'B';
 /** How a client writes. 'blind' omits the resourceVersion. The others send it;
  *  after a conflict, 'careful' reads again and 'stubborn' resends the same
  *  update. */
-export type Manner = 'blind' | 'careful' | 'stubborn';
+export type WriteMode = 'blind' | 'careful' | 'stubborn';
 
 /** Count of passengers, with the resourceVersion that goes with it. */
 export interface Count {
@@ -17,7 +17,7 @@ export interface Count {
   readonly version?: string;
 }
 
-export type Deed = { readonly who: Turnstile } & (
+export type Operation = { readonly who: Turnstile } & (
   | { readonly what: 'read'; readonly stored: Count }
   | { readonly what: 'wrote'; readonly sent: Count; readonly stored: Count }
   | { readonly what: 'refused'; readonly sent: Count; readonly code: number });
@@ -31,7 +31,7 @@ function countOf({ data, metadata }: v1.ConfigMap): Count {
   return { count: Number(data?.['count']), ...(version ? { version } : {}) };
 }
 
-function withOneMore(read: v1.ConfigMap, manner: Manner): v1.ConfigMap {
+function withOneMore(read: v1.ConfigMap, manner: WriteMode): v1.ConfigMap {
   const data = { count: String(countOf(read).count + 1) };
   return manner === 'blind'
     ? { ...read, data, metadata: { ...read.metadata, resourceVersion: '' } }
@@ -48,7 +48,7 @@ const purser: Component = (ctx) => ctx.spawn('list', function* () {
 /** A client that reads at its first position in `order` and writes at its
  *  second. */
 function turnstile(
-  who: Turnstile, order: string, manner: Manner, deeds: Deed[],
+  who: Turnstile, order: string, manner: WriteMode, deeds: Operation[],
 ): Component {
   return ({ client: { configMaps }, clock, spawn }) => {
     const until = (move: number) =>
@@ -81,8 +81,10 @@ function turnstile(
 
 /** Runs both clients in the given order. 'ABAB' means two reads, then two
  *  writes. */
-export function playTurnstiles(order: string, manner: Manner): readonly Deed[] {
-  const deeds: Deed[] = [];
+export function playTurnstiles(
+  order: string, manner: WriteMode,
+): readonly Operation[] {
+  const deeds: Operation[] = [];
   createCluster({
     nodes: 0,
     slots: {

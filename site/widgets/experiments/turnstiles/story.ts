@@ -2,7 +2,7 @@
 // interleaving of two reads and two writes and for each write strategy.
 import type { Experiment, Moment, Variant } from '../experiment.ts';
 import { playTurnstiles } from './run.ts';
-import type { Count, Deed, Manner, Turnstile } from './run.ts';
+import type { Count, Operation, WriteMode, Turnstile } from './run.ts';
 
 export interface TurnstileScene {
   /** The number of passengers on board at the start. */
@@ -13,19 +13,19 @@ export interface TurnstileScene {
   /** The turnstiles whose write succeeded, so that their passenger has
    *  boarded. */
   readonly passed: readonly Turnstile[];
-  readonly deed?: Deed;
+  readonly deed?: Operation;
 }
 
 type Told = Pick<Moment<unknown>, 'says' | 'because'>;
 
 const ORDERS = ['ABAB', 'ABBA', 'BABA', 'BAAB', 'AABB', 'BBAA'];
-const MANNERS: readonly (readonly [Manner, string])[] = [
+const MANNERS: readonly (readonly [WriteMode, string])[] = [
   ['blind', 'without a version'],
   ['careful', 'with a version; reads again if refused'],
   ['stubborn', 'with a version; repeats if refused'],
 ];
 
-function after(scene: TurnstileScene, deed: Deed): TurnstileScene {
+function after(scene: TurnstileScene, deed: Operation): TurnstileScene {
   switch (deed.what) {
     case 'read': return {
       ...scene, deed, notes: { ...scene.notes, [deed.who]: deed.stored },
@@ -38,7 +38,7 @@ function after(scene: TurnstileScene, deed: Deed): TurnstileScene {
 }
 
 /** Returns the caption for a read or write. `scene` is the state before it. */
-function told(deed: Deed, scene: TurnstileScene): Told {
+function told(deed: Operation, scene: TurnstileScene): Told {
   const { who } = deed;
   const { stored } = scene;
   const wasRefused = scene.deed?.what === 'refused';
@@ -90,7 +90,7 @@ function ending(
 }
 
 function variant(
-  order: string, manner: Manner,
+  order: string, manner: WriteMode,
 ): Omit<Variant<TurnstileScene>, 'chosen'> {
   const deeds = playTurnstiles(order, manner);
   const [first] = deeds;

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import {
   FIXTURES, newStory, whyNoPlace,
 } from '../../../../site/cluster/anew.ts';
-import { Playing } from '../../../../site/cluster/playing.ts';
+import { ScriptRunner } from '../../../../site/cluster/playing.ts';
 import { readStory } from '../../../../site/cluster/story.ts';
 import { called } from '../../../../site/widgets/figure/names.ts';
 import { HOST } from './host.ts';
@@ -20,7 +20,7 @@ async function starts(fixture: string, slot: string): Promise<boolean> {
     hasStarted = true;
   };
   const text = newStory(fixture, '1', `use slot=${slot} file=any`);
-  const playing = await Playing.begin(readStory(text),
+  const playing = await ScriptRunner.begin(readStory(text),
     { ...HOST, load: async () => part });
   if (!hasStarted) await playing.cluster.run('30s');
   return hasStarted;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { VERBS } from '../../../../engine/kubectl/verbs/index.ts';
 import { completionsOf } from '../../../../site/cluster/completions.ts';
-import type { Nameable } from '../../../../site/cluster/completions.ts';
+import type { KnownNames } from '../../../../site/cluster/completions.ts';
 
 const NAMES: Readonly<Record<string, readonly string[]>> = {
   'pods default': ['web-1', 'web-2'],
@@ -14,7 +14,7 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
 
 const member = VERBS['cordon']!;
 
-const THERE: Nameable = {
+const THERE: KnownNames = {
   verbs: {
     ...VERBS,
     top: { ...member, usage: '', members: { node: member, pod: member } },

@@ -1,8 +1,8 @@
 // Tests that the page can explain a scheduler's decision at its moment.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Shown } from '../../../../site/cluster/messages.ts';
-import { Projector } from '../../../../site/cluster/projector.ts';
+import type { PageUpdate } from '../../../../site/cluster/messages.ts';
+import { Playback } from '../../../../site/cluster/projector.ts';
 import { readStory } from '../../../../site/cluster/story.ts';
 import { decisionAt } from '../../../../site/widgets/why-this-node/matrix.ts';
 import { HOST } from './host.ts';
@@ -16,8 +16,8 @@ at 3s kubectl run report --image=nginx --overrides='${OVERRIDES}'
 `;
 
 test('steps through a story come to each decision', async () => {
-  let shown: Shown = { at: -1, end: -1, isPlaying: false };
-  const projector = await Projector.open(readStory(STORY), 0, {
+  let shown: PageUpdate = { at: -1, end: -1, isPlaying: false };
+  const projector = await Playback.open(readStory(STORY), 0, {
     session: HOST, now: () => 0, breathe: () => Promise.resolve(),
     tell: (news) => {
       shown = { ...shown, ...news };

@@ -6,10 +6,10 @@ import { momentHash, momentIn } from '../../../../site/cluster/link.ts';
 import {
   inputOf, readStory, storyText,
 } from '../../../../site/cluster/story.ts';
-import type { Story } from '../../../../site/cluster/story.ts';
+import type { Script } from '../../../../site/cluster/story.ts';
 import { WEB } from './host.ts';
 
-const STORY: Story = {
+const STORY: Script = {
   about: 'Will it stay?\n\nPress Play.',
   uses: ['use slot=kube-scheduler file=scheduler-filter'],
   begin: { text: 'cluster trio seed=3', input: '' },

@@ -3,16 +3,16 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readScenario } from '../../../../grader/scenario/read.ts';
 import { Session } from '../../../../grader/scenario/session.ts';
-import { Playing } from '../../../../site/cluster/playing.ts';
+import { ScriptRunner } from '../../../../site/cluster/playing.ts';
 import { readStory, storyText } from '../../../../site/cluster/story.ts';
 import { HOST, WEB } from './host.ts';
 
-function begun(): Promise<Playing> {
-  return Playing.begin(readStory('cluster trio seed=7\n'), HOST);
+function begun(): Promise<ScriptRunner> {
+  return ScriptRunner.begin(readStory('cluster trio seed=7\n'), HOST);
 }
 
 /** Somebody types and breaks things while time passes unevenly. */
-async function lived(): Promise<Playing> {
+async function lived(): Promise<ScriptRunner> {
   const playing = await begun();
   await playing.playTo(17);
   await playing.enter('kubectl apply -f -', WEB);
@@ -27,7 +27,8 @@ async function lived(): Promise<Playing> {
 
 test('a story played again in one piece has the same bytes', async () => {
   const first = await lived();
-  const again = await Playing.begin(readStory(storyText(first.story)), HOST);
+  const again =
+    await ScriptRunner.begin(readStory(storyText(first.story)), HOST);
   await again.playTo(90_000);
   assert.equal(again.cluster.digest(), first.cluster.digest());
   assert.deepEqual(again.done, first.done);
@@ -113,7 +114,8 @@ test('a command prints as time passes, until Ctrl-C', async () => {
   await playing.playTo(20_000);
   assert.equal(playing.done[0]!.output, output);
 
-  const again = await Playing.begin(readStory(storyText(playing.story)), HOST);
+  const again =
+    await ScriptRunner.begin(readStory(storyText(playing.story)), HOST);
   await again.playTo(20_000);
   assert.equal(again.cluster.digest(), playing.cluster.digest());
   assert.deepEqual(again.done, playing.done);
@@ -134,7 +136,7 @@ test('what waits for the last line prints nothing before it', async () => {
 
 test('who opens a story whose file is missing hears it there', async () => {
   const story = readStory('cluster solo\n\nat 1s kubectl apply -f x.yaml\n');
-  const playing = await Playing.begin(story, HOST);
+  const playing = await ScriptRunner.begin(story, HOST);
   await playing.playTo(2_000);
   assert.equal(playing.done[0]!.output, 'there is no file x.yaml');
 });

@@ -1,8 +1,8 @@
 // Time in the page: it plays, stands, goes back, and goes another way.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Shown } from '../../../../site/cluster/messages.ts';
-import { Projector } from '../../../../site/cluster/projector.ts';
+import type { PageUpdate } from '../../../../site/cluster/messages.ts';
+import { Playback } from '../../../../site/cluster/projector.ts';
 import { shopStory } from '../../../../site/cluster/shop.ts';
 import { readStory, storyText } from '../../../../site/cluster/story.ts';
 import { sceneAt } from '../../../../site/widgets/figure/scene.ts';
@@ -19,8 +19,8 @@ at 30s crash node-2
 /** A projector with a wall clock that the test turns. */
 async function opened(at = 0, text = STORY) {
   const wall = { now: 0 };
-  let shown: Shown = { at: -1, end: -1, isPlaying: false };
-  const projector = await Projector.open(readStory(text), at, {
+  let shown: PageUpdate = { at: -1, end: -1, isPlaying: false };
+  const projector = await Playback.open(readStory(text), at, {
     session: HOST, now: () => wall.now, breathe: () => Promise.resolve(),
     tell: (news) => {
       shown = { ...shown, ...news };
@@ -35,7 +35,7 @@ async function opened(at = 0, text = STORY) {
   return { projector, pass, shown: () => shown };
 }
 
-function podsIn({ census }: Shown): number {
+function podsIn({ census }: PageUpdate): number {
   return census!.nodes.flatMap(({ pods }) => pods)
     .filter(({ fill }) => fill === 'ready').length;
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { censusOf } from '../../../../grader/scenario/census.ts';
-import { Playing } from '../../../../site/cluster/playing.ts';
+import { ScriptRunner } from '../../../../site/cluster/playing.ts';
 import { QUESTIONS } from '../../../../site/cluster/questions.ts';
 import { readStory } from '../../../../site/cluster/story.ts';
 import { HOST } from './host.ts';
@@ -82,7 +82,7 @@ const ANSWERS: Readonly<Record<string, readonly Answer[]>> = {
 for (const [name, opensAt] of Object.entries(QUESTIONS)) {
   test(`${name} is answered`, async () => {
     const text = readFileSync(`site/cluster/questions/${name}.txt`, 'utf8');
-    const playing = await Playing.begin(readStory(text), HOST);
+    const playing = await ScriptRunner.begin(readStory(text), HOST);
     await playing.playTo(opensAt);
     for (const { at, entered, says, expected } of ANSWERS[name]!) {
       if (entered !== undefined) {
@@ -98,7 +98,7 @@ for (const [name, opensAt] of Object.entries(QUESTIONS)) {
 
 test('a drain that may evict nobody ends with its time', async () => {
   const text = readFileSync('site/cluster/questions/drain-budget.txt', 'utf8');
-  const playing = await Playing.begin(readStory(text), HOST);
+  const playing = await ScriptRunner.begin(readStory(text), HOST);
   await playing.playTo(60_000);
   const { output, hasFailed } = playing.done.at(-1)!;
   assert.equal(hasFailed, true);

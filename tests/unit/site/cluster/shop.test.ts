@@ -1,14 +1,14 @@
 // Passengers of the shop on /cluster/ come through its Ingress.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Playing } from '../../../../site/cluster/playing.ts';
+import { ScriptRunner } from '../../../../site/cluster/playing.ts';
 import { SHOP_OPEN_MS, shopStory } from '../../../../site/cluster/shop.ts';
 import { readStory } from '../../../../site/cluster/story.ts';
 import { HOST } from './host.ts';
 
 test('the shop sells through its front door from the first ask', async () => {
   for (const seed of ['1', '2', '3']) {
-    const playing = await Playing.begin(readStory(shopStory(seed)), HOST);
+    const playing = await ScriptRunner.begin(readStory(shopStory(seed)), HOST);
     await playing.playTo(SHOP_OPEN_MS);
     assert.deepEqual(playing.done.filter(({ hasFailed, output }) =>
       hasFailed || output.includes('Warning')), []);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { censusOf } from '../../../../grader/scenario/census.ts';
-import { Playing } from '../../../../site/cluster/playing.ts';
+import { ScriptRunner } from '../../../../site/cluster/playing.ts';
 import { readStory } from '../../../../site/cluster/story.ts';
 import {
   choicesForComponent, choicesForNode, choicesForPod, choicesForService,
@@ -20,8 +20,8 @@ spec:
     image: nginx
     readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}`;
 
-async function running(): Promise<Playing> {
-  const playing = await Playing.begin(readStory('cluster trio'), HOST);
+async function running(): Promise<ScriptRunner> {
+  const playing = await ScriptRunner.begin(readStory('cluster trio'), HOST);
   await playing.enter('kubectl apply -f -', PROBED);
   await playing.playTo(10_000);
   return playing;

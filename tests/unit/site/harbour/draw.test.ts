@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import type { Reel } from '../../../../site/board/reel.ts';
+import type { FilmReader } from '../../../../site/board/reel.ts';
 import { aloud } from '../../../../site/harbour/aloud.ts';
 import { layersOf, picture } from '../../../../site/harbour/draw.ts';
 import { NARROW, WIDE } from '../../../../site/harbour/layouts.ts';
@@ -8,7 +8,7 @@ import { shopAt } from '../../../../site/harbour/shop.ts';
 import { shopRun } from './run.ts';
 
 const CUT = 35;
-let reel: Reel;
+let reel: FilmReader;
 
 before(async () => {
   reel = await shopRun({ [CUT]: 'crash node-2' }, CUT + 60);

@@ -1,8 +1,8 @@
 // Plays the ferry shop for the tests of its pictures and sentences.
 import { readFileSync } from 'node:fs';
 import { filmOf } from '../../../../site/board/film-of.ts';
-import { Reel } from '../../../../site/board/reel.ts';
-import { Playing } from '../../../../site/cluster/playing.ts';
+import { FilmReader } from '../../../../site/board/reel.ts';
+import { ScriptRunner } from '../../../../site/cluster/playing.ts';
 import { readStory } from '../../../../site/cluster/story.ts';
 import { parseYaml } from '../../../../grader/base/yaml.ts';
 
@@ -11,11 +11,11 @@ const SHOP = new URL('../../../../site/harbour/shop.txt', import.meta.url);
 /** Plays the shop for so many seconds, with a deed at each second given. */
 export async function shopRun(
   deeds: Readonly<Record<number, string>>, until: number,
-): Promise<Reel> {
+): Promise<FilmReader> {
   const story = readStory(readFileSync(SHOP, 'utf8'));
   const more = Object.entries(deeds).map(([at, text]) => (
     { at: Number(at) * 1_000, text, input: '' }));
-  const playing = await Playing.begin({
+  const playing = await ScriptRunner.begin({
     ...story, deeds: [...story.deeds, ...more],
   }, {
     parseYaml,
@@ -24,5 +24,5 @@ export async function shopRun(
     },
   });
   await playing.playTo(until * 1_000);
-  return new Reel(filmOf(playing.cluster.entries(), { to: playing.now }));
+  return new FilmReader(filmOf(playing.cluster.entries(), { to: playing.now }));
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import type { Reel } from '../../../../site/board/reel.ts';
+import type { FilmReader } from '../../../../site/board/reel.ts';
 import { shopAt } from '../../../../site/harbour/shop.ts';
 import type { Shop } from '../../../../site/harbour/shop.ts';
 import { shopRun } from './run.ts';
@@ -9,7 +9,7 @@ const CUT = 35;
 /** Kubernetes notices 50 s after the last word, looking every 5 s. */
 const LATEST = CUT + 55;
 const EVICTED = LATEST + 301;
-let reel: Reel;
+let reel: FilmReader;
 
 function at(seconds: number): Shop {
   return shopAt(reel, seconds * 1_000);

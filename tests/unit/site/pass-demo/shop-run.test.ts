@@ -6,7 +6,7 @@ import { loadExercise } from '../../../../cli/course/exercises.ts';
 import { hop } from '../../../../cli/hop.ts';
 import { places } from '../../../../cli/course/course.ts';
 import type { Component } from '../../../../engine/index.ts';
-import { Reel } from '../../../../site/board/reel.ts';
+import { FilmReader } from '../../../../site/board/reel.ts';
 import { momentIn } from '../../../../site/cluster/link.ts';
 import { shopAt } from '../../../../site/harbour/shop.ts';
 import { shopRun } from '../../../../site/pass-demo/run.ts';
@@ -141,7 +141,7 @@ for (const [slug, expected] of Object.entries(EXPECTED)) {
   test(`${slug}: what is told has happened`, async () => {
     const { exercise, reference } = await loadExercise(slug);
     const run = await shopRun(exercise, reference, hop);
-    const reel = new Reel(run.film);
+    const reel = new FilmReader(run.film);
     assert.equal(headlineOf(run), expected.headline);
     assert.match(sentenceOf(run, reel), expected.sentence);
     const open = shopAt(reel, run.film.to).machines.map(({ booths }) => booths

@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import type { JournalEntry, TraceStep } from '../../../../engine/index.ts';
 import { stopsOf } from '../../../../engine/entry/drawing.ts';
-import { Playing } from '../../../../site/cluster/playing.ts';
+import { ScriptRunner } from '../../../../site/cluster/playing.ts';
 import { QUESTIONS } from '../../../../site/cluster/questions.ts';
-import { Sight } from '../../../../site/cluster/sight.ts';
+import { JournalView } from '../../../../site/cluster/sight.ts';
 import { readStory } from '../../../../site/cluster/story.ts';
 import { lessonEntries, playLesson }
   from '../../../../site/client/lesson-run.ts';
@@ -94,9 +94,9 @@ test('next leads through all lost requests, with their reasons', async () => {
 test('one press answers why two of three are answered', async () => {
   const text = readFileSync('site/cluster/questions/two-of-three.txt', 'utf8');
   const at = QUESTIONS['two-of-three']!;
-  const playing = await Playing.begin(readStory(text), HOST);
+  const playing = await ScriptRunner.begin(readStory(text), HOST);
   await playing.playTo(at + 10_000);
-  const sight = new Sight(playing.cluster, { people: [] });
+  const sight = new JournalView(playing.cluster, { people: [] });
   sight.goTo(at);
   assert.equal(tallyOf(sight.figure().strips!.clients[0]!, at),
     'passengers: 15 of 44 lost');
@@ -110,7 +110,7 @@ test('one press answers why two of three are answered', async () => {
 
 test('a trace on /cluster/ leaves time at a whole millisecond', async () => {
   const text = readFileSync('site/cluster/questions/two-of-three.txt', 'utf8');
-  const playing = await Playing.begin(readStory(text), HOST);
+  const playing = await ScriptRunner.begin(readStory(text), HOST);
   await playing.playTo(12_000);
   await playing.enter('trace outside shop', '');
   assert.match(playing.done.at(-1)!.output, /meets the rule/);
