@@ -5,20 +5,20 @@
 import { cases, runInLockstep, withinCase } from '#kit';
 import type { CaseFault, FailedCase } from '#kit';
 import type { Learner } from './contract.ts';
-import { Stage, TRANSCRIPT_MAX } from './driver.ts';
+import { Driver, TRANSCRIPT_MAX } from './driver.ts';
 import type { Transcript } from './driver.ts';
-import { statesIn, stories, storyWords } from './inputs.ts';
-import type { Story } from './inputs.ts';
-import { dutiesOf } from './model.ts';
-import type { Fault, RuleId, Scene } from './model.ts';
-import { cacheFault, noticeFault, syncFault } from './model/cache-faults.ts';
+import { describeScript, scripts, statesIn } from './inputs.ts';
+import type { Script } from './inputs.ts';
+import { expectationsOf } from './model.ts';
+import type { Fault, PlayedStep, RuleId } from './model.ts';
+import { cacheFault, handlerFault, syncFault } from './model/cache-faults.ts';
 import { requestFault, requestRule, thrownFault, waitFault }
   from './model/request-faults.ts';
 
-export const suite = cases<Learner, Story, CaseFault<RuleId>>({
-  inputs: stories,
+export const suite = cases<Learner, Script, CaseFault<RuleId>>({
+  inputs: scripts,
   async runAll(learner, ctx) {
-    const drivers = stories().map((story) => new Stage(story));
+    const drivers = scripts().map((script) => new Driver(script));
     await runInLockstep(drivers.map((driver, i) => ({
       begin: (now) => withinCase(i, () => driver.begin(learner, now)),
       advance: () => driver.advance(),
@@ -26,8 +26,8 @@ export const suite = cases<Learner, Story, CaseFault<RuleId>>({
     return drivers.map((driver) => driver.transcript(TRANSCRIPT_MAX));
   },
   outputLimit: TRANSCRIPT_MAX,
-  check: (story, output, { proven }) =>
-    faultsIn(story, transcriptIn(output), proven),
+  check: (script, output, { proven }) =>
+    faultsIn(script, transcriptIn(output), proven),
   review(failed, { proven }) {
     // Correct requests earn nothing if the informer caches nothing.
     if (!proven.has('cache-equals-store')) proven.clear();
@@ -35,7 +35,7 @@ export const suite = cases<Learner, Story, CaseFault<RuleId>>({
   },
 });
 
-type Failed = FailedCase<Story, CaseFault<RuleId>>;
+type Failed = FailedCase<Script, CaseFault<RuleId>>;
 
 const SHARED = 'what your calls of runInformer share: the same story went well '
   + 'while it was the first and only one';
@@ -52,64 +52,63 @@ function inReportingOrder(failed: readonly Failed[]): Failed[] {
 }
 
 function faultsIn(
-  story: Story, { at: begunAt, deeds: all }: Transcript, proven: Set<RuleId>,
+  script: Script, { at: begunAt, deeds: all }: Transcript, proven: Set<RuleId>,
 ): CaseFault<RuleId>[] {
-  const states = new Map(statesIn(story).map((each) => [each.version, each]));
+  const states = new Map(statesIn(script).map((each) => [each.version, each]));
   const found: CaseFault<RuleId>[] = [];
   let at = begunAt;
-  for (const [count, duty] of dutiesOf(story).entries()) {
-    const deeds = all[count] ?? [];
-    const scene = { duty, deeds, states };
+  for (const [count, want] of expectationsOf(script).entries()) {
+    const actions = all[count] ?? [];
+    const played = { want, actions, states };
     // Stages note one `holds` in each of their milliseconds.
-    at += deeds.filter(([what]) => what === 'holds').length;
-    const faults = faultsAt(scene);
+    at += actions.filter(([what]) => what === 'holds').length;
+    const faults = faultsAt(played);
     for (const { rule, expected, happened, look, call } of faults) {
       found.push({
-        rule, expected: `${expected} (${storyWords(story, count)})`, happened,
-        look, step: { call, at: at - 0.5 },
+        rule, expected: `${expected} (${describeScript(script, count)})`,
+        happened, look, step: { call, at: at - 0.5 },
       });
     }
-    if (faults.some(({ endsStory }) => endsStory)) break;
-    for (const rule of rulesAt(scene)) proven.add(rule);
+    if (faults.some(({ endsScript }) => endsScript)) break;
+    for (const rule of rulesAt(played)) proven.add(rule);
     // Informers may list here, and the story has no answer to that.
-    if (duty.request === 'either' && deeds.some(([what]) => what === 'list')) {
-      break;
-    }
+    const hasListed = actions.some(([what]) => what === 'list');
+    if (want.request === 'either' && hasListed) break;
   }
   return found;
 }
 
-function faultsAt(scene: Scene): Fault[] {
-  const { deeds } = scene;
-  if (!deeds.some(([what]) => what === 'holds') && deeds.length < 2) {
+function faultsAt(played: PlayedStep): Fault[] {
+  const { actions } = played;
+  if (!actions.some(([what]) => what === 'holds') && actions.length < 2) {
     return [NO_ANSWER];
   }
-  const thrown = thrownFault(scene);
+  const thrown = thrownFault(played);
   if (thrown !== undefined) return [thrown];
-  const kept = cacheFault(scene) ?? noticeFault(scene);
+  const kept = cacheFault(played) ?? handlerFault(played);
   // Stages stop noting after so many calls, and may have missed the request.
-  if (kept !== undefined && !deeds.some(([what]) => what === 'holds')) {
+  if (kept !== undefined && !actions.some(([what]) => what === 'holds')) {
     return [kept];
   }
-  return [kept ?? syncFault(scene), requestFault(scene), waitFault(scene)]
+  return [kept ?? syncFault(played), requestFault(played), waitFault(played)]
     .filter((fault) => fault !== undefined);
 }
 
 const NO_ANSWER: Fault = {
-  rule: 'cache-equals-store', endsStory: true, call: '',
+  rule: 'cache-equals-store', endsScript: true, call: '',
   expected: 'an informer that can be followed through the story',
   happened: 'there is no account of what it did there',
   look: 'what keeps it from waiting for the server',
 };
 
 /** Lists the rules that ask for something at a step. */
-function rulesAt({ duty }: Scene): RuleId[] {
+function rulesAt({ want }: PlayedStep): RuleId[] {
   const rules: RuleId[] = [];
-  if (duty.notices.length > 0) rules.push('cache-equals-store', 'reports-once');
-  if (duty.isFirstList) rules.push('says-when-synced');
-  if (duty.backsOff) rules.push('waits-after-failure');
-  if (duty.step !== undefined && duty.request !== undefined) {
-    rules.push(requestRule(duty));
+  if (want.calls.length > 0) rules.push('cache-equals-store', 'reports-once');
+  if (want.isFirstList) rules.push('says-when-synced');
+  if (want.backsOff) rules.push('waits-after-failure');
+  if (want.step !== undefined && want.request !== undefined) {
+    rules.push(requestRule(want));
   }
   return rules;
 }
@@ -119,9 +118,9 @@ function rulesAt({ duty }: Scene): RuleId[] {
 function transcriptIn(text: string): Transcript {
   try {
     const { at, deeds } = JSON.parse(text) as Transcript;
-    const isDeed = (deed: unknown): boolean => Array.isArray(deed)
-      && deed.length > 0 && deed.every((word) => typeof word === 'string');
-    if (Number.isFinite(at) && deeds.every((each) => each.every(isDeed))) {
+    const isAction = (action: unknown): boolean => Array.isArray(action)
+      && action.length > 0 && action.every((word) => typeof word === 'string');
+    if (Number.isFinite(at) && deeds.every((each) => each.every(isAction))) {
       return { at, deeds };
     }
   } catch {

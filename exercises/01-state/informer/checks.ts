@@ -5,7 +5,7 @@
 import { pass } from '#kit';
 import type { Check } from '#kit';
 import { suite } from './cases.ts';
-import { hasCarried, judgeExpiries, judgeSets } from './journal.ts';
+import { checkExpiries, checkReplicaSets, hasReconciled } from './journal.ts';
 import type { RuleId } from './model.ts';
 
 const SENTENCES: readonly (readonly [RuleId, string])[] = [
@@ -27,14 +27,14 @@ const SENTENCES: readonly (readonly [RuleId, string])[] = [
 
 export const checks: readonly Check[] = [
   ...SENTENCES.map(([id, sentence]) =>
-    suite.extend({ id, sentence, run: (run) => pass(hasCarried(run)) })),
+    suite.extend({ id, sentence, run: (run) => pass(hasReconciled(run)) })),
   {
-    id: 'carries-controller', run: judgeSets,
+    id: 'carries-controller', run: checkReplicaSets,
     sentence: 'The engine\'s ReplicaSet controller keeps its sets whole on '
       + 'your informer, whatever becomes of the watches.',
   },
   {
-    id: 'follows-watch-expired', run: judgeExpiries,
+    id: 'follows-watch-expired', run: checkExpiries,
     sentence: 'The ERROR 410 of the recording watch-expired leads to a list, '
       + 'and only then to a watch.',
   },

@@ -4,34 +4,33 @@
 
 import type { ApiObject, Key } from '#engine';
 import { deepFreeze, describeThrown } from '#kit';
-import type {
-  Event, Handlers, InformerContext, Learner, Listed, ListWatch,
-} from './contract.ts';
+import type { Event, Handlers, InformerContext, Learner, Listed, ListWatch }
+  from './contract.ts';
 import { errorOf, objectOf, statesIn } from './inputs.ts';
-import type { State, Step, Story } from './inputs.ts';
+import type { Script, State, Step } from './inputs.ts';
 
 /**
  * One thing that an informer did: a word, and what it was about. Objects are
  * named by their versions. Handlers come with the cache as they saw it, and
  * `holds` has the cache once the informer has come to rest.
  */
-export type Deed = readonly [what: string, ...about: string[]];
+export type Action = readonly [what: string, ...about: string[]];
 
 export interface Transcript {
   /** Time of the cluster at which the story began. */
   readonly at: number;
   /** Deeds at the start, and after each step that could be played. */
-  readonly deeds: readonly (readonly Deed[])[];
+  readonly deeds: readonly (readonly Action[])[];
 }
 
 /** Separates the entries of a cache, and a wrong key from its object. */
-export const ENTRY = ';';
-export const UNDER = '=';
+export const ENTRY_SEPARATOR = ';';
+export const KEY_SEPARATOR = '=';
 
 /** Limits far above what a right informer needs, which keep all transcripts
  *  within one ConfigMap. */
 export const TRANSCRIPT_MAX = 2_400;
-const DEEDS_MAX = 12;
+const ACTIONS_MAX = 12;
 const ENTRIES_MAX = 6;
 const TEXT_MAX = 120;
 
@@ -49,27 +48,27 @@ interface OpenWatch {
 const DONE = Object.freeze({ done: true, value: undefined });
 
 /** Server, controller and clock of one story. */
-export class Stage {
-  readonly #story: Story;
+export class Driver {
+  readonly #script: Script;
   readonly #cache = new Map<Key, ApiObject>();
-  readonly #deeds: Deed[][] = [[]];
+  readonly #actions: Action[][] = [[]];
   /** Objects that the informer was given, for quick recognition. */
   readonly #given = new Map<unknown, State>();
-  readonly #rests: (() => void)[] = [];
+  readonly #backOffs: (() => void)[] = [];
   #list: Waiter<Listed<ApiObject>> | undefined;
   #watch: OpenWatch | undefined;
   #at = 0;
 
-  constructor(story: Story) {
-    this.#story = story;
+  constructor(script: Script) {
+    this.#script = script;
   }
 
   begin(learner: Learner, at: number): void {
     this.#at = at;
     const ctx: InformerContext = {
       backOff: () => new Promise((resolve) => {
-        this.#note('backOff');
-        this.#rests.push(resolve);
+        this.#record('backOff');
+        this.#backOffs.push(resolve);
       }),
       // Lines of hundreds of informers at once would tell nobody anything.
       log: () => {},
@@ -77,34 +76,34 @@ export class Stage {
     const run = async (): Promise<void> =>
       learner.runInformer(this.#source(), this.#cache, this.#handlers(), ctx);
     run().then(
-      () => this.#note('returns'),
-      (error: unknown) => this.#note('throws', cut(describeThrown(error))),
+      () => this.#record('returns'),
+      (error: unknown) => this.#record('throws', cut(describeThrown(error))),
     );
   }
 
   /** Ends a back-off, or else plays the next step. Gives false once the story
    *  is over, or the informer does not wait for what comes next. */
   advance(): boolean {
-    const isWaiting = this.#list !== undefined || this.#rests.length > 0
+    const isWaiting = this.#list !== undefined || this.#backOffs.length > 0
       || (this.#watch?.pulls.length ?? 0) > 0;
-    this.#note('holds', this.#entries());
-    if (!isWaiting) this.#note('idles');
-    if (this.#deeds.at(-1)!.length >= DEEDS_MAX) return false;
-    if (this.#rests.length > 0) {
-      this.#note('rested');
-      for (const resolve of this.#rests.splice(0)) resolve();
+    this.#record('holds', this.#entries());
+    if (!isWaiting) this.#record('idles');
+    if (this.#actions.at(-1)!.length >= ACTIONS_MAX) return false;
+    if (this.#backOffs.length > 0) {
+      this.#record('rested');
+      for (const resolve of this.#backOffs.splice(0)) resolve();
       return true;
     }
-    const step = this.#story[this.#deeds.length - 1];
+    const step = this.#script[this.#actions.length - 1];
     if (step === undefined || !this.#play(step)) return false;
-    this.#deeds.push([]);
+    this.#actions.push([]);
     return true;
   }
 
   /** Gives the transcript as JSON, without the last steps if it is too long. */
   transcript(lengthMax: number): string {
-    for (let count = this.#deeds.length; ; count -= 1) {
-      const deeds = this.#deeds.slice(0, count);
+    for (let count = this.#actions.length; ; count -= 1) {
+      const deeds = this.#actions.slice(0, count);
       const text = JSON.stringify({ at: this.#at, deeds } satisfies Transcript);
       if (text.length <= lengthMax) return text;
     }
@@ -141,7 +140,7 @@ export class Stage {
   #source(): ListWatch<ApiObject> {
     return {
       list: () => new Promise((resolve, reject) => {
-        this.#note('list');
+        this.#record('list');
         this.#list = { resolve, reject };
       }),
       watch: (after) => ({ [Symbol.asyncIterator]: () => this.#open(after) }),
@@ -155,7 +154,7 @@ export class Stage {
       next: () => new Promise((resolve, reject) => {
         if (watch.isOver) return resolve(DONE);
         if (!isOpen) {
-          this.#note('watch', cut(typeof after === 'object' && after !== null
+          this.#record('watch', cut(typeof after === 'object' && after !== null
             ? 'an object' : String(after)));
           this.#watch = watch;
         }
@@ -163,7 +162,7 @@ export class Stage {
         watch.pulls.push({ resolve, reject });
       }),
       return: () => {
-        if (isOpen && !watch.isOver) this.#note('leaves');
+        if (isOpen && !watch.isOver) this.#record('leaves');
         close(watch);
         return Promise.resolve(DONE);
       },
@@ -172,8 +171,8 @@ export class Stage {
 
   #handlers(): Handlers<ApiObject> {
     const tell = (what: string, ...objects: readonly unknown[]): void =>
-      this.#note(what, this.#entries(), ...objects.map((object) =>
-        this.#stateOf(object)?.version ?? strangeWords(object)));
+      this.#record(what, this.#entries(), ...objects.map((object) =>
+        this.#stateOf(object)?.version ?? describeValue(object)));
     return {
       onAdd: (object) => tell('onAdd', object),
       onUpdate: (before, after) => tell('onUpdate', before, after),
@@ -182,9 +181,9 @@ export class Stage {
     };
   }
 
-  #note(...deed: Deed): void {
-    const deeds = this.#deeds.at(-1)!;
-    if (deeds.length < DEEDS_MAX) deeds.push(deed);
+  #record(...action: Action): void {
+    const actions = this.#actions.at(-1)!;
+    if (actions.length < ACTIONS_MAX) actions.push(action);
   }
 
   #give(state: State): ApiObject {
@@ -195,7 +194,7 @@ export class Stage {
 
   /** Knows an object that was given, and any copy of it. */
   #stateOf(object: unknown): State | undefined {
-    return this.#given.get(object) ?? statesIn(this.#story)
+    return this.#given.get(object) ?? statesIn(this.#script)
       .find((state) => isSame(objectOf(state), object));
   }
 
@@ -203,8 +202,9 @@ export class Stage {
     return [...this.#cache].slice(0, ENTRIES_MAX).map(([key, object]) => {
       const state = this.#stateOf(object);
       return state !== undefined && state.key === key ? state.version
-        : cut(String(key)) + UNDER + (state?.version ?? strangeWords(object));
-    }).join(ENTRY);
+        : cut(String(key)) + KEY_SEPARATOR
+          + (state?.version ?? describeValue(object));
+    }).join(ENTRY_SEPARATOR);
   }
 }
 
@@ -218,7 +218,7 @@ function cut(text: string): string {
 }
 
 /** Says what a value is that the server has never sent as an object. */
-function strangeWords(value: unknown): string {
+function describeValue(value: unknown): string {
   if (typeof value === 'string') return 'a text';
   if (typeof value !== 'object' || value === null) return cut(String(value));
   const { name } = (value as Partial<ApiObject>).metadata ?? {};

@@ -58,7 +58,7 @@ export async function keep(
   }
 }
 
-interface Surroundings {
+interface SourceContext {
   readonly clock: Clock;
   readonly say: (text: string) => void;
 }
@@ -66,7 +66,8 @@ interface Surroundings {
 /** Adapts the component's client to the `ListWatch` that an informer is given.
  *  Real thing: client-go/tools/cache/listwatch.go. */
 function sourceOver<T extends ApiObject>(
-  client: ResourceClient<T>, options: ListOptions, { clock, say }: Surroundings,
+  client: ResourceClient<T>, options: ListOptions,
+  { clock, say }: SourceContext,
 ): ListWatch<T> {
   let allowedAt = -Infinity;
   async function* watch(after: ResourceVersion): AsyncGenerator<Event<T>> {

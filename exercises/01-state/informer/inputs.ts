@@ -9,7 +9,7 @@ export interface State {
   readonly key: Key;
   readonly version: ResourceVersion;
   /** Version at which the object was made; its uid follows from it. */
-  readonly born: ResourceVersion;
+  readonly createdAt: ResourceVersion;
   readonly generation: number;
   readonly isTerminating: boolean;
 }
@@ -19,7 +19,7 @@ export type Reason = 'Expired' | 'Gone' | 'ServiceUnavailable'
   | 'NotFound';
 
 /** Way in which a watch tells its failure. */
-type Way = 'event' | 'thrown';
+type Delivery = 'event' | 'thrown';
 
 export type Step =
   | {
@@ -31,16 +31,20 @@ export type Step =
   | { readonly is: 'BOOKMARK'; readonly version: ResourceVersion }
   | { readonly is: 'end' }
   | { readonly is: 'failed list'; readonly reason: Reason }
-  | { readonly is: 'failed watch'; readonly reason: Reason; readonly way: Way };
+  | {
+    readonly is: 'failed watch';
+    readonly reason: Reason;
+    readonly way: Delivery;
+  };
 
-export type Story = readonly Step[];
+export type Script = readonly Step[];
 
 /** Change of an object: its spec, its version alone, or a deletion that has
  *  only begun. */
 type Edit = 'spec' | 'version' | 'terminating';
 
 /** Store that notes what an informer is told of it. */
-class Author {
+class Builder {
   readonly steps: Step[] = [];
   readonly #states = new Map<Key, State>();
   #revision: number;
@@ -57,8 +61,9 @@ class Author {
 
   create(key: Key): void {
     const version = this.#next();
-    this.#write('ADDED',
-      { key, version, born: version, generation: 1, isTerminating: false });
+    this.#write('ADDED', {
+      key, version, createdAt: version, generation: 1, isTerminating: false,
+    });
   }
 
   edit(key: Key, edit: Edit = 'version'): void {
@@ -97,7 +102,7 @@ class Author {
     this.steps.push({ is: 'failed list', reason });
   }
 
-  failWatch(reason: Reason, way: Way): void {
+  failWatch(reason: Reason, way: Delivery): void {
     this.steps.push({ is: 'failed watch', reason, way });
     if (isExpiry(reason)) this.#isWatched = false;
   }
@@ -118,19 +123,19 @@ export function isExpiry(reason: Reason): boolean {
   return reason === 'Expired' || reason === 'Gone';
 }
 
-export function statesIn(story: Story): readonly State[] {
-  return story.flatMap((step) =>
+export function statesIn(script: Script): readonly State[] {
+  return script.flatMap((step) =>
     ('states' in step ? step.states : 'state' in step ? [step.state] : []));
 }
 
 /** Makes a new copy of a state: a Pod, or a Node if it has no namespace. */
 export function objectOf(state: State): ApiObject {
-  const { key, version, born, generation, isTerminating } = state;
+  const { key, version, createdAt, generation, isTerminating } = state;
   const names = keyParts(key);
   return {
     apiVersion: 'v1', kind: names.namespace === undefined ? 'Node' : 'Pod',
     metadata: {
-      ...names, uid: `uid-${born}`, resourceVersion: version, generation,
+      ...names, uid: `uid-${createdAt}`, resourceVersion: version, generation,
       creationTimestamp: '2026-12-01T00:00:00Z', labels: { app: 'ferry' },
       annotations: { team: 'harbour' }, managedFields: [{ manager: 'kubectl' }],
       ...isTerminating && { deletionTimestamp: '2026-12-01T00:00:30Z' },
@@ -147,7 +152,7 @@ export function errorOf(reason: Reason): ApiError {
   return new ApiError(reason, reason === 'Expired' ? TOO_OLD : reason);
 }
 
-type Move = (author: Author) => void;
+type Move = (builder: Builder) => void;
 /** Gives a whole number below its argument. */
 type Draw = (below: number) => number;
 
@@ -157,36 +162,39 @@ const NODES = ['node-1', 'node-10', 'node-2'];
 const EDITS: readonly Edit[] = ['version', 'spec', 'terminating'];
 const MIXTURES = 80;
 
-const all = (...moves: readonly Move[]): Move => (author) =>
-  moves.forEach((move) => move(author));
+const all = (...moves: readonly Move[]): Move => (builder) =>
+  moves.forEach((move) => move(builder));
 const times = (count: number, move: Move): Move =>
   all(...Array<Move>(count).fill(move));
 
 /** Makes the first of the Pods that is not there. */
-const create: Move = (author) => {
-  const key = PODS.find((each) => !author.keys.includes(each));
-  if (key !== undefined) author.create(key);
+const create: Move = (builder) => {
+  const key = PODS.find((each) => !builder.keys.includes(each));
+  if (key !== undefined) builder.create(key);
 };
-const onLast = (move: (author: Author, key: Key) => void): Move => (author) => {
-  const key = author.keys.at(-1);
-  if (key !== undefined) move(author, key);
-};
+function onLast(move: (builder: Builder, key: Key) => void): Move {
+  return (builder) => {
+    const key = builder.keys.at(-1);
+    if (key !== undefined) move(builder, key);
+  };
+}
 const edit = (how: Edit): Move =>
-  onLast((author, key) => author.edit(key, how));
-const remove = onLast((author, key) => author.delete(key));
-const removeAll: Move = (author) =>
-  author.keys.forEach((key) => author.delete(key));
+  onLast((builder, key) => builder.edit(key, how));
+const remove = onLast((builder, key) => builder.delete(key));
+const removeAll: Move = (builder) =>
+  builder.keys.forEach((key) => builder.delete(key));
 /** Leaves as many objects as there were. */
-const swap = onLast((author, key) => {
-  create(author);
-  author.delete(key);
+const swap = onLast((builder, key) => {
+  create(builder);
+  builder.delete(key);
 });
-const list: Move = (author) => author.list();
-const end: Move = (author) => author.end();
-const bookmark: Move = (author) => author.bookmark();
-const fail = (reason: Reason, way: Way): Move => (author) =>
-  author.failWatch(reason, way);
-const failList = (reason: Reason): Move => (author) => author.failList(reason);
+const list: Move = (builder) => builder.list();
+const end: Move = (builder) => builder.end();
+const bookmark: Move = (builder) => builder.bookmark();
+const fail = (reason: Reason, way: Delivery): Move => (builder) =>
+  builder.failWatch(reason, way);
+const failList = (reason: Reason): Move => (builder) =>
+  builder.failList(reason);
 const gap = (...moves: readonly Move[]): Move =>
   all(fail('Expired', 'event'), ...moves, list);
 
@@ -197,9 +205,9 @@ const PAIRED: readonly Move[] = [
   all(fail('Expired', 'thrown'), list),
 ];
 
-const FURTHER: readonly Move[] = [
+const UNPAIRED: readonly Move[] = [
   edit('spec'), edit('terminating'), all(edit('terminating'), remove),
-  all(remove, create), (author) => author.bookmark(false),
+  all(remove, create), (builder) => builder.bookmark(false),
   fail('TooManyRequests', 'thrown'), fail('ServiceUnavailable', 'event'),
   fail('Timeout', 'thrown'), fail('InternalError', 'event'),
   fail('InternalError', 'thrown'), fail('Forbidden', 'thrown'),
@@ -222,25 +230,25 @@ const LONG: readonly Move[] = [
 ];
 
 /** Versions begin just below 10, so that texts of two lengths meet. */
-function storyOf(...moves: readonly Move[]): Story {
-  const author = new Author(6);
-  all(...moves)(author);
-  return author.steps;
+function scriptOf(...moves: readonly Move[]): Script {
+  const builder = new Builder(6);
+  all(...moves)(builder);
+  return builder.steps;
 }
 
-function mixture(seed: number): Story {
+function mixture(seed: number): Script {
   let state = seed;
   const draw: Draw = (below) => {
     state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
     return (state >>> 16) % below;
   };
   const keys = seed % 4 === 0 ? NODES : PODS;
-  const author = new Author([2, 90, 990][draw(3)]!);
-  const change = (): void => changeOne(author, keys[draw(keys.length)]!, draw);
+  const builder = new Builder([2, 90, 990][draw(3)]!);
+  const change = (): void => changeOne(builder, keys[draw(keys.length)]!, draw);
   const relist = (): void => {
     for (let left = draw(6); left > 0; left -= 1) change();
-    while (draw(4) === 0) author.failList('ServiceUnavailable');
-    author.list(draw(2) === 0);
+    while (draw(4) === 0) builder.failList('ServiceUnavailable');
+    builder.list(draw(2) === 0);
   };
   relist();
   for (let left = 4 + draw(8); left > 0; left -= 1) {
@@ -250,82 +258,82 @@ function mixture(seed: number): Story {
       fail('ServiceUnavailable', way), fail('TooManyRequests', way),
       all(fail('Expired', way), relist), all(fail('Expired', way), relist),
     ];
-    moves[draw(moves.length)]!(author);
+    moves[draw(moves.length)]!(builder);
   }
-  author.end();
-  return author.steps;
+  builder.end();
+  return builder.steps;
 }
 
-function changeOne(author: Author, key: Key, draw: Draw): void {
+function changeOne(builder: Builder, key: Key, draw: Draw): void {
   // Draws beyond the edits are deletions.
   const how = EDITS[draw(EDITS.length + 2)];
-  if (!author.keys.includes(key)) author.create(key);
-  else if (how === undefined) author.delete(key);
-  else author.edit(key, how);
+  if (!builder.keys.includes(key)) builder.create(key);
+  else if (how === undefined) builder.delete(key);
+  else builder.edit(key, how);
 }
 
-function sizeOf(story: Story): number {
-  return story.reduce((sum, step) =>
+function sizeOf(script: Script): number {
+  return script.reduce((sum, step) =>
     sum + 2 + ('states' in step ? step.states.length : 0), 0);
 }
 
 /** Story that is played first and alone, and then beside all others. Who gets
  *  it right the first time only keeps something between calls. */
-const TWICE = storyOf(create, create, list, create, edit('spec'), end, bookmark,
-  fail('ServiceUnavailable', 'thrown'), gap(remove, edit('version')), remove,
-  end);
+const TWICE = scriptOf(create, create, list, create, edit('spec'), end,
+  bookmark, fail('ServiceUnavailable', 'thrown'), gap(remove, edit('version')),
+  remove, end);
 
-let made: readonly Story[] | undefined;
+let made: readonly Script[] | undefined;
 
 /** Gives TWICE two times, and then the others, the smallest first. */
-export function stories(): readonly Story[] {
+export function scripts(): readonly Script[] {
   made ??= [TWICE, TWICE, ...[
-    storyOf(list, create, end), storyOf(create, list),
-    storyOf(create, create, list), storyOf(create, edit('terminating'), list),
-    storyOf(list, end), storyOf(list, gap(create)), storyOf(list, gap()),
-    storyOf(failList('ServiceUnavailable'), create, list, end),
-    storyOf(failList('Forbidden'), failList('Timeout'), list),
-    storyOf(times(12, failList('TooManyRequests')), create, list),
-    ...[...PAIRED, ...FURTHER, ...LONG].map((move) =>
-      storyOf(create, list, move, end)),
-    ...[...PAIRED, ...FURTHER].map((move) =>
-      storyOf(create, create, create, list, move, end, gap())),
+    scriptOf(list, create, end), scriptOf(create, list),
+    scriptOf(create, create, list), scriptOf(create, edit('terminating'), list),
+    scriptOf(list, end), scriptOf(list, gap(create)), scriptOf(list, gap()),
+    scriptOf(failList('ServiceUnavailable'), create, list, end),
+    scriptOf(failList('Forbidden'), failList('Timeout'), list),
+    scriptOf(times(12, failList('TooManyRequests')), create, list),
+    ...[...PAIRED, ...UNPAIRED, ...LONG].map((move) =>
+      scriptOf(create, list, move, end)),
+    ...[...PAIRED, ...UNPAIRED].map((move) =>
+      scriptOf(create, create, create, list, move, end, gap())),
     ...PAIRED.flatMap((first) => PAIRED.map((second) =>
-      storyOf(create, create, list, first, second, end))),
+      scriptOf(create, create, list, first, second, end))),
     ...Array.from({ length: MIXTURES }, (_, i) => mixture(i + 1)),
   ].toSorted((a, b) => sizeOf(a) - sizeOf(b))];
   return made;
 }
 
 /** Steps that a message tells at most. */
-const TOLD_MAX = 8;
+const SHOWN_MAX = 8;
 
 /** Tells the first `count` steps of a story. */
-export function storyWords(story: Story, count: number): string {
+export function describeScript(script: Script, count: number): string {
   if (count === 0) return 'at the start';
-  const from = Math.max(0, count - TOLD_MAX);
-  const told = story.slice(from, count).map(stepWords);
-  return [...from > 0 ? [`${from} steps`] : [], ...told].join('; ');
+  const from = Math.max(0, count - SHOWN_MAX);
+  const shown = script.slice(from, count).map(describeStep);
+  return [...from > 0 ? [`${from} steps`] : [], ...shown].join('; ');
 }
 
-function stepWords(step: Step): string {
+function describeStep(step: Step): string {
   if (step.is === 'list') {
-    const items = step.states.map(listedWords).join(', ') || 'nothing';
+    const items = step.states.map(describeItem).join(', ') || 'nothing';
     return `list at ${step.version}: ${items}`;
   }
   if (step.is === 'end') return 'the watch ends';
   if (step.is === 'BOOKMARK') return `BOOKMARK at ${step.version}`;
-  if ('state' in step) return `${step.is} ${listedWords(step.state)}`;
+  if ('state' in step) return `${step.is} ${describeItem(step.state)}`;
   const error = `${errorOf(step.reason).code} ${step.reason}`;
   if (step.is === 'failed list') return `the list throws ${error}`;
   return step.way === 'event' ? `ERROR ${error}` : `the watch throws ${error}`;
 }
 
-function listedWords(state: State): string {
-  return stateWords(state) + (state.isTerminating ? ' (terminating)' : '');
+function describeItem(state: State): string {
+  return describeState(state) + (state.isTerminating ? ' (terminating)' : '');
 }
 
 /** Names a state by its key and version: 'default/web@7'. */
-export function stateWords({ key, version }: State): string {
+export function describeState({ key, version }: State): string {
   return `${key}@${version}`;
 }

@@ -10,14 +10,14 @@ import { HAS_ENDED, WATCH_FAILS } from './harness.ts';
 /** Longest back-off of client-go: 30 s, and as much again by chance. */
 const BACKOFF_MS_MAX = 60_000;
 
-function said(run: Run, words: string) {
+function logged(run: Run, words: string) {
   return run.of('says').filter(({ actor, text }) =>
     actor === run.actor && text.includes(`: ${words}`));
 }
 
 /** Tells whether the controller has made a Pod and has then counted it, which
  *  takes both caches. */
-export function hasCarried(run: Run): boolean {
+export function hasReconciled(run: Run): boolean {
   return storedIn(run, 'replicasets.apps').some(({ by, after }) =>
     by === run.actor
     && ((after as appsv1.ReplicaSet | undefined)?.status?.replicas ?? 0) > 0);
@@ -25,8 +25,8 @@ export function hasCarried(run: Run): boolean {
 
 /** Holds each set against its Pods at the end of a run, which leaves time after
  *  its last step. */
-export function judgeSets(run: Run): Outcome {
-  const [ended] = said(run, HAS_ENDED);
+export function checkReplicaSets(run: Run): Outcome {
+  const [ended] = logged(run, HAS_ENDED);
   if (ended !== undefined) {
     return fail({
       expected: 'informers that run for ever', happened: ended.text,
@@ -48,13 +48,13 @@ export function judgeSets(run: Run): Outcome {
       look: 'what the controller was not told, or was told twice',
     });
   }
-  return pass(hasCarried(run));
+  return pass(hasReconciled(run));
 }
 
 /** Holds a run against the recording watch-expired, in which a watch from a
  *  forgotten version gets one ERROR event with 410. Only a list leads on. */
-export function judgeExpiries(run: Run): Outcome {
-  const expiries = said(run, `${WATCH_FAILS}410 `);
+export function checkExpiries(run: Run): Outcome {
+  const expiries = logged(run, `${WATCH_FAILS}410 `);
   for (const expiry of expiries) {
     const [kind] = expiry.text.split(/[.:]/);
     const at = expiry.at / 1000;

@@ -1,24 +1,24 @@
 // Duties of an informer at each step of a story, and a story in words.
 
 import type { Key, ResourceVersion } from '#engine';
-import type { Deed } from './driver.ts';
+import type { Action } from './driver.ts';
 import { isExpiry } from './inputs.ts';
-import type { State, Step, Story } from './inputs.ts';
+import type { Script, State, Step } from './inputs.ts';
 
 /** Call of a handler, with the states that it is given. */
-export interface Notice {
+export interface HandlerCall {
   readonly handler: 'onAdd' | 'onUpdate' | 'onDelete';
   readonly states: readonly State[];
 }
 
-export type Held = ReadonlyMap<Key, State>;
+export type Cache = ReadonlyMap<Key, State>;
 
 /** Duties of an informer after one step; the first has no step. */
-export interface Duty {
+export interface Expectation {
   readonly step: Step | undefined;
-  readonly before: Held;
-  readonly after: Held;
-  readonly notices: readonly Notice[];
+  readonly before: Cache;
+  readonly after: Cache;
+  readonly calls: readonly HandlerCall[];
   readonly isFirstList: boolean;
   /** True if a list came before this step. */
   readonly hasListed: boolean;
@@ -42,38 +42,38 @@ export interface Fault {
   /** Method whose call was wrong, or is missing. */
   readonly call: string;
   /** True if later steps of the story would only show what follows from it. */
-  readonly endsStory: boolean;
+  readonly endsScript: boolean;
 }
 
 /** One step as it was played. */
-export interface Scene {
-  readonly duty: Duty;
-  readonly deeds: readonly Deed[];
+export interface PlayedStep {
+  readonly want: Expectation;
+  readonly actions: readonly Action[];
   /** States of the story by their versions. */
   readonly states: ReadonlyMap<string, State>;
 }
 
-const START: Duty = {
-  step: undefined, before: new Map(), after: new Map(), notices: [],
+const START: Expectation = {
+  step: undefined, before: new Map(), after: new Map(), calls: [],
   isFirstList: false, hasListed: false, backsOff: false, request: 'list',
   position: '', positionBy: undefined,
 };
 
-export function dutiesOf(story: Story): readonly Duty[] {
-  const duties = [START];
-  for (const step of story) duties.push(dutyAfter(duties.at(-1)!, step));
-  return duties;
+export function expectationsOf(script: Script): readonly Expectation[] {
+  const wants = [START];
+  for (const step of script) wants.push(expectAfter(wants.at(-1)!, step));
+  return wants;
 }
 
-function dutyAfter(last: Duty, step: Step): Duty {
+function expectAfter(last: Expectation, step: Step): Expectation {
   const { after: before } = last;
-  const after = heldAfter(before, step);
+  const after = cacheAfter(before, step);
   const hasListed = last.hasListed || last.isFirstList;
   const version = 'state' in step ? step.state.version
     : 'version' in step ? step.version : undefined;
   return {
     step, before, after, hasListed,
-    notices: step.is === 'DELETED'
+    calls: step.is === 'DELETED'
       ? [{ handler: 'onDelete', states: [step.state] }]
       : differences(before, after),
     isFirstList: step.is === 'list' && !hasListed,
@@ -84,7 +84,7 @@ function dutyAfter(last: Duty, step: Step): Duty {
   };
 }
 
-function heldAfter(before: Held, step: Step): Held {
+function cacheAfter(before: Cache, step: Step): Cache {
   if (step.is === 'list') {
     return new Map(step.states.map((state) => [state.key, state]));
   }
@@ -94,9 +94,9 @@ function heldAfter(before: Held, step: Step): Held {
   return after;
 }
 
-function differences(before: Held, after: Held): Notice[] {
+function differences(before: Cache, after: Cache): HandlerCall[] {
   const keys = new Set([...before.keys(), ...after.keys()]);
-  return [...keys].flatMap((key): Notice[] => {
+  return [...keys].flatMap((key): HandlerCall[] => {
     const [old, now] = [before.get(key), after.get(key)];
     if (old === undefined) return [{ handler: 'onAdd', states: [now!] }];
     if (now === undefined) return [{ handler: 'onDelete', states: [old] }];
@@ -107,7 +107,7 @@ function differences(before: Held, after: Held): Notice[] {
 
 /** Follows client-go's reflector, which goes on watching where the connection
  *  failed or the server is busy, and lists after other errors. It need not. */
-function requestAfter(step: Step): Duty['request'] {
+function requestAfter(step: Step): Expectation['request'] {
   if (step.is === 'list' || step.is === 'end') return 'watch';
   if (step.is === 'failed list') return 'list';
   if (step.is !== 'failed watch') return undefined;

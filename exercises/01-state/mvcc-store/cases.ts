@@ -4,13 +4,13 @@
 import { cases, createOwnStore, deepFreeze } from '#kit';
 import type { CaseFault } from '#kit';
 import type { Learner, MvccStore } from './contract.ts';
-import { Asked } from './driver.ts';
+import { StoreDriver } from './driver.ts';
 import type { Answer, Call } from './driver.ts';
-import { questions } from './inputs.ts';
-import type { Question } from './inputs.ts';
+import { testCases } from './inputs.ts';
+import type { TestCase } from './inputs.ts';
 import { callText } from './messages.ts';
 import {
-  changedFault, failureOf, faultIn, faultLine, hasChoice, readFault, RULES,
+  changedFault, failureOf, faultIn, faultLine, isConditional, readFault, RULES,
   UNEXPLAINED,
 } from './model.ts';
 import type { Fault, RuleId } from './model.ts';
@@ -21,7 +21,7 @@ type Create = () => MvccStore;
 const SHRINK_CALLS_MAX = 4_000;
 const SEARCHES_MAX = 16;
 /** Earlier calls that a message lists. */
-const TOLD_MAX = 8;
+const SHOWN_MAX = 8;
 export const ANSWER_MAX = 1_200;
 const NONE = Object.freeze([]);
 /** The number of cases to run per turn, because each turn has a deadline. */
@@ -41,19 +41,19 @@ interface Expected {
 let expectations: readonly Expected[] | undefined;
 
 function expectedOutputs(): readonly Expected[] {
-  return expectations ??= [...questions(createModel)].map((each) =>
-    ({ about: each.about, output: rightText(createModel, each) }));
+  return expectations ??= [...testCases(createModel)].map((each) =>
+    ({ about: each.about, output: expectedOutput(createModel, each) }));
 }
 
 export const suite = cases<Learner, Expected, CaseFault<RuleId>>({
   scenario: 'questions',
   inputs: expectedOutputs,
   *runAll(learner, { clock }) {
-    const examiner = new Examiner(() => learner.createStore(), createModel);
+    const runner = new CaseRunner(() => learner.createStore(), createModel);
     const outputs: string[] = [];
-    for (const question of questions(createModel)) {
+    for (const testCase of testCases(createModel)) {
       if (outputs.length % TURN === 0) yield* clock.sleep(0);
-      outputs.push(examiner.answer(question));
+      outputs.push(runner.answer(testCase));
     }
     return outputs;
   },
@@ -84,15 +84,15 @@ interface Found {
 
 /** Gives the text that stands for a question's right answers. Checks make it
  *  once more, where a learner's code does not reach. */
-export function rightText(create: Create, question: Question): string {
-  return digestOf(rightAnswers(create, question));
+export function expectedOutput(create: Create, testCase: TestCase): string {
+  return digestOf(modelAnswers(create, testCase));
 }
 
-export class Examiner {
+export class CaseRunner {
   readonly #yours: Create;
   readonly #model: Create;
   /** Checks that a fault was told for; one for each is enough. */
-  readonly #told = new Set<Fault['rule']>();
+  readonly #reported = new Set<Fault['rule']>();
   #searches = 0;
 
   constructor(yours: Create, model: Create) {
@@ -101,12 +101,12 @@ export class Examiner {
   }
 
   /** Gives the digest of the store's answers, or the line of a fault. */
-  answer(question: Question): string {
-    const given = answersOf(this.#yours, question);
+  answer(testCase: TestCase): string {
+    const given = answersOf(this.#yours, testCase);
     const digest = digestOf(given.answers);
-    const first = this.#faultIn(question, given);
+    const first = this.#faultIn(testCase, given);
     if (first === undefined) return digest;
-    if (this.#told.has(ruleIn(first)) || this.#searches === SEARCHES_MAX) {
+    if (this.#reported.has(ruleIn(first)) || this.#searches === SEARCHES_MAX) {
       return 'one fault more';
     }
     this.#searches += 1;
@@ -115,20 +115,20 @@ export class Examiner {
       this.#searches = SEARCHES_MAX;
       return faultLine(SHARED);
     }
-    const { fault, calls } = this.#shortest(question, first);
+    const { fault, calls } = this.#shortest(testCase, first);
     const rule = ruleIn({ fault, calls });
-    this.#told.add(rule);
-    const past = pastText({ fault, calls },
-      rightAnswers(this.#model, { ...question, calls }));
+    this.#reported.add(rule);
+    const past = describeHistory({ fault, calls },
+      modelAnswers(this.#model, { ...testCase, calls }));
     const expected = `${fault.expected}, ${past}`;
     return faultLine({ ...fault, rule, expected });
   }
 
   #faultIn(
-    question: Question, given = answersOf(this.#yours, question),
+    testCase: TestCase, given = answersOf(this.#yours, testCase),
   ): Found | undefined {
-    const { calls } = question;
-    const wanted = rightAnswers(this.#model, question);
+    const { calls } = testCase;
+    const wanted = modelAnswers(this.#model, testCase);
     for (const [i, answer] of given.answers.entries()) {
       const fault = faultIn(calls[i]!, wanted[i]!, answer);
       if (fault !== undefined) return { fault, calls: calls.slice(0, i + 1) };
@@ -136,7 +136,7 @@ export class Examiner {
     return given.changed && { fault: given.changed, calls };
   }
 
-  #shortest(question: Question, first: Found): Found {
+  #shortest(testCase: TestCase, first: Found): Found {
     let best = first;
     let left = SHRINK_CALLS_MAX;
     for (let isShorter = true; isShorter;) {
@@ -144,7 +144,7 @@ export class Examiner {
       for (const calls of shorterThan(best.calls)) {
         left -= calls.length;
         if (left < 0) return best;
-        const found = this.#faultIn({ ...question, calls });
+        const found = this.#faultIn({ ...testCase, calls });
         if (found === undefined) continue;
         best = found;
         isShorter = true;
@@ -155,7 +155,7 @@ export class Examiner {
   }
 }
 
-interface Given {
+interface Answers {
   readonly answers: readonly Answer[];
   /** First answer that is no longer what it was when it was handed out. */
   readonly changed?: Fault;
@@ -178,18 +178,20 @@ function isShared(create: Create): boolean {
       otherwise: NONE,
     },
   ]);
-  const look = (store: Asked): string =>
+  const look = (store: StoreDriver): string =>
     looks.map((call) => store.answer(call).text).join();
-  return look(new Asked(create)) !== look(new Asked(create));
+  return look(new StoreDriver(create)) !== look(new StoreDriver(create));
 }
 
-function rightAnswers(model: Create, { calls, hasLives }: Question): Answer[] {
-  const store = new Asked(model, hasLives);
+function modelAnswers(
+  model: Create, { calls, hasCounters }: TestCase,
+): Answer[] {
+  const store = new StoreDriver(model, hasCounters);
   return calls.map((call) => store.answer(call));
 }
 
-function answersOf(create: Create, { calls, hasLives }: Question): Given {
-  const store = new Asked(create, hasLives);
+function answersOf(create: Create, { calls, hasCounters }: TestCase): Answers {
+  const store = new StoreDriver(create, hasCounters);
   const all = calls.map((call) =>
     ({ call, answer: store.answer(call), handedOut: store.handedOut }));
   const answers = all.map(({ answer }) => answer);
@@ -205,19 +207,21 @@ function answersOf(create: Create, { calls, hasLives }: Question): Given {
 /** Lays to compaction or to a compare what goes wrong only with one. */
 function ruleIn({ fault: { rule }, calls }: Found): Fault['rule'] {
   const needed = calls.some(({ call }) => call === 'compact') ? 'edges-refused'
-    : calls.some(hasChoice) ? 'compare-decides' : rule;
+    : calls.some(isConditional) ? 'compare-decides' : rule;
   return RULES.indexOf(needed) > RULES.indexOf(rule) ? needed : rule;
 }
 
-function pastText({ fault, calls }: Found, wanted: readonly Answer[]): string {
+function describeHistory(
+  { fault, calls }: Found, wanted: readonly Answer[],
+): string {
   const texts = calls.map((call, i) =>
     callText(call) + (wanted[i]!.refuses === undefined ? '' : ' (refused)'));
   // Later calls are what changes an answer, so the last one counts there.
   const past = fault.rule === 'answers-stay' ? texts : texts.slice(0, -1);
   if (past.length === 0) return 'in a new store';
-  const more = past.length - TOLD_MAX;
+  const more = past.length - SHOWN_MAX;
   return `in a new store after ${more > 0 ? `${more} calls and then ` : ''}${
-    past.slice(-TOLD_MAX).join(', ')}`;
+    past.slice(-SHOWN_MAX).join(', ')}`;
 }
 
 /** Lists questions with less in them, the boldest first. */
@@ -253,7 +257,7 @@ function* smallerThan(call: Call): Generator<Call> {
     yield { ...call, at: undefined };
   }
   if (call.call !== 'txn') return;
-  if (hasChoice(call)) {
+  if (isConditional(call)) {
     for (const then of [call.then, call.otherwise]) {
       yield { call: 'txn', compares: NONE, then, otherwise: NONE };
     }

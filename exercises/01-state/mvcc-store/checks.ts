@@ -24,11 +24,11 @@ export const checks = ruleChecks({
   'edges-refused': 'Compacted and future revisions are refused, and compaction '
     + 'changes no other answer.',
   'answers-stay': 'What the store has handed out stays as it was.',
-}, (run) => (suite.ranIn(run) ? suite.results(run) : judgeCluster(run)));
+}, (run) => (suite.ranIn(run) ? suite.results(run) : evaluateCluster(run)));
 
 /** Finds the answer at which etcd gave up. Questions alone prove a check: a
  *  cluster asks only for some of what each one says. */
-function judgeCluster(run: Run): RuleResults<RuleId> {
+function evaluateCluster(run: Run): RuleResults<RuleId> {
   const says = run.of('says').filter(({ actor }) => actor === run.actor);
   const stop = says.find(({ text }) => text === UNLIKE_TWIN);
   if (stop === undefined) return { failures: new Map(), proven: new Set() };

@@ -39,19 +39,19 @@ export interface Answer {
 }
 
 /** Store that is asked, with the answer that it has last handed out. */
-export class Asked {
+export class StoreDriver {
   /** Last answer itself, which the store may still hold. */
   handedOut: unknown;
   /** Error of the last call that threw. */
   error: unknown;
   readonly #create: () => MvccStore;
-  readonly #hasLives: boolean;
+  readonly #hasCounters: boolean;
   #store: MvccStore | undefined;
 
   /** Copies have `createRevision` and `version` only if `hasLives`. */
-  constructor(create: () => MvccStore, hasLives = true) {
+  constructor(create: () => MvccStore, hasCounters = true) {
     this.#create = create;
-    this.#hasLives = hasLives;
+    this.#hasCounters = hasCounters;
   }
 
   answer(call: Call): Answer {
@@ -69,7 +69,7 @@ export class Asked {
   copy({ call }: Call, given: unknown): Answer {
     try {
       const gives = call === 'compact' && !isPromise(given)
-        ? undefined : copyOf(given, this.#hasLives, 0);
+        ? undefined : copyOf(given, this.#hasCounters, 0);
       return { text: JSON.stringify([gives]), gives };
     } catch (error) {
       return refusalIn(error);
@@ -109,13 +109,13 @@ type Field = keyof (
 /** Fields stand in the order in which a difference is looked for. */
 const VERSION: readonly Field[] =
   ['key', 'value', 'modRevision', 'createRevision', 'version'];
-const LIVES: readonly Field[] = ['createRevision', 'version'];
+const COUNTERS: readonly Field[] = ['createRevision', 'version'];
 const CHANGE: readonly Field[] = ['revision', 'key', 'now', 'before'];
 /** Depth of the deepest field: `results[0].found[0].key`. */
 const DEPTH_MAX = 5;
 
 /** Stands for what is neither JSON nor of the contract: 'a Map'. */
-export class Oddity {
+export class NonJson {
   readonly is: string;
 
   constructor(is: string) {
@@ -124,25 +124,26 @@ export class Oddity {
 }
 
 function copyOf(
-  given: unknown, hasLives: boolean, depth: number, within?: Field | 'changes',
+  given: unknown, hasCounters: boolean, depth: number,
+  within?: Field | 'changes',
 ): unknown {
   if (typeof given === 'bigint' || typeof given === 'symbol'
-    || typeof given === 'function') return new Oddity(`a ${typeof given}`);
+    || typeof given === 'function') return new NonJson(`a ${typeof given}`);
   if (typeof given !== 'object' || given === null) return given;
-  if (isPromise(given)) return new Oddity('a promise');
-  if (depth > DEPTH_MAX) return new Oddity('an object');
+  if (isPromise(given)) return new NonJson('a promise');
+  if (depth > DEPTH_MAX) return new NonJson('an object');
   if (Array.isArray(given)) {
     return Array.from(given, (each) =>
-      copyOf(each, hasLives, depth + 1, within ?? 'changes'));
+      copyOf(each, hasCounters, depth + 1, within ?? 'changes'));
   }
-  if (Symbol.iterator in given) return new Oddity('an iterable but no array');
+  if (Symbol.iterator in given) return new NonJson('an iterable but no array');
   const copy: Partial<Record<Field, unknown>> = {};
   for (const name of fieldsWithin(within, given)) {
-    if (!hasLives && LIVES.includes(name)) continue;
+    if (!hasCounters && COUNTERS.includes(name)) continue;
     const part = (given as typeof copy)[name];
     if (part === undefined) continue;
     copy[name] = name === 'value' ? part
-      : copyOf(part, hasLives, depth + 1, name);
+      : copyOf(part, hasCounters, depth + 1, name);
   }
   return copy;
 }

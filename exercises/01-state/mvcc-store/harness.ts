@@ -10,11 +10,10 @@ import { createOwnStore, deepFreeze, etcdWithOwnStore, etcdWithStore }
   from '#kit';
 import type { EtcdStore } from '#kit';
 import { suite } from './cases.ts';
-import { Asked } from './driver.ts';
+import { StoreDriver } from './driver.ts';
 import type { Call } from './driver.ts';
-import type {
-  Change, Learner, Op, RangeResult, Revision, TxnResult,
-} from './contract.ts';
+import type { Change, Learner, Op, RangeResult, Revision, TxnResult }
+  from './contract.ts';
 import { faultIn, faultLine } from './model.ts';
 
 export function harness(learner: Learner): Component {
@@ -34,8 +33,8 @@ export function harness(learner: Learner): Component {
 function checkedStore(
   learner: Learner, { log }: Pick<ComponentContext, 'log'>,
 ): EtcdStore {
-  const yours = new Asked(() => learner.createStore());
-  const model = new Asked(() => createOwnStore());
+  const yours = new StoreDriver(() => learner.createStore());
+  const model = new StoreDriver(() => createOwnStore());
   let hasCompacted = false;
   const ask = <T>(call: Call): T => {
     const wanted = model.answer(call);

@@ -8,11 +8,11 @@ import type { Compare, EtcdKey, MvccStore, Op } from './contract.ts';
 import { RULES } from './model.ts';
 import type { RuleId } from './model.ts';
 
-export interface Question {
+export interface TestCase {
   /** Check that right answers are a proof for. */
   readonly about: RuleId;
   /** Tells whether `createRevision` and `version` are looked at. */
-  readonly hasLives: boolean;
+  readonly hasCounters: boolean;
   readonly calls: readonly Call[];
 }
 
@@ -37,25 +37,26 @@ const RELATIONS = ['=', '!=', '<', '>'] as const;
 
 /** `model` makes a right store, by which a question finds the revisions and
  *  versions that are worth asking about. */
-export function* questions(model: () => MvccStore): Generator<Question> {
+export function* testCases(model: () => MvccStore): Generator<TestCase> {
   for (const [level, about] of RULES.entries()) {
     if (about === 'compare-decides') yield* compareTables(model);
     for (let i = 0; i < EACH; i += 1) {
-      const hasLives = about === 'lives-are-counted'
+      const hasCounters = about === 'lives-are-counted'
         || (level > 0 && i % 4 > 1);
-      const story = new Story(model(), about, hasLives, level * EACH + i);
-      story.keys = i < 16 || i % 2 === 0
+      const builder =
+        new CaseBuilder(model(), about, hasCounters, level * EACH + i);
+      builder.keys = i < 16 || i % 2 === 0
         ? PLAIN.slice(0, 1 + i % 5) : ODD[(i >> 1) % ODD.length]!;
-      story.hasOddValues = i > 8 && i % 3 === 0;
-      story.steps(2 + Math.max(i >> 1, i - 20));
-      yield story.ended();
+      builder.hasOddValues = i > 8 && i % 3 === 0;
+      builder.steps(2 + Math.max(i >> 1, i - 20));
+      yield builder.ended();
     }
   }
-  yield* longStories(model);
+  yield* longCases(model);
 }
 
 /** Asks each compare about a key in each state of its life. */
-function* compareTables(model: () => MvccStore): Generator<Question> {
+function* compareTables(model: () => MvccStore): Generator<TestCase> {
   const put = (key: EtcdKey): Op => ({ op: 'put', key, value: 1 });
   const gone: Op = { op: 'delete', key: 'a' };
   const lives = [
@@ -63,22 +64,22 @@ function* compareTables(model: () => MvccStore): Generator<Question> {
     [put('a'), put('a'), gone], [put('a'), put('a'), gone, put('a')],
   ];
   for (const life of lives) {
-    const story = new Story(model(), 'compare-decides', true, 0);
-    for (const op of life) story.write([op]);
+    const builder = new CaseBuilder(model(), 'compare-decides', true, 0);
+    for (const op of life) builder.write([op]);
     for (const target of TARGETS) {
       for (const is of RELATIONS) {
         for (let value = 0; value <= 6; value += 1) {
-          story.write([], [{ key: 'a', target, is, value }]);
+          builder.write([], [{ key: 'a', target, is, value }]);
         }
       }
     }
-    yield story.ended();
+    yield builder.ended();
   }
 }
 
 /** Shows limits that a store sets itself, and numbers sorted as texts. */
-function* longStories(model: () => MvccStore): Generator<Question> {
-  const many = new Story(model(), 'ranges-in-order', true, 1);
+function* longCases(model: () => MvccStore): Generator<TestCase> {
+  const many = new CaseBuilder(model(), 'ranges-in-order', true, 1);
   many.keys = Array.from({ length: 600 }, (_, i) => `k${i * 37 % 600}`);
   for (let i = 0; i < 600; i += 100) {
     many.write(many.keys.slice(i, i + 100)
@@ -86,7 +87,7 @@ function* longStories(model: () => MvccStore): Generator<Question> {
   }
   many.write([{ op: 'delete', key: 'k1', to: 'k3' }]);
   yield many.ended();
-  const old = new Story(model(), 'changes-in-order', true, 2);
+  const old = new CaseBuilder(model(), 'changes-in-order', true, 2);
   for (let i = 0; i < 1_100; i += 1) {
     old.write([{ op: 'put', key: i % 100 === 1 ? 'b' : 'a', value: i }]);
   }
@@ -96,31 +97,31 @@ function* longStories(model: () => MvccStore): Generator<Question> {
   for (const revision of [1, 1_000]) {
     old.ask({ call: 'changesSince', revision });
   }
-  yield old.question();
-  const worn = new Story(model(), 'edges-refused', true, 3);
+  yield old.testCase();
+  const worn = new CaseBuilder(model(), 'edges-refused', true, 3);
   worn.keys = many.keys.slice(0, 24);
   worn.steps(400);
   yield worn.ended();
 }
 
 /** Makes up the calls of one question, and plays the writes on the model. */
-class Story {
+class CaseBuilder {
   keys = PLAIN;
   hasOddValues = false;
   readonly #model: MvccStore;
   readonly #about: RuleId;
-  readonly #hasLives: boolean;
+  readonly #hasCounters: boolean;
   readonly #calls: Call[] = [];
   #state: number;
   #compacted = 0;
   #values = 0;
 
   constructor(
-    model: MvccStore, about: RuleId, hasLives: boolean, seed: number,
+    model: MvccStore, about: RuleId, hasCounters: boolean, seed: number,
   ) {
     this.#model = model;
     this.#about = about;
-    this.#hasLives = hasLives;
+    this.#hasCounters = hasCounters;
     this.#state = seed;
   }
 
@@ -155,7 +156,7 @@ class Story {
   }
 
   /** Ends with a look at all that may be asked. */
-  ended(): Question {
+  ended(): TestCase {
     const { revision } = this.#model;
     const all = this.#uses('ranges-in-order') ? [{ from: '', to: this.#end }]
       : this.keys.map((from) => ({ from }));
@@ -169,11 +170,13 @@ class Story {
         this.ask({ call: 'changesSince', revision: at });
       }
     }
-    return this.question();
+    return this.testCase();
   }
 
-  question(): Question {
-    return { about: this.#about, hasLives: this.#hasLives, calls: this.#calls };
+  testCase(): TestCase {
+    return {
+      about: this.#about, hasCounters: this.#hasCounters, calls: this.#calls,
+    };
   }
 
   /** Gives a key that sorts after all of this story's. */
@@ -214,7 +217,7 @@ class Story {
 
   #compare(): Compare {
     const key = this.#pick(this.keys);
-    const target = this.#hasLives ? this.#pick(TARGETS) : 'modRevision';
+    const target = this.#hasCounters ? this.#pick(TARGETS) : 'modRevision';
     const actual = this.#model.range(key).found[0]?.[target] ?? 0;
     const value = actual + this.#pick([0, 0, 0, 1, -1]);
     return { key, target, is: this.#pick(['=', ...RELATIONS]), value };

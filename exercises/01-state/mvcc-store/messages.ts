@@ -1,6 +1,6 @@
 // Calls of a store and parts of its answers, as short texts for messages.
 
-import { Oddity } from './driver.ts';
+import { NonJson } from './driver.ts';
 import type { Call, Txn } from './driver.ts';
 import type { Op } from './contract.ts';
 
@@ -61,7 +61,7 @@ type Fields = Readonly<Record<string, unknown>>;
 /** Says of a version, a change or a result which one it is, and of a list which
  *  it holds, from the place `from` on. */
 export function partText(part: unknown, from = 0): string {
-  if (part instanceof Oddity) return part.is;
+  if (part instanceof NonJson) return part.is;
   if (Array.isArray(part)) {
     const items = part.slice(from, from + ITEMS_MAX).map((each) =>
       (Array.isArray(each) ? '[…]' : partText(each)));

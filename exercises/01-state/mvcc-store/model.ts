@@ -2,7 +2,7 @@
 // that it breaks, and the words for it.
 
 import type { Failure } from '#kit';
-import { Oddity } from './driver.ts';
+import { NonJson } from './driver.ts';
 import type { Answer, Call } from './driver.ts';
 import { callText, jsonText, partText } from './messages.ts';
 
@@ -69,7 +69,7 @@ export function faultIn(
     };
   }
   const { path = [], ours = 'as it was', theirs = ours }
-    = apartIn(wanted.gives, given.gives, []) ?? {};
+    = differenceIn(wanted.gives, given.gives, []) ?? {};
   return {
     rule: ruleOf(call, path),
     expected: `${text}${pathText(path)} to be ${ours}`,
@@ -80,7 +80,7 @@ export function faultIn(
 /** Words an answer that was right when it was given, and is another by now. */
 export function changedFault(call: Call, was: Answer, is: Answer): Fault {
   const { path = [], ours = '', theirs = 'unreadable' }
-    = 'gives' in is ? apartIn(was.gives, is.gives, []) ?? {} : {};
+    = 'gives' in is ? differenceIn(was.gives, is.gives, []) ?? {} : {};
   return {
     rule: 'answers-stay',
     expected: `${callText(call)}${pathText(path)} to stay ${
@@ -112,34 +112,34 @@ function ruleOf(call: Call, path: Path): RuleId {
       if (path.includes('found') || path.includes('removed')) {
         return 'ranges-in-order';
       }
-      return hasChoice(call) && last !== 'revision' && last !== 'modRevision'
-        ? 'compare-decides' : 'one-revision-per-txn';
+      return isConditional(call) && last !== 'revision'
+        && last !== 'modRevision' ? 'compare-decides' : 'one-revision-per-txn';
   }
 }
 
 /** Tells whether a call is a transaction with more than operations to do. */
-export function hasChoice(call: Call): boolean {
+export function isConditional(call: Call): boolean {
   return call.call === 'txn'
     && call.compares.length + call.otherwise.length > 0;
 }
 
-interface Apart {
+interface Difference {
   readonly path: Path;
   readonly ours: string;
   readonly theirs: string;
 }
 
 /** Tells lists whole where they hold other things, and else the one field. */
-function apartIn(
+function differenceIn(
   ours: unknown, theirs: unknown, path: Path,
-): Apart | undefined {
+): Difference | undefined {
   if (JSON.stringify(ours) === JSON.stringify(theirs)) return undefined;
   if (path.at(-1) === 'value') {
     return { path, ours: jsonText(ours), theirs: jsonText(theirs) };
   }
-  const whole = (from = 0): Apart =>
+  const whole = (from = 0): Difference =>
     ({ path, ours: partText(ours, from), theirs: partText(theirs, from) });
-  if (!isOpen(ours) || !isOpen(theirs)
+  if (!isContainer(ours) || !isContainer(theirs)
     || Array.isArray(ours) !== Array.isArray(theirs)) return whole();
   if (Array.isArray(ours) && Array.isArray(theirs)) {
     const longer = ours.length < theirs.length ? theirs : ours;
@@ -149,14 +149,15 @@ function apartIn(
   }
   for (const name of new Set([...Object.keys(ours), ...Object.keys(theirs)])) {
     const step = Array.isArray(ours) ? Number(name) : name;
-    const apart = apartIn(ours[name], theirs[name], [...path, step]);
-    if (apart !== undefined) return apart;
+    const difference = differenceIn(ours[name], theirs[name], [...path, step]);
+    if (difference !== undefined) return difference;
   }
   return whole();
 }
 
-function isOpen(part: unknown): part is Readonly<Record<string, unknown>> {
-  return typeof part === 'object' && part !== null && !(part instanceof Oddity);
+function isContainer(part: unknown): part is Readonly<Record<string, unknown>> {
+  return typeof part === 'object' && part !== null
+    && !(part instanceof NonJson);
 }
 
 const LINE = /^etcd gives up \(([a-z-]+)\): expected (.*?) \| but (.*)$/s;

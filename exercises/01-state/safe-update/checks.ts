@@ -5,9 +5,9 @@ import type { v1 } from '#engine';
 import { fail, FOLLOWS_RECORDING, pass, seconds, storedIn } from '#kit';
 import type { Check, Failure, Outcome, Run } from '#kit';
 import {
-  boardingsIn, configMapOf, isConflicting, isStored, ownWrites, stepsIn,
+  configMapOf, invocationsIn, isConflicting, isStored, ownWrites, stepsIn,
 } from './journal.ts';
-import type { Boarding, Step, Stored } from './journal.ts';
+import type { Invocation, Step, Stored } from './journal.ts';
 import { countIn, KEY } from './messages.ts';
 import { faultOf, TRIES } from './model.ts';
 import type { RuleId } from './model.ts';
@@ -20,18 +20,18 @@ function outcome(failure: Failure | undefined, isWitness: boolean): Outcome {
 
 /** Fails at the earliest step that breaks the rule. It is proven by a call that
  *  has ended and `shows` it. */
-function byTries(
-  run: Run, rule: RuleId, shows: (call: Boarding) => boolean,
+function checkRetries(
+  run: Run, rule: RuleId, shows: (call: Invocation) => boolean,
 ): Outcome {
-  const calls = boardingsIn(run);
+  const calls = invocationsIn(run);
   const [first] = calls.flatMap((call) => faultOf(call, run.endedAt) ?? [])
     .filter((fault) => fault.rule === rule).toSorted((a, b) => a.at - b.at);
   return outcome(first,
     calls.some((call) => call.end !== undefined && shows(call)));
 }
 
-const hasBoarded = ({ steps }: Boarding): boolean => steps.some(isStored);
-const conflictsOf = ({ steps }: Boarding): number =>
+const hasStored = ({ steps }: Invocation): boolean => steps.some(isStored);
+const conflictsOf = ({ steps }: Invocation): number =>
   steps.filter(isConflicting).length;
 
 export const checks: readonly Check[] = [
@@ -40,9 +40,9 @@ export const checks: readonly Check[] = [
     sentence: 'Each call that returns has raised the count by one, and returns '
       + 'the count that it stored.',
     run(run) {
-      const lost = lostPassenger(run);
+      const lost = lostUpdate(run);
       return lost === undefined
-        ? byTries(run, 'no-passenger-lost', hasBoarded) : fail(lost);
+        ? checkRetries(run, 'no-passenger-lost', hasStored) : fail(lost);
     },
   },
   {
@@ -54,20 +54,20 @@ export const checks: readonly Check[] = [
     id: 'rereads-after-conflict',
     sentence: 'After a Conflict comes another try, whose write is made from a '
       + 'new read.',
-    run: (run) => byTries(run, 'rereads-after-conflict', (call) =>
-      hasBoarded(call) && conflictsOf(call) > 0),
+    run: (run) => checkRetries(run, 'rereads-after-conflict', (call) =>
+      hasStored(call) && conflictsOf(call) > 0),
   },
   {
     id: 'gives-up-kindly',
     sentence: 'Waits between tries double, and the fifth Conflict is thrown.',
-    run: (run) => byTries(run, 'gives-up-kindly', (call) =>
+    run: (run) => checkRetries(run, 'gives-up-kindly', (call) =>
       conflictsOf(call) === TRIES),
   },
   {
     id: 'hands-on-errors',
     sentence: 'Any other error is thrown at once, and nothing is tried again.',
     // Code that tries nothing again hands on every error by itself.
-    run: (run) => byTries(run, 'hands-on-errors', (call) =>
+    run: (run) => checkRetries(run, 'hands-on-errors', (call) =>
       conflictsOf(call) > 0 && call.steps.some((step) =>
         step.failure !== undefined && !isConflicting(step))),
   },
@@ -76,13 +76,13 @@ export const checks: readonly Check[] = [
     sentence: 'Of two writes on one version the first is stored and the second '
       + 'refused, as in the recording update-conflict.',
     run: (run) => (run.scenario === RECORDED_SCENARIO
-      ? outcome(unlikeRecording(run), true)
+      ? outcome(recordingMismatch(run), true)
       : pass(false)),
   },
 ];
 
 /** Finds the first write that the server took and that did not add one. */
-function lostPassenger(run: Run): Failure | undefined {
+function lostUpdate(run: Run): Failure | undefined {
   const steps = stepsIn(run);
   const history = storedIn(run, 'configmaps').filter(({ key }) => key === KEY);
   const claimed = new Set<Stored>();
@@ -99,7 +99,7 @@ function lostPassenger(run: Run): Failure | undefined {
     if (isOwn && countIn(configMapOf(stored.after)) === wanted) continue;
     return {
       expected: `count ${wanted}: one more than the ${before} that was stored`,
-      ...story(run, steps, write, over),
+      ...describeRace(run, steps, write, over),
       at: write.at,
       entries: [write.line],
     };
@@ -109,20 +109,20 @@ function lostPassenger(run: Run): Failure | undefined {
 
 /** Tells the read and the write of a call, and between them those of whoever
  *  has made the state `over`, which that write replaced. */
-function story(
+function describeRace(
   run: Run, steps: readonly Step[], write: Step, over: Stored | undefined,
 ): Pick<Failure, 'happened' | 'look'> {
   const readOf = (of: Step): Step[] => steps
     .filter(({ by, isWrite, at, failure }) => by === of.by && !isWrite
       && failure === undefined && at <= of.sentAt).slice(-1);
   const [read] = readOf(write);
-  const told = (...some: Step[]): string => `turnstile ${some
+  const logged = (...some: Step[]): string => `turnstile ${some
     .toSorted((a, b) => a.entry.index - b.entry.index)
     .map(({ line }) => line.text.replace(/, now .*/, '')).join('; ')}`;
   if (read === undefined || over === undefined
     || read.version === String(over.rv)) {
     return {
-      happened: told(...readOf(write), write),
+      happened: logged(...readOf(write), write),
       look: 'how you make the new count from the one that this try has read',
     };
   }
@@ -130,9 +130,9 @@ function story(
     && step.version === String(over.rv) && over.by === run.actor);
   return {
     happened: rival === undefined
-      ? `${told(read)}; ${over.by} made version ${over.rv} at ${
-        seconds(over.at / 1000)}; ${told(write)}`
-      : told(read, ...readOf(rival), rival, write),
+      ? `${logged(read)}; ${over.by} made version ${over.rv} at ${
+        seconds(over.at / 1000)}; ${logged(write)}`
+      : logged(read, ...readOf(rival), rival, write),
     look: write.basis === undefined
       ? `version ${read.version} was old by then, but the server can only `
         + 'refuse a write that carries the resourceVersion of its read'
@@ -151,8 +151,8 @@ function otherChange(run: Run): Failure | undefined {
         look: 'which object you write', at, entries: [entry],
       };
     }
-    const before = partsOf(configMapOf(entry.before));
-    const after = partsOf(configMapOf(entry.after));
+    const before = fieldsOf(configMapOf(entry.before));
+    const after = fieldsOf(configMapOf(entry.after));
     // Prefers the shortest path, which makes the plainest message.
     const name = [...before.keys(), ...after.keys()]
       .toSorted((a, b) => a.length - b.length)
@@ -178,15 +178,15 @@ function cut(text: string | undefined): string | undefined {
 }
 
 /** Fields that each write changes. */
-const FREE = [
+const IGNORED_FIELDS = [
   'data.count', 'metadata.resourceVersion', 'metadata.managedFields',
 ];
 
 /** Gives the fields of an object as JSON, by paths such as 'data.captain'. */
-function partsOf(object: Partial<v1.ConfigMap>): Map<string, string> {
+function fieldsOf(object: Partial<v1.ConfigMap>): Map<string, string> {
   const parts = new Map<string, string>();
   const walk = (value: unknown, path: string): void => {
-    if (FREE.includes(path) || value === undefined) return;
+    if (IGNORED_FIELDS.includes(path) || value === undefined) return;
     if (typeof value !== 'object' || value === null || Array.isArray(value)) {
       parts.set(path, JSON.stringify(value));
       return;
@@ -215,7 +215,7 @@ function textOf({ isWrite, code }: Exchange): string {
 }
 
 /** Looks for the recorded exchanges, in their order, among the calls' own. */
-function unlikeRecording(run: Run): Failure | undefined {
+function recordingMismatch(run: Run): Failure | undefined {
   const steps = stepsIn(run);
   const version = steps[0]?.version;
   let found = 0;

@@ -20,7 +20,7 @@ export function harness(learner: Learner): Component {
     const arrive = (): void => {
       calls += 1;
       const name = `#${calls}`;
-      ctx.spawn(`turnstile ${name}`, () => board(learner, ctx, name));
+      ctx.spawn(`turnstile ${name}`, () => runTurnstile(learner, ctx, name));
     };
     const groups = ctx.informer(configmaps, { namespace: NAMESPACE });
     ctx.spawn('arrivals', function* () {
@@ -37,13 +37,13 @@ export function harness(learner: Learner): Component {
   };
 }
 
-async function board(
+async function runTurnstile(
   learner: Learner, { client, clock, random, log }: ComponentContext,
   name: string,
 ): Promise<void> {
   const say = (words: string): void => log(`${name} ${words}`);
   const errors: unknown[] = [];
-  const configMaps = telling(client.configMaps, say, errors);
+  const configMaps = withLogging(client.configMaps, say, errors);
   say(LINES.begins);
   try {
     const count = await learner.addPassenger({
@@ -52,19 +52,19 @@ async function board(
     say(LINES.returns(count));
   } catch (error) {
     const isLast = error instanceof ApiError && error === errors.at(-1);
-    say(isLast ? LINES.handsOn(error.reason)
+    say(isLast ? LINES.rethrows(error.reason)
       : LINES.throws(describeThrown(error)));
   }
 }
 
 /** Says each answer in the turn in which it arrives, so that the journal has
  *  the request as the cause of the line. Failures are added to `errors`. */
-function telling(
+function withLogging(
   real: ComponentContext['client']['configMaps'],
   say: (words: string) => void,
   errors: unknown[],
 ): ConfigMaps {
-  const told = (
+  const logged = (
     call: Call<v1.ConfigMap>, what: string,
     done: (answer: v1.ConfigMap) => string,
   ): Call<v1.ConfigMap> => call.then((answer) => {
@@ -77,10 +77,10 @@ function telling(
   }) as Call<v1.ConfigMap>;
   const written = (call: Call<v1.ConfigMap>, body: unknown) => {
     const on = versionIn(body);
-    return told(call, LINES.write(on), (answer) => LINES.wrote(answer, on));
+    return logged(call, LINES.write(on), (answer) => LINES.wrote(answer, on));
   };
   return {
-    get: (key) => told(real.get(key), 'read', LINES.read),
+    get: (key) => logged(real.get(key), 'read', LINES.read),
     update: (object) => written(real.update(object as v1.ConfigMap), object),
     patch: (key, patch, options) =>
       written(real.patch(key, patch, options), Object.values(patch)[0]),

@@ -28,7 +28,7 @@ export interface Step {
   readonly version: string | undefined;
 }
 
-export interface Boarding {
+export interface Invocation {
   readonly name: string;
   readonly begin: Line;
   /** Requests in the order in which they were answered. */
@@ -40,16 +40,16 @@ export interface Boarding {
 const LINE = /^(#\d+) (\w+) /;
 const ANSWER = /^#\d+ (?:read|wrote) (\S+) .*version (\d+)$/;
 
-export const boardingsIn = perRun((run): readonly Boarding[] => {
+export const invocationsIn = perRun((run): readonly Invocation[] => {
   const requests = new Map(requestsIn(run).map((each) => [each.index, each]));
-  const calls = new Map<string, Boarding>();
+  const calls = new Map<string, Invocation>();
   for (const line of run.of('says')) {
     const [, name = '', verb] = LINE.exec(line.text) ?? [];
     if (line.actor !== run.actor || verb === undefined) continue;
     const call = calls.get(name);
     const entry = requests.get(line.cause);
     if (call === undefined) {
-      if (wordsOf(line) !== LINES.begins) continue;
+      if (messageOf(line) !== LINES.begins) continue;
       calls.set(name, { name, begin: line, steps: [] });
     } else if (verb === 'returned' || verb === 'threw') {
       call.end ??= line;
@@ -63,7 +63,7 @@ export const boardingsIn = perRun((run): readonly Boarding[] => {
 
 /** The requests of all calls, in the order in which they were answered. */
 export function stepsIn(run: Run): readonly Step[] {
-  return boardingsIn(run).flatMap((call) => call.steps)
+  return invocationsIn(run).flatMap((call) => call.steps)
     .toSorted((a, b) => a.entry.index - b.entry.index);
 }
 
@@ -81,7 +81,7 @@ function stepOf(by: string, entry: EntryOf<'request'>, line: Line): Step {
 }
 
 /** Gives the harness's words without the call's name: 'returned 42'. */
-export function wordsOf({ text }: Line): string {
+export function messageOf({ text }: Line): string {
   return text.replace(/^#\d+ /, '');
 }
 

@@ -43,12 +43,12 @@ export const LINES = {
   fails: (what: string, reason: string): string =>
     `got ${reason} for its ${what}`,
   returns: (count: unknown): string => `returned ${
-    typeof count === 'number' ? count : wordsFor(count)}`,
-  handsOn: (reason: string): string => `threw that ${reason}`,
+    typeof count === 'number' ? count : describeValue(count)}`,
+  rethrows: (reason: string): string => `threw that ${reason}`,
   throws: (words: string): string => `threw ${words}`,
 } as const;
 
-function wordsFor(value: unknown): string {
+function describeValue(value: unknown): string {
   if (typeof value === 'string') return `the text '${word(value)}'`;
   return value === undefined || value === null ? 'nothing' : 'no number';
 }

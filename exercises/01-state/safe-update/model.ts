@@ -3,8 +3,8 @@
 
 import type { Failure, JournalEntry } from '#kit';
 import type { Millis } from '#engine';
-import { isConflicting, isStored, wordsOf } from './journal.ts';
-import type { Boarding, Step } from './journal.ts';
+import { isConflicting, isStored, messageOf } from './journal.ts';
+import type { Invocation, Step } from './journal.ts';
 
 export type RuleId = 'no-passenger-lost' | 'rereads-after-conflict'
   | 'gives-up-kindly' | 'hands-on-errors';
@@ -31,11 +31,11 @@ interface Next {
   readonly step?: Step;
 }
 
-type Complaint = readonly [
+type Violation = readonly [
   rule: RuleId, expected: string, happened: string, look: string,
 ];
 
-export function faultOf(call: Boarding, endedAt: Millis): Fault | undefined {
+export function faultOf(call: Invocation, endedAt: Millis): Fault | undefined {
   const { name, steps, begin, end } = call;
   let conflicts = 0;
   for (let i = 0; i <= steps.length; i += 1) {
@@ -44,9 +44,9 @@ export function faultOf(call: Boarding, endedAt: Millis): Fault | undefined {
     const next = nextOf(call, steps[i], since);
     if (next.kind === 'nothing' && endedAt - since < SILENCE_MS) break;
     if (last !== undefined && isConflicting(last)) conflicts += 1;
-    const complaint = complaintAbout(last, next, next.at - since, conflicts);
-    if (complaint !== undefined) {
-      const [rule, expected, happened, look] = complaint;
+    const violation = violationIn(last, next, next.at - since, conflicts);
+    if (violation !== undefined) {
+      const [rule, expected, happened, look] = violation;
       return {
         rule, expected, look, at: next.at,
         happened: `turnstile ${name} ${happened}`,
@@ -59,9 +59,9 @@ export function faultOf(call: Boarding, endedAt: Millis): Fault | undefined {
   return undefined;
 }
 
-function nextOf({ end }: Boarding, step: Step | undefined, at: Millis): Next {
+function nextOf({ end }: Invocation, step: Step | undefined, at: Millis): Next {
   if (end !== undefined && end.index < (step?.line.index ?? Infinity)) {
-    return { kind: 'end', at: end.at / 1000, did: wordsOf(end), entry: end };
+    return { kind: 'end', at: end.at / 1000, did: messageOf(end), entry: end };
   }
   if (step === undefined) {
     return { kind: 'nothing', at, did: 'did nothing more', entry: undefined };
@@ -83,22 +83,23 @@ function afterEnd({ by, entry, at }: Step): Fault {
 }
 
 /** `gap` is the time from the answer `last` to `next`. */
-function complaintAbout(
+function violationIn(
   last: Step | undefined, next: Next, gap: Millis, conflicts: number,
-): Complaint | undefined {
+): Violation | undefined {
   if (last === undefined) return atBegin(next, gap);
   if (isStored(last)) return afterWrite(last, next, gap);
   if (last.failure === undefined) return afterRead(last, next, gap);
   if (!isConflicting(last)) {
-    return handedOn('hands-on-errors', `its ${last.isWrite ? 'write' : 'read'}`,
-      last, next, gap, 'which errors you try again after, and which you catch');
+    return checkRethrown('hands-on-errors',
+      `its ${last.isWrite ? 'write' : 'read'}`, last, next, gap,
+      'which errors you try again after, and which you catch');
   }
   return conflicts < TRIES ? afterConflict(next, gap, conflicts)
-    : handedOn('gives-up-kindly', 'the fifth write', last, next, gap,
+    : checkRethrown('gives-up-kindly', 'the fifth write', last, next, gap,
       'what you do when the last try has failed');
 }
 
-function atBegin(next: Next, gap: Millis): Complaint | undefined {
+function atBegin(next: Next, gap: Millis): Violation | undefined {
   if (next.kind !== 'read') {
     return ['no-passenger-lost', 'each call to begin with a read', next.did,
       'what your function does first, and what it remembers of other calls'];
@@ -108,7 +109,7 @@ function atBegin(next: Next, gap: Millis): Complaint | undefined {
       'what a call waits for before its first try'];
 }
 
-function afterRead(read: Step, next: Next, gap: Millis): Complaint | undefined {
+function afterRead(read: Step, next: Next, gap: Millis): Violation | undefined {
   const expected = `a write on version ${read.version}, which it had just read`;
   if (next.kind === 'read') {
     return ['rereads-after-conflict', expected, 'read once more',
@@ -136,7 +137,7 @@ function afterRead(read: Step, next: Next, gap: Millis): Complaint | undefined {
 
 function afterWrite(
   write: Step, next: Next, gap: Millis,
-): Complaint | undefined {
+): Violation | undefined {
   const expected = `${write.count} returned once the write is stored`;
   if (next.did !== `returned ${write.count}`) {
     return ['no-passenger-lost', expected, next.did,
@@ -149,7 +150,7 @@ function afterWrite(
 
 function afterConflict(
   next: Next, gap: Millis, conflicts: number,
-): Complaint | undefined {
+): Violation | undefined {
   if (next.kind === 'write') {
     return ['rereads-after-conflict', 'a new read after the Conflict',
       'wrote again without one', 'what your next try begins with'];
@@ -174,10 +175,10 @@ function afterConflict(
       'how long you wait before the next read, and whether you await that'];
 }
 
-function handedOn(
+function checkRethrown(
   rule: RuleId, what: string, failed: Step, next: Next, gap: Millis,
   look: string,
-): Complaint | undefined {
+): Violation | undefined {
   const expected = `the ${failed.failure} of ${what} thrown at once`;
   if (next.kind !== 'end' || !next.did.startsWith('threw that ')) {
     return [rule, expected, next.did, look];

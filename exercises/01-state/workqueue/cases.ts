@@ -6,13 +6,13 @@ import type { ComponentContext } from '#engine';
 import { cases } from '#kit';
 import type { CaseFault, FailedCase } from '#kit';
 import type { Learner } from './contract.ts';
-import { ask, RESTLESS } from './driver.ts';
-import { questions } from './inputs.ts';
-import type { Question } from './inputs.ts';
-import { tell } from './messages.ts';
+import { ENDLESS_TIMERS, runCase } from './driver.ts';
+import { testCases } from './inputs.ts';
+import type { TestCase } from './inputs.ts';
+import { explain } from './messages.ts';
 import type { RuleId } from './messages.ts';
-import { departureIn } from './model.ts';
-import type { Answer, Departure } from './model.ts';
+import { divergenceIn } from './model.ts';
+import type { Divergence, Result } from './model.ts';
 
 /** The number of cases whose results travel as one output, a JSON array. The
  *  kit can store only 500 distinct outputs. */
@@ -20,11 +20,11 @@ const BATCH = 10;
 /** The number of cases to run per turn, because each turn has a deadline. */
 const TURN = 100;
 
-const LINE_RULES: readonly RuleId[] =
+const BASIC_RULES: readonly RuleId[] =
   ['no-wish-lost', 'one-hand-per-key', 'repeats-merge', 'keeps-order'];
 
 const RULES: readonly RuleId[] =
-  [...LINE_RULES, 'comes-when-due', 'failures-slow-down'];
+  [...BASIC_RULES, 'comes-when-due', 'failures-slow-down'];
 
 const LOOKS: Readonly<Partial<Record<RuleId, string>>> = {
   'comes-when-due': 'which one time a key has ahead, what ends that, and '
@@ -39,19 +39,19 @@ interface Found extends CaseFault<RuleId> {
   readonly isSharing: boolean;
   readonly asked: number;
   readonly size: number;
-  readonly isRestless: boolean;
+  readonly isEndless: boolean;
 }
 
-type Batch = readonly Question[];
+type Batch = readonly TestCase[];
 
 export const suite = cases<Learner, Batch, Found | CaseFault<RuleId>>({
   inputs: batches,
   runAll,
   outputLimit: 100_000,
   check(batch, output, { index }) {
-    const answers = batchIn(output);
-    return batch.flatMap((question, i) =>
-      faultIn(question, answers[i] ?? UNANSWERED, index * BATCH + i) ?? []);
+    const results = batchIn(output);
+    return batch.flatMap((testCase, i) =>
+      faultIn(testCase, results[i] ?? NO_RESULT, index * BATCH + i) ?? []);
   },
   review: (failed, { proven }) =>
     reported(failed as readonly Failed[], proven).map((each) => {
@@ -63,7 +63,7 @@ export const suite = cases<Learner, Batch, Found | CaseFault<RuleId>>({
 type Failed = FailedCase<Batch, Found>;
 
 function batches(): Batch[] {
-  const all = [...questions()];
+  const all = [...testCases()];
   return Array.from({ length: Math.ceil(all.length / BATCH) }, (_, i) =>
     all.slice(i * BATCH, (i + 1) * BATCH));
 }
@@ -71,14 +71,14 @@ function batches(): Batch[] {
 async function runAll(
   learner: Learner, ctx: ComponentContext,
 ): Promise<string[]> {
-  const results: Answer[][] = [];
+  const results: Result[][] = [];
   let count = 0;
-  for (const question of questions()) {
+  for (const testCase of testCases()) {
     if (count % BATCH === 0) results.push([]);
-    const answer = await ask(learner, question);
-    results.at(-1)!.push(answer);
+    const result = await runCase(learner, testCase);
+    results.at(-1)!.push(result);
     // Later questions would run into the same limit, and take long.
-    if (answer.trouble?.[1] === RESTLESS) break;
+    if (result.trouble?.[1] === ENDLESS_TIMERS) break;
     count += 1;
     if (count % TURN === 0) await ctx.clock.sleep(0);
   }
@@ -86,17 +86,17 @@ async function runAll(
 }
 
 function faultIn(
-  question: Question, answer: Answer, asked: number,
+  testCase: TestCase, result: Result, asked: number,
 ): Found | undefined {
-  const departure = departureIn(question, answer);
-  if (departure === undefined) return undefined;
-  const { expected, happened, look, rule: symptom } = tell(departure);
-  const rule = ruleOf(question, departure) ?? symptom;
-  const own = departure.trouble === undefined ? LOOKS[rule] : undefined;
+  const divergence = divergenceIn(testCase, result);
+  if (divergence === undefined) return undefined;
+  const { expected, happened, look, rule: symptom } = explain(divergence);
+  const rule = ruleOf(testCase, divergence) ?? symptom;
+  const own = divergence.trouble === undefined ? LOOKS[rule] : undefined;
   return {
     rule, expected, happened, look: own ?? look, asked,
-    size: sizeOf(departure), isSharing: question.about === 'sharing',
-    isRestless: departure.trouble === RESTLESS,
+    size: sizeOf(divergence), isSharing: testCase.about === 'sharing',
+    isEndless: divergence.trouble === ENDLESS_TIMERS,
   };
 }
 
@@ -105,14 +105,14 @@ function faultIn(
  *  its keys with other queues, gets only that failure and proves nothing. */
 function reported(failed: readonly Failed[], proven: Set<RuleId>): Failed[] {
   const found = new Map<RuleId, Failed>();
-  let isWhole = true;
+  let isComplete = true;
   for (const each of failed) {
-    const { rule, asked, isSharing, size, isRestless } = each.fault;
+    const { rule, asked, isSharing, size, isEndless } = each.fault;
     if (asked === 0) return [each];
     if (isSharing) {
       if (found.size > 0) continue;
       const fault = { ...each.fault, size: 0, look: SHARED };
-      if (LINE_RULES.includes(rule)) {
+      if (BASIC_RULES.includes(rule)) {
         return [{ ...each, fault: { ...fault, rule: 'no-wish-lost' } }];
       }
       // Shared times or counts spoil only the questions with timers.
@@ -120,10 +120,12 @@ function reported(failed: readonly Failed[], proven: Set<RuleId>): Failed[] {
       continue;
     }
     if (size < (found.get(rule)?.fault.size ?? Infinity)) found.set(rule, each);
-    isWhole = !isRestless;
-    if (!isWhole) break;
+    isComplete = !isEndless;
+    if (!isComplete) break;
   }
-  for (const rule of RULES) if (isWhole && !found.has(rule)) proven.add(rule);
+  for (const rule of RULES) {
+    if (isComplete && !found.has(rule)) proven.add(rule);
+  }
   return [...found.values()].filter(({ fault }) => !isExplained(fault, found));
 }
 
@@ -133,14 +135,14 @@ function reported(failed: readonly Failed[], proven: Set<RuleId>): Failed[] {
 function isExplained(
   { rule, size }: Found, found: ReadonlyMap<RuleId, Failed>,
 ): boolean {
-  return LINE_RULES.includes(rule)
-    ? LINE_RULES.some((other) => (found.get(other)?.fault.size ?? size) < size)
+  return BASIC_RULES.includes(rule)
+    ? BASIC_RULES.some((other) => (found.get(other)?.fault.size ?? size) < size)
     : RULES.slice(0, RULES.indexOf(rule)).some((other) => found.has(other));
 }
 
 /** Blames the part that a question adds to those before it. */
 function ruleOf(
-  { about }: Question, { played }: Departure,
+  { about }: TestCase, { played }: Divergence,
 ): RuleId | undefined {
   const names = played.flatMap(({ step }) =>
     ('calls' in step ? step.calls.map(([name]) => name) : []));
@@ -150,16 +152,16 @@ function ruleOf(
     ? 'failures-slow-down' : undefined;
 }
 
-function sizeOf({ played }: Departure): number {
+function sizeOf({ played }: Divergence): number {
   return played.reduce((sum, { step }) =>
     sum + ('calls' in step ? Math.min(step.calls.length, 4) : 1), 0);
 }
 
-const UNANSWERED: Answer = { handouts: [], trouble: [0, 'no answer'] };
+const NO_RESULT: Result = { handouts: [], trouble: [0, 'no answer'] };
 
 /** Reads a batch of answers. It comes out of the learner's realm, and may be
  *  any text. */
-function batchIn(text: string): (Answer | undefined)[] {
+function batchIn(text: string): (Result | undefined)[] {
   let batch: unknown;
   try {
     batch = JSON.parse(text);
@@ -167,13 +169,13 @@ function batchIn(text: string): (Answer | undefined)[] {
     batch = [];
   }
   return Array.from({ length: BATCH }, (_, i) => {
-    const answer: unknown = Array.isArray(batch) ? batch[i] : undefined;
-    return isAnswer(answer) ? answer : undefined;
+    const result: unknown = Array.isArray(batch) ? batch[i] : undefined;
+    return isResult(result) ? result : undefined;
   });
 }
 
-function isAnswer(value: unknown): value is Answer {
-  const { handouts, trouble = [0, ''] } = (value ?? {}) as Partial<Answer>;
+function isResult(value: unknown): value is Result {
+  const { handouts, trouble = [0, ''] } = (value ?? {}) as Partial<Result>;
   return Array.isArray(trouble) && typeof trouble[1] === 'string'
     && Array.isArray(handouts) && handouts.every((each: unknown) =>
     Array.isArray(each) && Number.isFinite(each[1])

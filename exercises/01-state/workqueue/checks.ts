@@ -3,7 +3,7 @@
 
 import { ruleChecks } from '#kit';
 import { suite } from './cases.ts';
-import { judgeRun } from './journal.ts';
+import { evaluateRun } from './journal.ts';
 
 export const checks = ruleChecks({
   'no-wish-lost': 'After each add a worker gets the key, also if another had '
@@ -16,4 +16,4 @@ export const checks = ruleChecks({
     + 'its times, and at no other.',
   'failures-slow-down': 'The wait of a key that fails doubles from 5 ms to '
     + '1000 s, until it is forgotten.',
-}, (run) => (suite.ranIn(run) ? suite.results(run) : judgeRun(run)));
+}, (run) => (suite.ranIn(run) ? suite.results(run) : evaluateRun(run)));

@@ -4,11 +4,11 @@
 import type { Key, Millis } from '#engine';
 import { describeThrown } from '#kit';
 import type { Clock, Learner, Workqueue } from './contract.ts';
-import type { Question } from './inputs.ts';
+import type { TestCase } from './inputs.ts';
 import { callsOf } from './model.ts';
-import type { Answer, Call, Handout } from './model.ts';
+import type { Call, Handout, Result } from './model.ts';
 
-export const RESTLESS = 'timers without end';
+export const ENDLESS_TIMERS = 'timers without end';
 
 /** Time of the clock at the start: not 0, which would hide a mix-up of moments
  *  and durations. */
@@ -18,7 +18,7 @@ const QUIET_TICKS = 24;
 const TIMERS_MAX = 20_000;
 const KEY_MAX = 30;
 
-class HandClock implements Clock {
+class ManualClock implements Clock {
   time = BEGIN;
   #fired = 0;
   /** Timers in the order in which they are due; ties go to the older one. */
@@ -43,7 +43,7 @@ class HandClock implements Clock {
     const [timer] = this.#timers;
     if (timer === undefined || timer.at > until) return false;
     this.#fired += 1;
-    if (this.#fired > TIMERS_MAX) throw RESTLESS;
+    if (this.#fired > TIMERS_MAX) throw ENDLESS_TIMERS;
     this.#timers.shift();
     this.time = timer.at;
     timer.run();
@@ -51,10 +51,10 @@ class HandClock implements Clock {
   }
 }
 
-export async function ask(
-  learner: Learner, { steps }: Question,
-): Promise<Answer> {
-  const clock = new HandClock();
+export async function runCase(
+  learner: Learner, { steps }: TestCase,
+): Promise<Result> {
+  const clock = new ManualClock();
   const handouts: Handout[] = [];
   const held = new Set<Key>();
   const errors: unknown[] = [];
@@ -88,7 +88,8 @@ export async function ask(
     }
     return { handouts };
   } catch (error) {
-    const words = error === RESTLESS ? RESTLESS : describeThrown(error);
+    const words = error === ENDLESS_TIMERS ? ENDLESS_TIMERS
+      : describeThrown(error);
     return { handouts, trouble: [index, words] };
   }
 }

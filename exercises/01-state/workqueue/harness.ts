@@ -7,7 +7,7 @@ import type { Component, ComponentContext, Key } from '#engine';
 import { controllerOnQueues } from '#kit';
 import { suite } from './cases.ts';
 import type { Learner, Workqueue } from './contract.ts';
-import { COMPLAINTS } from './messages.ts';
+import { VIOLATIONS } from './messages.ts';
 
 export function harness(learner: Learner): Component {
   return (ctx) => {
@@ -33,9 +33,9 @@ function guarded(
   const delayed = new Set<Key>();
   let countedAt = -1;
 
-  function complaintAbout(key: unknown): string | undefined {
-    if (typeof key !== 'string') return COMPLAINTS['no-wish-lost'];
-    if (held.has(key)) return `${COMPLAINTS['one-hand-per-key']} ${key}`;
+  function violationBy(key: unknown): string | undefined {
+    if (typeof key !== 'string') return VIOLATIONS['no-wish-lost'];
+    if (held.has(key)) return `${VIOLATIONS['one-hand-per-key']} ${key}`;
     if (clock.now() !== countedAt) {
       countedAt = clock.now();
       rounds.clear();
@@ -44,7 +44,7 @@ function guarded(
     rounds.set(key, (rounds.get(key) ?? 0) + 1);
     if (rounds.get(key)! <= ROUNDS_MAX) return undefined;
     const rule = delayed.has(key) ? 'comes-when-due' : 'repeats-merge';
-    return `${COMPLAINTS[rule]} ${key}`;
+    return `${VIOLATIONS[rule]} ${key}`;
   }
 
   return {
@@ -64,12 +64,12 @@ function guarded(
     },
     async get() {
       const key = await queue.get();
-      const complaint = complaintAbout(key);
-      if (complaint === undefined) {
+      const violation = violationBy(key);
+      if (violation === undefined) {
         held.add(key);
         return key;
       }
-      log(complaint);
+      log(violation);
       return await new Promise<never>(() => {});
     },
   };

@@ -5,7 +5,7 @@ import type { Key, Millis } from '#engine';
 import { afterMoves, EMPTY } from './model.ts';
 import type { Call, Move, Step } from './model.ts';
 
-export interface Question {
+export interface TestCase {
   /** 'line' has no timers. 'sharing' is answered rightly by whoever answers the
    *  questions before it so, unless two queues share something. 'mixed' needs
    *  all that the others ask for. */
@@ -21,7 +21,7 @@ const fail = (key: Key): Call => ['addRateLimited', key];
 const forget = (key: Key): Call => ['forget', key];
 
 /** Makes a step of each call, and a wait of each number. */
-function story(...parts: readonly (Call | Millis)[]): Step[] {
+function script(...parts: readonly (Call | Millis)[]): Step[] {
   return parts.flatMap((part): Step[] => (typeof part !== 'number'
     ? [{ calls: [part] }] : part > 0 ? [{ wait: part }] : []));
 }
@@ -33,36 +33,36 @@ function times<T>(count: number, make: (i: number) => T): T[] {
 /** Brings to light what a queue still holds, and that it takes keys again. */
 function emptying(keys: readonly Key[]): Step[] {
   const round = [...keys.map(() => GET), ...keys.map(done)];
-  return story(...round, ...round, ...keys.map(add), GET, GET);
+  return script(...round, ...round, ...keys.map(add), GET, GET);
 }
 
 /** Longer than any wait of a key. */
-const AGES: Millis = 1_100_000;
+const LONG_MS: Millis = 1_100_000;
 
-export function* questions(): Generator<Question> {
-  yield* firstOnes();
-  for (const steps of [...shortOnes(), ...bursts(), ...longOnes()]) {
+export function* testCases(): Generator<TestCase> {
+  yield* firstCases();
+  for (const steps of [...shortScripts(), ...bursts(), ...longScripts()]) {
     yield { about: 'line', steps };
   }
   for (const steps of delays()) yield { about: 'delay', steps };
   for (const steps of failures()) yield { about: 'failures', steps };
-  yield* madeUp();
+  yield* randomCases();
 }
 
 /** Asks for the plainest use of each part, and then for the same beside another
  *  queue. They come first, since state that queues share spoils all others. */
-function* firstOnes(): Generator<Question> {
-  const beside = (before: Step[], elsewhere: Call[], rest: Step[]): Question =>
+function* firstCases(): Generator<TestCase> {
+  const beside = (before: Step[], elsewhere: Call[], rest: Step[]): TestCase =>
     ({ about: 'sharing', steps: [...before, { elsewhere }, ...rest] });
-  yield { about: 'line', steps: story(add('A'), GET, done('A')) };
-  yield beside(story(add('B')), [add('C'), GET, add('D')], story(GET));
+  yield { about: 'line', steps: script(add('A'), GET, done('A')) };
+  yield beside(script(add('B')), [add('C'), GET, add('D')], script(GET));
   yield beside([], [add('E'), GET, add('F')],
-    story(add('E'), GET, add('F'), GET));
-  yield beside([], [GET], story(add('G'), GET));
-  yield { about: 'delay', steps: story(after('H', 10), 10, GET) };
-  yield beside([], [after('I', 5)], story(after('I', 10), 10, GET));
-  yield { about: 'failures', steps: story(fail('J'), 5, GET) };
-  yield beside([], [fail('K'), fail('K')], story(fail('K'), 5, GET));
+    script(add('E'), GET, add('F'), GET));
+  yield beside([], [GET], script(add('G'), GET));
+  yield { about: 'delay', steps: script(after('H', 10), 10, GET) };
+  yield beside([], [after('I', 5)], script(after('I', 10), 10, GET));
+  yield { about: 'failures', steps: script(fail('J'), 5, GET) };
+  yield beside([], [fail('K'), fail('K')], script(fail('K'), 5, GET));
 }
 
 const MOVES = [add('A'), GET, done('A'), add('B'), done('B')];
@@ -84,10 +84,10 @@ function* sequences(made: readonly Move[], more: number): Generator<Move[]> {
   }
 }
 
-function* shortOnes(): Generator<Step[]> {
+function* shortScripts(): Generator<Step[]> {
   for (let length = 1; length <= 5; length += 1) {
     for (const moves of sequences([], length)) {
-      yield [...story(...moves), ...emptying(['A', 'B'])];
+      yield [...script(...moves), ...emptying(['A', 'B'])];
     }
   }
 }
@@ -101,13 +101,13 @@ function* bursts(): Generator<Step[]> {
   ]) {
     for (const moves of [...sequences(made, 2), ...sequences(made, 3)]) {
       const calls = moves.slice(made.length);
-      yield [...story(...made), { calls }, ...emptying(['A', 'B'])];
+      yield [...script(...made), { calls }, ...emptying(['A', 'B'])];
     }
   }
 }
 
 /** Goes past any size at which a queue may grow, or tidy up. */
-function* longOnes(): Generator<Step[]> {
+function* longScripts(): Generator<Step[]> {
   const keys = times(1_100, (i) => `K${i}`);
   yield [
     { calls: keys.map(add) },
@@ -115,16 +115,17 @@ function* longOnes(): Generator<Step[]> {
     ...emptying(['K0']),
   ];
   yield [
-    { calls: times(40, () => GET) }, ...story(...keys.slice(0, 41).map(add)),
-    ...story(GET),
+    { calls: times(40, () => GET) }, ...script(...keys.slice(0, 41).map(add)),
+    ...script(GET),
   ];
   yield [
-    ...story(add('A'), GET), { calls: times(50, () => add('A')) },
+    ...script(add('A'), GET), { calls: times(50, () => add('A')) },
     ...emptying(['A']),
   ];
   // Time alone changes nothing, however long a key or a worker waits.
   yield [
-    ...story(GET, AGES, add('A'), add('A'), add('B'), AGES, GET, GET, AGES),
+    ...script(GET, LONG_MS, add('A'), add('A'), add('B'), LONG_MS, GET, GET,
+      LONG_MS),
     ...emptying(['A', 'B']),
   ];
 }
@@ -132,12 +133,12 @@ function* longOnes(): Generator<Step[]> {
 /** Lets one worker look at 'A' whenever it comes, between these parts. */
 function served(...parts: readonly (Call | Millis)[]): Step[] {
   const next = { calls: [done('A'), GET], ifHeld: 'A' };
-  return [...story(GET), ...story(...parts).flatMap((step) => [step, next])];
+  return [...script(GET), ...script(...parts).flatMap((step) => [step, next])];
 }
 
 function* delays(): Generator<Step[]> {
-  for (const ms of [1, 0.5, 0, -5, 30, 2 * AGES]) {
-    yield served(after('A', ms), 3 * AGES);
+  for (const ms of [1, 0.5, 0, -5, 30, 2 * LONG_MS]) {
+    yield served(after('A', ms), 3 * LONG_MS);
   }
   const later = [10, 20, 30].map((ms) => after('A', ms));
   const any = [...later, after('A', 0), add('A'), forget('A')];
@@ -153,19 +154,19 @@ function* delays(): Generator<Step[]> {
     }
   }
   for (const ms of [0, 5, 10, 20]) {
-    yield story(after('A', 10), after('B', ms), 30, GET, GET, GET);
-    yield story(GET, GET, after('A', 10), after('B', ms), 30, GET);
-    yield story(after('A', ms), add('B'), 10, add('C'), GET, GET, GET, 30);
+    yield script(after('A', 10), after('B', ms), 30, GET, GET, GET);
+    yield script(GET, GET, after('A', 10), after('B', ms), 30, GET);
+    yield script(after('A', ms), add('B'), 10, add('C'), GET, GET, GET, 30);
   }
   for (const ms of [0, -5]) {
-    yield [{ calls: [after('A', ms), add('B')] }, ...story(GET, GET)];
+    yield [{ calls: [after('A', ms), add('B')] }, ...script(GET, GET)];
   }
 }
 
 function* failures(): Generator<Step[]> {
   const round = (...calls: Call[]): Step[] =>
-    [{ calls: [...calls, done('A'), GET] }, { wait: AGES }];
-  const begin = story(add('A'), GET);
+    [{ calls: [...calls, done('A'), GET] }, { wait: LONG_MS }];
+  const begin = script(add('A'), GET);
   const rounds = (count: number): Step[] =>
     times(count, () => round(fail('A'))).flat();
   yield [...begin, ...rounds(22)];
@@ -175,7 +176,7 @@ function* failures(): Generator<Step[]> {
     yield [...begin, ...rounds(count), ...round(forget('B'), fail('A'))];
     yield [...begin, ...rounds(count), ...round(add('A')), ...rounds(1)];
     yield [...begin, ...rounds(count), ...round(after('A', 7)), ...rounds(1)];
-    yield [...begin, ...rounds(count), ...story(GET, fail('B'), AGES)];
+    yield [...begin, ...rounds(count), ...script(GET, fail('B'), LONG_MS)];
   }
   // Shifts wrap at 32, and powers of two end at 1024.
   for (const count of [...times(20, (i) => i + 1), 29, 30, 31, 32, 64, 1_100]) {
@@ -185,7 +186,7 @@ function* failures(): Generator<Step[]> {
     yield served(fail('A'), other, 100, fail('A'), 100);
     yield served(other, fail('A'), 100, fail('A'), 100);
   }
-  yield times(150, (i) => story(GET, fail(`K${i}`), 1)).flat();
+  yield times(150, (i) => script(GET, fail(`K${i}`), 1)).flat();
 }
 
 /** Keys that plain objects, sorting or a look at a part of them confuse. */
@@ -194,15 +195,15 @@ const KEY_SETS: readonly (readonly Key[])[] = [
   ['constructor', '__proto__', 'A'], ['ferry/web', 'island/web', 'web'],
   ['web-2', 'web', 'Web'],
 ];
-const MADE_UP = 600;
+const RANDOM_CASES = 600;
 
-function* madeUp(): Generator<Question> {
+function* randomCases(): Generator<TestCase> {
   let seed = 1;
   const pick = <T>(all: readonly T[]): T => {
     seed = (Math.imul(seed, 1_664_525) + 1_013_904_223) >>> 0;
     return all[(seed >>> 12) % all.length]!;
   };
-  for (let i = 0; i < MADE_UP; i += 1) {
+  for (let i = 0; i < RANDOM_CASES; i += 1) {
     const keys = pick(KEY_SETS);
     const kinds = [add, add, done, done, () => GET, () => GET,
       ...i % 3 === 0 ? [] : times(3, () =>
@@ -211,11 +212,11 @@ function* madeUp(): Generator<Question> {
     const call = (): Call => pick<(key: Key) => Call>(kinds)(pick(keys));
     const waits = i % 3 === 0 ? [0] : [0, 0, 0, 0, 5, 5, 10, 25];
     const steps = times(6 + Math.floor(i / 30), (): Step[] => [
-      { calls: times(pick([1, 1, 1, 2, 3]), call) }, ...story(pick(waits)),
+      { calls: times(pick([1, 1, 1, 2, 3]), call) }, ...script(pick(waits)),
     ]).flat();
     yield {
       about: i % 3 === 0 ? 'line' : 'mixed',
-      steps: [...steps, ...emptying(keys), ...story(...keys.map(done), 1_000)],
+      steps: [...steps, ...emptying(keys), ...script(...keys.map(done), 1_000)],
     };
   }
 }

@@ -4,10 +4,10 @@ import { isActive, isOwnedBy, keyOf } from '#engine';
 import type { appsv1, Key, Millis, v1 } from '#engine';
 import { storedIn } from '#kit';
 import type { Failure, RuleResults, Run } from '#kit';
-import { COMPLAINTS } from './messages.ts';
+import { VIOLATIONS } from './messages.ts';
 import type { RuleId } from './messages.ts';
 
-const EXPECTED: Readonly<Record<keyof typeof COMPLAINTS, string>> = {
+const EXPECTED: Readonly<Record<keyof typeof VIOLATIONS, string>> = {
   'no-wish-lost': 'a key from each get',
   'one-hand-per-key': 'each key in one hand until done',
   'repeats-merge': 'a key to come once for its adds',
@@ -17,13 +17,13 @@ const EXPECTED: Readonly<Record<keyof typeof COMPLAINTS, string>> = {
 const FAILED = /: (\S+) requeued after error: /;
 /** Failures of one key that cannot lie within a second unless something has
  *  changed: the waits between them add up to 5 s. */
-const HASTY = 12;
+const RETRIES_MAX = 12;
 
-export function judgeRun(run: Run): RuleResults<RuleId> {
+export function evaluateRun(run: Run): RuleResults<RuleId> {
   const lines = run.of('says').filter(({ actor }) => actor === run.actor);
   const failures = new Map<RuleId, Failure>();
-  for (const [name, words] of Object.entries(COMPLAINTS)) {
-    const rule = name as keyof typeof COMPLAINTS;
+  for (const [name, words] of Object.entries(VIOLATIONS)) {
+    const rule = name as keyof typeof VIOLATIONS;
     const line = lines.find(({ text }) => text.startsWith(words));
     if (line === undefined) continue;
     failures.set(rule, {
@@ -31,8 +31,8 @@ export function judgeRun(run: Run): RuleResults<RuleId> {
       look: 'what your queue gave the controller\'s workers', entries: [line],
     });
   }
-  const hasty = hastyRetries(run);
-  if (hasty !== undefined) failures.set('failures-slow-down', hasty);
+  const rapid = rapidRetries(run);
+  if (rapid !== undefined) failures.set('failures-slow-down', rapid);
   // Workers that the guard has stopped leave work undone, whatever the queue.
   const [rule, undone] = failures.size > 0 ? [] : workUndone(run) ?? [];
   if (rule !== undefined) failures.set(rule, undone!);
@@ -41,7 +41,7 @@ export function judgeRun(run: Run): RuleResults<RuleId> {
   return { failures, proven: new Set(hasWorked ? ['no-wish-lost'] : []) };
 }
 
-function hastyRetries(run: Run): Failure | undefined {
+function rapidRetries(run: Run): Failure | undefined {
   const times = new Map<Key, Millis[]>();
   for (const entry of run.entries) {
     const isOwn = entry.actor === run.actor;
@@ -54,10 +54,10 @@ function hastyRetries(run: Run): Failure | undefined {
     const recent = [...times.get(key) ?? [], at]
       .filter((each) => each > at - 1_000);
     times.set(key, recent);
-    if (recent.length < HASTY) continue;
+    if (recent.length < RETRIES_MAX) continue;
     return {
       expected: `waits that double while the work on ${key} fails`,
-      happened: `${HASTY} tries within a second`, at, entries: [entry],
+      happened: `${RETRIES_MAX} tries within a second`, at, entries: [entry],
       look: 'the time that addRateLimited gives a key',
     };
   }

@@ -3,37 +3,37 @@
 
 import type { Key, Millis } from '#engine';
 import type { Failure } from '#kit';
-import type { Call, Departure, Due, Played } from './model.ts';
+import type { Call, Divergence, Due, Played } from './model.ts';
 
-type LineRule =
+type BasicRule =
   'no-wish-lost' | 'one-hand-per-key' | 'repeats-merge' | 'keeps-order';
 
-export type RuleId = LineRule | 'comes-when-due' | 'failures-slow-down';
+export type RuleId = BasicRule | 'comes-when-due' | 'failures-slow-down';
 
 /** Words with which the guard's lines begin, by the check that they are for. */
-export const COMPLAINTS = {
+export const VIOLATIONS = {
   'no-wish-lost': 'a worker got what is no key',
   'one-hand-per-key': 'a second worker got',
   'repeats-merge': 'workers got again and again',
   'comes-when-due': 'workers got without any wait',
 } as const;
 
-interface Told extends Pick<Failure, 'expected' | 'happened' | 'look'> {
-  readonly rule: LineRule;
+interface Explanation extends Pick<Failure, 'expected' | 'happened' | 'look'> {
+  readonly rule: BasicRule;
 }
 
 /** Parts of a story that are told; of a longer one, the last. */
 const PARTS_MAX = 14;
 const CALLS_MAX = 6;
 
-export function tell(departure: Departure): Told {
-  const { expected, ...rest } = symptomOf(departure);
-  const story = storyOf(departure.played);
-  return { ...rest, expected: `${expected} (after ${story})` };
+export function explain(divergence: Divergence): Explanation {
+  const { expected, ...rest } = symptomOf(divergence);
+  const script = describeSteps(divergence.played);
+  return { ...rest, expected: `${expected} (after ${script})` };
 }
 
-function symptomOf(departure: Departure): Told {
-  const { wanted, got, held, trouble, dues, at } = departure;
+function symptomOf(divergence: Divergence): Explanation {
+  const { wanted, got, held, trouble, dues, at } = divergence;
   if (trouble !== undefined || got.includes(null)) {
     return {
       rule: 'no-wish-lost', expected: 'a queue that goes on',
@@ -87,7 +87,7 @@ function waitText({ ms, failures }: Due): string {
 }
 
 /** Joins calls of one instant by '+'. Each '→' names what workers got. */
-function storyOf(played: readonly Played[]): string {
+function describeSteps(played: readonly Played[]): string {
   const parts: string[] = [];
   let waited = 0;
   for (const [i, { step, got }] of played.entries()) {

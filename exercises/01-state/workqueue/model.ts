@@ -47,7 +47,7 @@ export function callsOf(step: Step, held: ReadonlySet<Key>): readonly Call[] {
  *  after the question began. Null stands for what is no key. */
 export type Handout = readonly [step: number, at: Millis, key: Key | null];
 
-export interface Answer {
+export interface Result {
   readonly handouts: readonly Handout[];
   /** Step at which the question broke off, and why. */
   readonly trouble?: readonly [step: number, words: string];
@@ -71,11 +71,11 @@ function moved(state: State, [name, key]: Move): State {
 
 /** Lists the states in which all, some and none of the workers that could take
  *  a key have done so, in this order. */
-function takings(state: State): State[] {
+function handOuts(state: State): State[] {
   const { line, held, waiting, handed } = state;
   const [key] = line;
   if (key === undefined || waiting === 0) return [state];
-  return [...takings({
+  return [...handOuts({
     ...state, line: line.slice(1), waiting: waiting - 1,
     held: [...held, key], handed: [...handed, key],
   }), state];
@@ -88,7 +88,7 @@ export function afterMoves(
 ): readonly State[] {
   let now: readonly State[] = states.map((state) => ({ ...state, handed: [] }));
   for (const move of moves) {
-    now = distinct(now.flatMap((state) => takings(moved(state, move))));
+    now = distinct(now.flatMap((state) => handOuts(moved(state, move))));
   }
   return now.filter(({ line, waiting }) => line.length === 0 || waiting === 0);
 }
@@ -116,7 +116,7 @@ export interface Played {
   readonly got: (Key | null)[];
 }
 
-export interface Departure {
+export interface Divergence {
   /** Steps up to the instant of the departure; the last wait is cut there. */
   readonly played: readonly Played[];
   /** State of the model after that instant, with what it has handed out. */
@@ -131,20 +131,20 @@ export interface Departure {
   readonly trouble?: string;
 }
 
-export function departureIn(
+export function divergenceIn(
   { steps }: { readonly steps: readonly Step[] },
-  { handouts, trouble }: Answer,
-): Departure | undefined {
+  { handouts, trouble }: Result,
+): Divergence | undefined {
   const replay = new Replay();
   let next = 0;
   for (const [index, step] of steps.entries()) {
     const from = next;
     while (handouts[next]?.[0] === index) next += 1;
-    const departure = replay.play(step, handouts.slice(from, next));
+    const divergence = replay.play(step, handouts.slice(from, next));
     if (trouble?.[0] === index) {
-      return { ...replay.departure([]), trouble: trouble[1] };
+      return { ...replay.divergence([]), trouble: trouble[1] };
     }
-    if (departure !== undefined) return departure;
+    if (divergence !== undefined) return divergence;
   }
   return undefined;
 }
@@ -158,7 +158,7 @@ class Replay {
   readonly #dues = new Map<Key, Due>();
   readonly #failures = new Map<Key, number>();
 
-  play(step: Step, handouts: Answer['handouts']): Departure | undefined {
+  play(step: Step, handouts: Result['handouts']): Divergence | undefined {
     const gotAt = (time: Millis): (Key | null)[] =>
       handouts.filter(([, at]) => at === time).map(([, , key]) => key);
     if (!('wait' in step)) {
@@ -179,13 +179,13 @@ class Replay {
       const wait = time - this.#now;
       this.#now = time;
       // client-go's heap leaves open which of two keys with one time is first.
-      const departure = this.#instant({ wait }, ordersOf(adds), gotAt(time));
-      if (departure !== undefined) return departure;
+      const divergence = this.#instant({ wait }, ordersOf(adds), gotAt(time));
+      if (divergence !== undefined) return divergence;
     }
     return undefined;
   }
 
-  departure(got: Departure['got']): Departure {
+  divergence(got: Divergence['got']): Divergence {
     return {
       played: this.#played, wanted: this.#states[0]!, got, held: this.#held,
       dues: this.#dues, at: this.#now,
@@ -194,7 +194,7 @@ class Replay {
 
   #instant(
     step: Step, orders: readonly Move[][], got: (Key | null)[],
-  ): Departure | undefined {
+  ): Divergence | undefined {
     this.#played.push({ step, got });
     this.#states = distinct(orders.flatMap((moves) =>
       afterMoves(this.#states, moves)));
@@ -202,7 +202,7 @@ class Replay {
     const fitting = this.#states.filter(({ handed }) =>
       handed.length === keys.length
       && handed.toSorted().every((key, i) => key === keys[i]));
-    if (fitting.length === 0) return this.departure(got);
+    if (fitting.length === 0) return this.divergence(got);
     this.#states = fitting;
     for (const key of fitting[0]!.handed) this.#held.add(key);
     return undefined;
@@ -224,11 +224,11 @@ class Replay {
     return [];
   }
 
-  #delay(key: Key, wish: Omit<Due, 'at'>): Move[] {
-    if (wish.ms <= 0) return [['add', key]];
-    const at = this.#now + wish.ms;
+  #delay(key: Key, delay: Omit<Due, 'at'>): Move[] {
+    if (delay.ms <= 0) return [['add', key]];
+    const at = this.#now + delay.ms;
     const other = this.#dues.get(key)?.at ?? 0;
-    if (other <= this.#now || at < other) this.#dues.set(key, { ...wish, at });
+    if (other <= this.#now || at < other) this.#dues.set(key, { ...delay, at });
     return [];
   }
 }

@@ -13,22 +13,22 @@ import { suite } from '../../../exercises/01-state/informer/cases.ts';
 import type { Learner } from '../../../exercises/01-state/informer/contract.ts';
 import { harness, keep } from '../../../exercises/01-state/informer/harness.ts';
 import * as solution from '../../../exercises/01-state/informer/solution.ts';
-import { Stage, TRANSCRIPT_MAX }
+import { Driver, TRANSCRIPT_MAX }
   from '../../../exercises/01-state/informer/driver.ts';
-import { errorOf, stories }
+import { errorOf, scripts }
   from '../../../exercises/01-state/informer/inputs.ts';
 import { hop } from '../../../cli/hop.ts';
 import { KINDS } from '../../harness/kinds.ts';
 import { EXCHANGES } from '../../parity/api-replay.ts';
 
 async function transcriptsOf(learner: Learner): Promise<string[]> {
-  const stages = stories().map((story) => new Stage(story));
-  for (const stage of stages) stage.begin(learner, 0);
-  for (let open = stages; open.length > 0;) {
+  const drivers = scripts().map((script) => new Driver(script));
+  for (const driver of drivers) driver.begin(learner, 0);
+  for (let open = drivers; open.length > 0;) {
     await new Promise(setImmediate);
-    open = open.filter((stage) => stage.advance());
+    open = open.filter((driver) => driver.advance());
   }
-  return stages.map((stage) => stage.transcript(Infinity));
+  return drivers.map((driver) => driver.transcript(Infinity));
 }
 
 test('the stories expire as the recording watch-expired does', () => {
@@ -54,7 +54,7 @@ test('a transcript that is none proves nothing', () => {
     '', 'null', '{"at":0,"deeds":[]}', '{"at":0,"deeds":[[[]]]}',
     '{"at":0,"deeds":[[["holds",1]]]}', '{"at":0,"deeds":[[["holds"]]]}',
   ]) {
-    const { failures, proven } = suite.grade(stories().map(() => text), 0);
+    const { failures, proven } = suite.grade(scripts().map(() => text), 0);
     assert.ok(failures.size > 0, text);
     assert.deepEqual([...proven], [], text);
   }
@@ -78,7 +78,7 @@ test('an informer that tells without end is told so', async () => {
 const ALL = Object.entries(controllers(KINDS.stored.map(({ resource }) =>
   resource)));
 
-const CREWS: Readonly<Record<string, Readonly<Record<string, Component>>>> = {
+const SLOTS: Readonly<Record<string, Readonly<Record<string, Component>>>> = {
   'the harness carries the controllers of Deployments and sets': {
     'deployment-controller': harness(solution),
     'replicaset-controller': harness(solution),
@@ -89,7 +89,7 @@ const CREWS: Readonly<Record<string, Readonly<Record<string, Component>>>> = {
         keep(solution, kept, ctx)))])),
 };
 
-for (const [title, slots] of Object.entries(CREWS)) {
+for (const [title, slots] of Object.entries(SLOTS)) {
   test(`${title} through a rollout in a gap`, async () => {
     const cluster = createCluster({ slots, hop, boot: 'cold' });
     const kubectl = async (line: string): Promise<void> => {

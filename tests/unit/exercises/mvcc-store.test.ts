@@ -7,10 +7,10 @@ import { hop } from '../../../cli/hop.ts';
 import { createOwnStore } from '../../../engine/seams.ts';
 import type { MvccStore }
   from '../../../exercises/01-state/mvcc-store/contract.ts';
-import { ANSWER_MAX, Examiner, rightText }
+import { ANSWER_MAX, CaseRunner, expectedOutput }
   from '../../../exercises/01-state/mvcc-store/cases.ts';
 import { harness } from '../../../exercises/01-state/mvcc-store/harness.ts';
-import { questions } from '../../../exercises/01-state/mvcc-store/inputs.ts';
+import { testCases } from '../../../exercises/01-state/mvcc-store/inputs.ts';
 import { createStore }
   from '../../../exercises/01-state/mvcc-store/solution.ts';
 import { messageOf, playTrial } from '../../../grader/index.ts';
@@ -18,7 +18,7 @@ import { messageOf, playTrial } from '../../../grader/index.ts';
 type Methods = Partial<Record<keyof MvccStore, (...given: never[]) => unknown>>;
 
 const model = (): MvccStore => createOwnStore();
-const ALL = [...questions(model)];
+const ALL = [...testCases(model)];
 
 /** Gives the solution with some methods of another kind. */
 function except(other: (right: MvccStore) => Methods): () => MvccStore {
@@ -34,9 +34,9 @@ function except(other: (right: MvccStore) => Methods): () => MvccStore {
 }
 
 function firstFault(create: () => MvccStore): string {
-  const examiner = new Examiner(create, model);
-  for (const question of ALL) {
-    const text = examiner.answer(question);
+  const runner = new CaseRunner(create, model);
+  for (const testCase of ALL) {
+    const text = runner.answer(testCase);
     if (!text.startsWith('answers ')) return text.slice(0, ANSWER_MAX);
   }
   return 'none';
@@ -57,8 +57,8 @@ async function failuresIn(name: string, create: () => MvccStore) {
 test('the solution and the engine\'s store agree on every question', () => {
   // Harnesses can store 500 different answers.
   assert.ok(ALL.length > 400 && ALL.length < 500);
-  assert.deepEqual(ALL.map((each) => rightText(createStore, each)),
-    ALL.map((each) => rightText(model, each)));
+  assert.deepEqual(ALL.map((each) => expectedOutput(createStore, each)),
+    ALL.map((each) => expectedOutput(model, each)));
 });
 
 const circle: { value?: unknown } = {};

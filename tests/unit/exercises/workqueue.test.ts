@@ -11,12 +11,13 @@ import type { Realm } from '../../../engine/kernel/realm.ts';
 import { RateLimitedQueue }
   from '../../../engine/machinery/workqueue/workqueue.ts';
 import { suite } from '../../../exercises/01-state/workqueue/cases.ts';
-import { ask, RESTLESS } from '../../../exercises/01-state/workqueue/driver.ts';
+import { ENDLESS_TIMERS, runCase }
+  from '../../../exercises/01-state/workqueue/driver.ts';
 import type { Clock, Learner, Workqueue }
   from '../../../exercises/01-state/workqueue/contract.ts';
-import { afterMoves, departureIn, EMPTY }
+import { afterMoves, divergenceIn, EMPTY }
   from '../../../exercises/01-state/workqueue/model.ts';
-import { questions } from '../../../exercises/01-state/workqueue/inputs.ts';
+import { testCases } from '../../../exercises/01-state/workqueue/inputs.ts';
 import { createQueue } from '../../../exercises/01-state/workqueue/solution.ts';
 import { playTrial } from '../../../grader/judge/trial.ts';
 
@@ -37,11 +38,11 @@ function enginesQueue(clock: Clock): Workqueue {
 
 test('the engine\'s own queue answers as the model does', async () => {
   let asked = 0;
-  for (const question of questions()) {
-    const text = JSON.stringify(question);
+  for (const testCase of testCases()) {
+    const text = JSON.stringify(testCase);
     if (text.split('addRateLimited').length > RETRIES_FREE) continue;
-    const answer = await ask({ createQueue: enginesQueue }, question);
-    assert.equal(departureIn(question, answer), undefined, text);
+    const result = await runCase({ createQueue: enginesQueue }, testCase);
+    assert.equal(divergenceIn(testCase, result), undefined, text);
     asked += 1;
   }
   assert.ok(asked > 1_500);
@@ -56,14 +57,14 @@ test('a worker may take its key between two adds, or after both', () => {
 test('a queue that polls is stopped, and an error is an answer', async () => {
   const steps = [{ calls: [['add', 'A']] }, { wait: 1e9 }] as const;
   const troubleOf = async (learner: Learner) =>
-    (await ask(learner, { about: 'line', steps })).trouble;
+    (await runCase(learner, { about: 'line', steps })).trouble;
   assert.deepEqual(await troubleOf({
     createQueue(clock) {
       const poll = (): void => void clock.after(1, poll);
       poll();
       return createQueue(clock);
     },
-  }), [1, RESTLESS]);
+  }), [1, ENDLESS_TIMERS]);
   const [step, words = ''] = await troubleOf({
     createQueue: (clock) => ({ ...createQueue(clock), add: undefined! }),
   }) ?? [];

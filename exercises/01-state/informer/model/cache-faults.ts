@@ -2,28 +2,29 @@
 // for each difference which rule it breaks.
 
 import type { Key } from '#engine';
-import { ENTRY, UNDER } from '../driver.ts';
-import type { Deed } from '../driver.ts';
-import { stateWords } from '../inputs.ts';
-import type { Duty, Fault, Held, Notice, Scene } from '../model.ts';
+import { ENTRY_SEPARATOR, KEY_SEPARATOR } from '../driver.ts';
+import type { Action } from '../driver.ts';
+import { describeState } from '../inputs.ts';
+import type { Cache, Expectation, Fault, HandlerCall, PlayedStep }
+  from '../model.ts';
 
 const HANDLERS: readonly string[] = ['onAdd', 'onUpdate', 'onDelete'];
 
 /** Finds a cache that is unlike the server's state while the informer rests. */
-export function cacheFault(scene: Scene): Fault | undefined {
-  const { duty: { before, after, step, hasListed }, deeds } = scene;
+export function cacheFault(played: PlayedStep): Fault | undefined {
+  const { want: { before, after, step, hasListed }, actions } = played;
   const wanted = new Map([...after].map(([key, { version }]) =>
     [key, version]));
-  const wrong = deeds.filter(([what]) => what === 'holds')
-    .map(([, text]) => entriesIn(text, scene))
+  const wrong = actions.filter(([what]) => what === 'holds')
+    .map(([, text]) => entriesIn(text, played))
     .find((held) => held.size !== wanted.size
       || [...wanted].some(([key, version]) => held.get(key) !== version));
   if (wrong === undefined) return undefined;
   const isMiskeyed = [...wrong].some(([key, name]) =>
-    (scene.states.get(name)?.key ?? key) !== key);
+    (played.states.get(name)?.key ?? key) !== key);
   const has = [...wrong].map(([key, name]) => {
-    const words = nameWords(name, scene);
-    return scene.states.get(name)?.key === key ? words
+    const words = describeName(name, played);
+    return played.states.get(name)?.key === key ? words
       : `${words} under the key ${key}`;
   });
   const look = isMiskeyed ? 'the key under which you keep an object'
@@ -34,8 +35,8 @@ export function cacheFault(scene: Scene): Fault | undefined {
         ? `what you do with an event of the type ${step.is}`
         : 'what changes the cache although the server has told of no change';
   return {
-    rule: 'cache-equals-store', endsStory: true, look,
-    expected: `the cache to hold ${heldWords(after)}`,
+    rule: 'cache-equals-store', endsScript: true, look,
+    expected: `the cache to hold ${describeCache(after)}`,
     happened: `it holds ${has.join(', ') || 'nothing'}`,
     call: [...before.keys()].some((key) => wrong.has(key) !== after.has(key))
       ? 'delete' : 'set',
@@ -43,43 +44,45 @@ export function cacheFault(scene: Scene): Fault | undefined {
 }
 
 /** Finds a call of a handler that is too many, too few, or too early. */
-export function noticeFault(scene: Scene): Fault | undefined {
-  const { duty, deeds } = scene;
-  const owed = [...duty.notices];
-  for (const deed of deeds.filter(([what]) => HANDLERS.includes(what))) {
-    const [handler, , ...names] = deed;
-    const at = owed.findIndex((notice) => notice.handler === handler
-      && notice.states.every(({ version }, i) => names[i] === version));
-    if (at < 0) return oddCall(scene, deed, owed);
-    const [notice] = owed.splice(at, 1);
-    const early = earlyCall(scene, deed, notice!);
+export function handlerFault(played: PlayedStep): Fault | undefined {
+  const { want, actions } = played;
+  const owed = [...want.calls];
+  for (const action of actions.filter(([what]) => HANDLERS.includes(what))) {
+    const [handler, , ...names] = action;
+    const at = owed.findIndex((call) => call.handler === handler
+      && call.states.every(({ version }, i) => names[i] === version));
+    if (at < 0) return unexpectedCall(played, action, owed);
+    const [call] = owed.splice(at, 1);
+    const early = earlyCall(played, action, call!);
     if (early !== undefined) return early;
   }
   const [missing] = owed;
   return missing && {
-    rule: 'reports-once', endsStory: true, call: missing.handler,
-    expected: noticeWords(missing), look: lookFor(missing, duty),
+    rule: 'reports-once', endsScript: true, call: missing.handler,
+    expected: describeWanted(missing), look: lookFor(missing, want),
     happened: 'no handler hears of that object',
   };
 }
 
-function oddCall(scene: Scene, deed: Deed, owed: readonly Notice[]): Fault {
-  const { duty, states } = scene;
-  const [handler, , ...names] = deed;
+function unexpectedCall(
+  played: PlayedStep, action: Action, owed: readonly HandlerCall[],
+): Fault {
+  const { want, states } = played;
+  const [handler, , ...names] = action;
   const key = names.map((name) => states.get(name)?.key).find(Boolean);
-  const isAbout = (notice: Notice): boolean =>
-    key === undefined || notice.states[0]!.key === key;
+  const isAbout = (call: HandlerCall): boolean =>
+    key === undefined || call.states[0]!.key === key;
   const meant = owed.find(isAbout);
-  const isRepeat = meant === undefined && duty.notices.some(isAbout);
+  const isRepeat = meant === undefined && want.calls.some(isAbout);
   return {
-    rule: 'reports-once', endsStory: true, call: handler,
-    expected: meant !== undefined ? noticeWords(meant)
+    rule: 'reports-once', endsScript: true, call: handler,
+    expected: meant !== undefined ? describeWanted(meant)
       : `no ${isRepeat ? 'second ' : ''}call of a handler${
         key === undefined ? '' : ` for ${key}`}`,
-    happened: `you call ${callWords(deed, scene)}`,
-    look: meant !== undefined ? lookFor(meant, duty)
+    happened: `you call ${describeCall(action, played)}`,
+    look: meant !== undefined ? lookFor(meant, want)
       : isRepeat ? 'how often you tell one change'
-        : duty.step?.is === 'list'
+        : want.step?.is === 'list'
           ? 'how you find out whether a listed object has changed'
           : 'what calls a handler although nothing has changed',
   };
@@ -87,11 +90,11 @@ function oddCall(scene: Scene, deed: Deed, owed: readonly Notice[]): Fault {
 
 /** Finds a handler that would read a state which is not to be seen. */
 function earlyCall(
-  scene: Scene, deed: Deed, { states }: Notice,
+  played: PlayedStep, action: Action, { states }: HandlerCall,
 ): Fault | undefined {
   const own = states[0]!.key;
-  const { before, after } = scene.duty;
-  const held = entriesIn(deed[1], scene);
+  const { before, after } = played.want;
+  const held = entriesIn(action[1], played);
   const keys = new Set([own, ...before.keys(), ...held.keys()]);
   const key = [...keys].find((each) =>
     held.get(each) !== after.get(each)?.version
@@ -99,35 +102,35 @@ function earlyCall(
   if (key === undefined) return undefined;
   const [wanted, found] = [after.get(key), held.get(key)];
   return {
-    rule: 'reports-once', endsStory: true, call: deed[0],
-    expected: `${callWords(deed, scene)} to find ${
-      wanted === undefined ? `no ${key}` : stateWords(wanted)} in the cache`,
+    rule: 'reports-once', endsScript: true, call: action[0],
+    expected: `${describeCall(action, played)} to find ${
+      wanted === undefined ? `no ${key}` : describeState(wanted)} in the cache`,
     happened: `it finds ${
-      found === undefined ? `no ${key}` : nameWords(found, scene)}`,
+      found === undefined ? `no ${key}` : describeName(found, played)}`,
     look: key === own ? 'which comes first, the cache or the handler'
       : 'what a handler sees while you take in a list',
   };
 }
 
-function lookFor({ handler, states }: Notice, duty: Duty): string {
-  const { step, hasListed } = duty;
+function lookFor({ handler, states }: HandlerCall, want: Expectation): string {
+  const { step, hasListed } = want;
   if (step?.is !== 'list') {
     return `what you tell of an event of the type ${step?.is}`;
   }
   if (!hasListed) return 'what you tell of the first list';
   if (handler === 'onAdd') return 'an object that came in the gap';
   if (handler === 'onDelete') return 'an object that the list did not bring';
-  return states[0]!.born === states[1]!.born
+  return states[0]!.createdAt === states[1]!.createdAt
     ? 'an object that has changed in the gap'
     : 'an object that was deleted and made again in the gap, with another uid';
 }
 
 /** Finds a call of onSynced that is missing, too early, or too many. */
-export function syncFault(scene: Scene): Fault | undefined {
-  const { duty: { isFirstList, hasListed, after }, deeds } = scene;
-  const [first, second] = deeds.filter(([what]) => what === 'onSynced');
+export function syncFault(played: PlayedStep): Fault | undefined {
+  const { want: { isFirstList, hasListed, after }, actions } = played;
+  const [first, second] = actions.filter(([what]) => what === 'onSynced');
   const fault = (expected: string, happened: string, look: string): Fault => ({
-    rule: 'says-when-synced', endsStory: false, call: 'onSynced',
+    rule: 'says-when-synced', endsScript: false, call: 'onSynced',
     expected, happened, look,
   });
   if (second !== undefined || (first !== undefined && hasListed)) {
@@ -140,8 +143,8 @@ export function syncFault(scene: Scene): Fault | undefined {
       + 'one')
       : undefined;
   }
-  const isEarly = !isFirstList || entriesIn(first[1], scene).size < after.size
-    || deeds.slice(deeds.indexOf(first))
+  const isEarly = !isFirstList || entriesIn(first[1], played).size < after.size
+    || actions.slice(actions.indexOf(first))
       .some(([what]) => HANDLERS.includes(what));
   return isEarly ? fault('onSynced once the first list is kept and told',
     'you call it before', 'what a controller would find if it began then')
@@ -150,29 +153,31 @@ export function syncFault(scene: Scene): Fault | undefined {
 
 /** Gives the names of a cache's objects by their keys. */
 function entriesIn(
-  text: string | undefined, { states }: Scene,
+  text: string | undefined, { states }: PlayedStep,
 ): ReadonlyMap<Key, string> {
-  return new Map((text ? text.split(ENTRY) : []).map((entry) => {
-    const at = entry.lastIndexOf(UNDER);
+  return new Map((text ? text.split(ENTRY_SEPARATOR) : []).map((entry) => {
+    const at = entry.lastIndexOf(KEY_SEPARATOR);
     return at < 0 ? [states.get(entry)?.key ?? entry, entry]
       : [entry.slice(0, at), entry.slice(at + 1)];
   }));
 }
 
-function nameWords(name: string, { states }: Scene): string {
+function describeName(name: string, { states }: PlayedStep): string {
   const state = states.get(name);
-  return state === undefined ? name : stateWords(state);
+  return state === undefined ? name : describeState(state);
 }
 
-function callWords([handler, , ...names]: Deed, scene: Scene): string {
-  const objects = names.map((name) => nameWords(name, scene));
+function describeCall(
+  [handler, , ...names]: Action, played: PlayedStep,
+): string {
+  const objects = names.map((name) => describeName(name, played));
   return `${handler}(${objects.join(', ')})`;
 }
 
-function noticeWords({ handler, states }: Notice): string {
-  return `${handler}(${states.map(stateWords).join(', ')})`;
+function describeWanted({ handler, states }: HandlerCall): string {
+  return `${handler}(${states.map(describeState).join(', ')})`;
 }
 
-function heldWords(held: Held): string {
-  return [...held.values()].map(stateWords).join(', ') || 'nothing';
+function describeCache(held: Cache): string {
+  return [...held.values()].map(describeState).join(', ') || 'nothing';
 }

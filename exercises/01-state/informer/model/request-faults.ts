@@ -1,14 +1,14 @@
 // Holds the requests and waits of an informer after one step against its duties
 // there.
 
-import type { Deed } from '../driver.ts';
-import type { Duty, Fault, RuleId, Scene } from '../model.ts';
+import type { Action } from '../driver.ts';
+import type { Expectation, Fault, PlayedStep, RuleId } from '../model.ts';
 
 const REQUESTS: readonly string[] = ['list', 'watch'];
 const ENDS: readonly string[] = ['throws', 'returns', 'leaves', 'idles'];
 
 /** Names the rule that says which request follows a step. */
-export function requestRule({ step, request }: Duty): RuleId {
+export function requestRule({ step, request }: Expectation): RuleId {
   if (step === undefined || step.is === 'list') {
     return 'starts-where-list-ended';
   }
@@ -17,20 +17,20 @@ export function requestRule({ step, request }: Duty): RuleId {
 
 /** Finds an error that the informer ran into while it took in a list or an
  *  event. It explains whatever else is amiss there. */
-export function thrownFault({ duty, deeds }: Scene): Fault | undefined {
-  const [, error] = deeds.find(([what]) => what === 'throws') ?? [];
-  if (error === undefined || duty.backsOff) return undefined;
+export function thrownFault({ want, actions }: PlayedStep): Fault | undefined {
+  const [, error] = actions.find(([what]) => what === 'throws') ?? [];
+  if (error === undefined || want.backsOff) return undefined;
   return {
-    rule: 'cache-equals-store', endsStory: true, call: '',
+    rule: 'cache-equals-store', endsScript: true, call: '',
     expected: 'runInformer to go on', happened: `it throws ${error}`,
     look: 'the line of that error',
   };
 }
 
-export function requestFault({ duty, deeds }: Scene): Fault | undefined {
-  const { request, position } = duty;
-  const [first, second] = deeds.filter(([what]) => REQUESTS.includes(what));
-  const end = ENDS.map((word) => deeds.find(([what]) => what === word))
+export function requestFault({ want, actions }: PlayedStep): Fault | undefined {
+  const { request, position } = want;
+  const [first, second] = actions.filter(([what]) => REQUESTS.includes(what));
+  const end = ENDS.map((word) => actions.find(([what]) => what === word))
     .find(Boolean);
   const isRight = first === undefined ? request === undefined
     : first[0] === 'list' ? request === 'list' || request === 'either'
@@ -40,16 +40,16 @@ export function requestFault({ duty, deeds }: Scene): Fault | undefined {
   const isOtherVersion = !isRight && odd[0] === 'watch'
     && request !== undefined && request !== 'list';
   return {
-    rule: requestRule(duty), endsStory: !isOtherVersion, call: odd[0],
+    rule: requestRule(want), endsScript: !isOtherVersion, call: odd[0],
     expected: request === undefined ? 'the watch to be read on'
       : request === 'list' ? 'a list' : `a watch after ${position}`,
-    happened: (odd === second ? 'beside it ' : '') + deedWords(odd),
+    happened: (odd === second ? 'beside it ' : '') + describeAction(odd),
     look: odd === second ? 'how many requests are under way at once'
-      : isOtherVersion ? versionLook(duty) : stepLook(duty),
+      : isOtherVersion ? versionLook(want) : stepLook(want),
   };
 }
 
-function deedWords([what, about]: Deed): string {
+function describeAction([what, about]: Action): string {
   switch (what) {
     case 'list': return 'you list';
     case 'watch': return `you watch after ${about || "''"}`;
@@ -60,14 +60,14 @@ function deedWords([what, about]: Deed): string {
   }
 }
 
-function versionLook({ step, positionBy }: Duty): string {
+function versionLook({ step, positionBy }: Expectation): string {
   if (step?.is === 'list') return 'the version of the list itself';
   return positionBy?.is === 'list'
     ? 'what is left of the list\'s version when no event has come'
     : `what an event of the type ${positionBy?.is} does to your version`;
 }
 
-function stepLook({ step, request }: Duty): string {
+function stepLook({ step, request }: Expectation): string {
   if (step === undefined) {
     return 'what runInformer does first, and what it has of its other calls';
   }
@@ -81,17 +81,17 @@ function stepLook({ step, request }: Duty): string {
 }
 
 /** Finds a back-off that is missing, not awaited, or too many. */
-export function waitFault({ duty, deeds }: Scene): Fault | undefined {
-  const words = deeds.map(([what]) => what);
+export function waitFault({ want, actions }: PlayedStep): Fault | undefined {
+  const words = actions.map(([what]) => what);
   const count = words.filter((what) => what === 'backOff').length;
   const asks = words.findIndex((what) => REQUESTS.includes(what));
   const fault = (happened: string, look: string): Fault => ({
-    rule: 'waits-after-failure', endsStory: false, call: 'backOff',
-    expected: duty.backsOff ? 'one back-off before the next request'
+    rule: 'waits-after-failure', endsScript: false, call: 'backOff',
+    expected: want.backsOff ? 'one back-off before the next request'
       : 'no back-off',
     happened, look,
   });
-  if (!duty.backsOff) {
+  if (!want.backsOff) {
     return count === 0 ? undefined : fault('you back off though nothing has '
       + 'failed', 'how old the cache gets while you wait');
   }
