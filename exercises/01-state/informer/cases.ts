@@ -60,7 +60,7 @@ function faultsIn(
   for (const [count, want] of expectationsOf(script).entries()) {
     const actions = all[count] ?? [];
     const played = { want, actions, states };
-    // Stages note one `holds` in each of their milliseconds.
+    // The driver records one `holds` action per virtual millisecond.
     at += actions.filter(([what]) => what === 'holds').length;
     const faults = faultsAt(played);
     for (const { rule, expected, happened, look, call } of faults) {
@@ -71,7 +71,7 @@ function faultsIn(
     }
     if (faults.some(({ endsScript }) => endsScript)) break;
     for (const rule of rulesAt(played)) proven.add(rule);
-    // Informers may list here, and the story has no answer to that.
+    // An informer may relist here, but the script has no response to a list.
     const hasListed = actions.some(([what]) => what === 'list');
     if (want.request === 'either' && hasListed) break;
   }
@@ -86,7 +86,7 @@ function faultsAt(played: PlayedStep): Fault[] {
   const thrown = thrownFault(played);
   if (thrown !== undefined) return [thrown];
   const kept = cacheFault(played) ?? handlerFault(played);
-  // Stages stop noting after so many calls, and may have missed the request.
+  // The driver stopped recording at its limit, and may have missed the request.
   if (kept !== undefined && !actions.some(([what]) => what === 'holds')) {
     return [kept];
   }
@@ -101,7 +101,7 @@ const NO_ANSWER: Fault = {
   look: 'what keeps it from waiting for the server',
 };
 
-/** Lists the rules that ask for something at a step. */
+/** The rules that require the informer to do something at this step. */
 function rulesAt({ want }: PlayedStep): RuleId[] {
   const rules: RuleId[] = [];
   if (want.calls.length > 0) rules.push('cache-equals-store', 'reports-once');
@@ -113,8 +113,7 @@ function rulesAt({ want }: PlayedStep): RuleId[] {
   return rules;
 }
 
-/** Reads a transcript, which comes out of the learner's realm and may be any
- *  text. */
+/** Parses a transcript. The text comes from the sandbox and may be anything. */
 function transcriptIn(text: string): Transcript {
   try {
     const { at, deeds } = JSON.parse(text) as Transcript;
@@ -124,7 +123,7 @@ function transcriptIn(text: string): Transcript {
       return { at, deeds };
     }
   } catch {
-    // Texts of any other form are no account of anything.
+    // Malformed text counts as an empty transcript.
   }
   return { at: 0, deeds: [] };
 }

@@ -1,6 +1,6 @@
-// Properties of an informer, in the order in which they are told. Most are
-// asked in stories without a cluster; the last two are about a controller that
-// runs on it.
+// The checks of an informer, in the order in which they are reported. Most use
+// the test cases in cases.ts. The last two cover a controller that runs on the
+// informer in a cluster.
 
 import { pass } from '#kit';
 import type { Check } from '#kit';

@@ -1,24 +1,25 @@
-// Types of an informer, which informer.ts exports: it keeps a copy of all
-// objects of one kind, and tells a controller what has changed.
+// The types for informer.ts. An informer caches all objects of one kind and
+// notifies a controller of changes.
 
 import type { ApiError, ApiObject, Key, ResourceVersion } from '#engine';
 
-/** State of all objects of a kind at one moment. */
+/** All objects of one kind at one moment. */
 export interface Listed<T> {
-  /** Objects in any order. Each list brings copies of its own. */
+  /** The objects, in any order. Each list returns new copies. */
   readonly items: readonly T[];
-  /** Version of that moment. It may be later than that of every item. */
+  /** The version of the whole list. It may be later than every item's
+   *  version. */
   readonly resourceVersion: ResourceVersion;
 }
 
-/** Event about one object, whose `resourceVersion` is that of the change. */
+/** A change to one object. The object's `resourceVersion` is the change's. */
 export interface Change<T> {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED';
-  /** State after the change; for DELETED the object's last state. */
+  /** The object after the change. For DELETED, its last state. */
   readonly object: T;
 }
 
-/** Event that says how far a watch has come, although nothing has changed. */
+/** Reports the version that a watch has reached, although no object changed. */
 export interface Bookmark {
   readonly type: 'BOOKMARK';
   readonly object: {
@@ -26,7 +27,7 @@ export interface Bookmark {
   };
 }
 
-/** Last event of a watch that the server cannot go on with. */
+/** The last event of a watch that the server cannot continue. */
 export interface WatchError {
   readonly type: 'ERROR';
   readonly error: ApiError;
@@ -34,43 +35,42 @@ export interface WatchError {
 
 export type Event<T> = Change<T> | Bookmark | WatchError;
 
-/** Requests to the API server about one kind. */
+/** The API server's list and watch requests for one kind. */
 export interface ListWatch<T> {
   /** Reads the latest state. Fails with an ApiError. */
   list(): Promise<Listed<T>>;
-  /** Gives each change after a version once and in order, to `for await`. It
-   *  ends quietly when its time is over, or with an ERROR event, or throws an
-   *  ApiError: at once if it is refused, and later if its connection breaks. */
+  /** Yields each change after the given version once and in order, for use with
+   *  `for await`. The watch ends normally when it times out, ends with an ERROR
+   *  event, or throws an ApiError. It throws right away if the request is
+   *  rejected, and later if the connection breaks. */
   watch(after: ResourceVersion): AsyncIterable<Event<T>>;
 }
 
-/** Functions of the controller. They read the cache, return at once, and throw
- *  nothing. */
+/** The controller's event handlers. They read the cache, return immediately and
+ *  never throw. */
 export interface Handlers<T> {
   readonly onAdd: (object: T) => void;
-  /** `before` is the state that the cache had. */
+  /** `before` is the object that was in the cache before the change. */
   readonly onUpdate: (before: T, after: T) => void;
   readonly onDelete: (object: T) => void;
-  /** Lets the controller begin its work, which it must not do on a cache that
-   *  is still empty or half full. */
+  /** Lets the controller start working, which it must not do while the cache is
+   *  still empty or half filled. */
   readonly onSynced: () => void;
 }
 
 export interface InformerContext {
   /** Waits as client-go does after a failure: about 1 s at first, and up to a
-   *  minute when failures go on. */
+   *  minute if failures continue. */
   readonly backOff: () => Promise<void>;
-  /** Writes a line onto the timeline. */
+  /** Writes a line to the timeline. */
   readonly log: (message: string) => void;
 }
 
-/** Exports that the harness finds in your file. */
+/** What your file must export. */
 export interface Learner {
-  /**
-   * Keeps `cache`, which is empty at first, like the server's state for ever.
-   * It is called once for each kind that a controller needs, and these calls
-   * run side by side. Objects, lists and events are frozen.
-   */
+  /** Keeps `cache`, which starts empty, in sync with the server forever. It is
+   *  called once for each kind that a controller needs, and the calls run
+   *  concurrently. Objects, lists and events are frozen. */
   runInformer<T extends ApiObject>(
     source: ListWatch<T>,
     cache: Map<Key, T>,

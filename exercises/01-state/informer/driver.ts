@@ -1,6 +1,6 @@
-// Plays stories to a learner's informer without a cluster, and notes what it
-// does. All stories take one step in each millisecond, so an informer has done
-// all that a step calls for before the next one comes.
+// A fake API server that plays a script to the learner's informer and records
+// what the informer does. It plays one step per virtual millisecond, so the
+// informer has finished reacting to a step before the next one arrives.
 
 import type { ApiObject, Key } from '#engine';
 import { deepFreeze, describeThrown } from '#kit';
@@ -9,26 +9,26 @@ import type { Event, Handlers, InformerContext, Learner, Listed, ListWatch }
 import { errorOf, objectOf, statesIn } from './inputs.ts';
 import type { Script, State, Step } from './inputs.ts';
 
-/**
- * One thing that an informer did: a word, and what it was about. Objects are
- * named by their versions. Handlers come with the cache as they saw it, and
- * `holds` has the cache once the informer has come to rest.
- */
+/** One thing that the informer did: its name, followed by its arguments.
+ *  Objects are identified by their versions. A handler call includes the cache
+ *  as the handler saw it, and `holds` records the cache once the informer is
+ *  idle. */
 export type Action = readonly [what: string, ...about: string[]];
 
 export interface Transcript {
-  /** Time of the cluster at which the story began. */
+  /** The virtual time at which the script started, in milliseconds. */
   readonly at: number;
-  /** Deeds at the start, and after each step that could be played. */
+  /** The actions at the start, and after each step that could be played. */
   readonly deeds: readonly (readonly Action[])[];
 }
 
-/** Separates the entries of a cache, and a wrong key from its object. */
+/** The separators in a serialized cache: between entries, and between a wrong
+ *  key and its object. */
 export const ENTRY_SEPARATOR = ';';
 export const KEY_SEPARATOR = '=';
 
-/** Limits far above what a right informer needs, which keep all transcripts
- *  within one ConfigMap. */
+/** These limits keep all transcripts within one ConfigMap. A correct informer
+ *  stays far below them. */
 export const TRANSCRIPT_MAX = 2_400;
 const ACTIONS_MAX = 12;
 const ENTRIES_MAX = 6;
@@ -40,19 +40,19 @@ interface Waiter<T> {
 }
 
 interface OpenWatch {
-  /** Calls of `next` that have no answer yet, oldest first. */
+  /** Pending calls of the iterator's `next`, oldest first. */
   readonly pulls: Waiter<IteratorResult<Event<ApiObject>>>[];
   isOver: boolean;
 }
 
 const DONE = Object.freeze({ done: true, value: undefined });
 
-/** Server, controller and clock of one story. */
+/** Acts as the API server, the controller and the clock for one script. */
 export class Driver {
   readonly #script: Script;
   readonly #cache = new Map<Key, ApiObject>();
   readonly #actions: Action[][] = [[]];
-  /** Objects that the informer was given, for quick recognition. */
+  /** The objects sent to the informer, for a fast lookup by identity. */
   readonly #given = new Map<unknown, State>();
   readonly #backOffs: (() => void)[] = [];
   #list: Waiter<Listed<ApiObject>> | undefined;
@@ -70,7 +70,7 @@ export class Driver {
         this.#record('backOff');
         this.#backOffs.push(resolve);
       }),
-      // Lines of hundreds of informers at once would tell nobody anything.
+      // Logs from hundreds of concurrent informers would be unreadable.
       log: () => {},
     };
     const run = async (): Promise<void> =>
@@ -81,8 +81,9 @@ export class Driver {
     );
   }
 
-  /** Ends a back-off, or else plays the next step. Gives false once the story
-   *  is over, or the informer does not wait for what comes next. */
+  /** Finishes a pending back-off, or else plays the next step. Returns false
+   *  when the script is over or the informer is not waiting for the next
+   *  step. */
   advance(): boolean {
     const isWaiting = this.#list !== undefined || this.#backOffs.length > 0
       || (this.#watch?.pulls.length ?? 0) > 0;
@@ -100,7 +101,8 @@ export class Driver {
     return true;
   }
 
-  /** Gives the transcript as JSON, without the last steps if it is too long. */
+  /** Returns the transcript as JSON, dropping steps from the end until it
+   *  fits. */
   transcript(lengthMax: number): string {
     for (let count = this.#actions.length; ; count -= 1) {
       const deeds = this.#actions.slice(0, count);
@@ -192,7 +194,7 @@ export class Driver {
     return object;
   }
 
-  /** Knows an object that was given, and any copy of it. */
+  /** Identifies an object that was sent to the informer, or an equal copy. */
   #stateOf(object: unknown): State | undefined {
     return this.#given.get(object) ?? statesIn(this.#script)
       .find((state) => isSame(objectOf(state), object));
@@ -217,7 +219,7 @@ function cut(text: string): string {
   return text.slice(0, TEXT_MAX);
 }
 
-/** Says what a value is that the server has never sent as an object. */
+/** Describes a value that is not one of the objects that the server sent. */
 function describeValue(value: unknown): string {
   if (typeof value === 'string') return 'a text';
   if (typeof value !== 'object' || value === null) return cut(String(value));

@@ -1,6 +1,7 @@
-// Runs the engine's ReplicaSet controller on your informer: it reads your
-// caches of Pods and of sets, and is woken by your calls of its handlers. In
-// the slot deployment-controller, that controller does the same.
+// Runs the engine's ReplicaSet controller on your informer. The controller
+// reads your caches of Pods and ReplicaSets, and reacts when you call its
+// handlers. In the slot deployment-controller, the Deployment controller runs
+// instead.
 // Real thing: the shared informer factory of kube-controller-manager.
 
 import { isExpired } from '#engine';
@@ -16,20 +17,21 @@ import type { KeptInformer } from '#kit';
 import { suite } from './cases.ts';
 import type { Event, Learner, ListWatch } from './contract.ts';
 
-/** Beginnings of lines on the timeline, behind the informer's name. */
+/** Prefixes of log messages that the checks look for. Each follows the
+ *  informer's name. */
 export const WATCH_FAILS = 'the watch fails with ';
 export const HAS_ENDED = 'runInformer has ended: ';
 
-/** Least of the 5 to 10 minutes that client-go asks a watch to last. */
+/** The watch timeout. client-go asks for 5 to 10 minutes. */
 const WATCH_SECONDS = 300;
-/** Least time between the beginnings of two watches if the first has failed. It
- *  keeps an informer that never backs off from using up the run's budget. */
+/** The minimum time from the start of a failed watch to the start of the next.
+ *  It keeps an informer that never backs off from using up the run's budget. */
 const PAUSE_MS = 500;
 
 export function harness(learner: Learner): Component {
   return (ctx) => {
-    // Trials alone name their exercise. In a real cluster nobody asks, and
-    // this controller may not read nodes.
+    // Only the grader sets this flag. A real cluster has no test cases, and
+    // this controller may not read nodes there.
     if (ctx.flags['exercise'] !== undefined) suite.serve(learner, ctx);
     const controller = ctx.name === 'deployment-controller'
       ? deploymentController : replicaSetController;
@@ -37,8 +39,9 @@ export function harness(learner: Learner): Component {
   };
 }
 
-/** Lets the controller live on with an old cache if the informer ends, so that
- *  the checks can say why it did. */
+/** Runs the learner's informer for one kind. If it returns or throws, the
+ *  controller continues with a stale cache, and the checks report the
+ *  reason. */
 export async function keep(
   learner: Learner,
   { name, resource, options, cache, handlers }: KeptInformer<ApiObject>,
@@ -77,7 +80,8 @@ function sourceOver<T extends ApiObject>(
     if (error === undefined) return;
     allowedAt = begunAt + PAUSE_MS;
     say(`${WATCH_FAILS}${error.code} ${error.reason}: ${error.message}`);
-    // Servers say this in an event, which the engine's client has taken apart.
+    // A real server reports expiry as an ERROR event. The engine's client
+    // turned that into an error, so turn it back.
     if (!isExpired(error)) throw error;
     yield Object.freeze({ type: 'ERROR', error });
   }
@@ -91,7 +95,7 @@ function sourceOver<T extends ApiObject>(
   };
 }
 
-/** Gives the events of one watch, and returns what it has failed with. */
+/** Yields the events of one watch, and returns its error if it failed. */
 async function* eventsOf<T extends ApiObject>(
   client: ResourceClient<T>, options: ListOptions, after: ResourceVersion,
 ): AsyncGenerator<Event<T>, ApiError | undefined> {

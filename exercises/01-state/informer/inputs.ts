@@ -1,14 +1,16 @@
-// Stories that each informer is played: every move alone and every two in a
-// row, then long runs of one failure, then seeded mixtures.
+// The scripts that are played to an informer. A script lists the server's
+// responses step by step. It is built from moves on a small store, so it
+// contains only what a real server could send. The scripts cover every move,
+// pairs of common moves, long runs of one move, and seeded random mixtures.
 
 import { ApiError, keyParts } from '#engine';
 import type { ApiObject, Key, ResourceVersion } from '#engine';
 
-/** One state of one object. Its version is its name within a story. */
+/** One state of one object. Its version identifies it within a script. */
 export interface State {
   readonly key: Key;
   readonly version: ResourceVersion;
-  /** Version at which the object was made; its uid follows from it. */
+  /** The version at which the object was created, which determines its uid. */
   readonly createdAt: ResourceVersion;
   readonly generation: number;
   readonly isTerminating: boolean;
@@ -18,7 +20,7 @@ export type Reason = 'Expired' | 'Gone' | 'ServiceUnavailable'
   | 'TooManyRequests' | 'Timeout' | 'InternalError' | 'Forbidden'
   | 'NotFound';
 
-/** Way in which a watch tells its failure. */
+/** How a watch reports its failure: as an ERROR event or by throwing. */
 type Delivery = 'event' | 'thrown';
 
 export type Step =
@@ -39,16 +41,16 @@ export type Step =
 
 export type Script = readonly Step[];
 
-/** Change of an object: its spec, its version alone, or a deletion that has
- *  only begun. */
+/** What an update changes: the spec, only the version, or the
+ *  deletionTimestamp. */
 type Edit = 'spec' | 'version' | 'terminating';
 
-/** Store that notes what an informer is told of it. */
+/** A small store that records what an informer would receive from it. */
 class Builder {
   readonly steps: Step[] = [];
   readonly #states = new Map<Key, State>();
   #revision: number;
-  /** True while changes become events; they do not before a list. */
+  /** Whether changes produce events. They do not until a list has been sent. */
   #isWatched = false;
 
   constructor(revision: number) {
@@ -80,7 +82,8 @@ class Builder {
     this.#write('DELETED', state);
   }
 
-  /** Answers a list, after writes to other kinds have raised the revision. */
+  /** Adds a list response. The revision rises first, as if other kinds had been
+   *  written. */
   list(isReversed = false): void {
     const states = this.keys.toSorted().map((key) => this.#states.get(key)!);
     if (isReversed) states.reverse();
@@ -88,7 +91,8 @@ class Builder {
     this.#isWatched = true;
   }
 
-  /** Sends a bookmark. Without writes to other kinds it repeats the version. */
+  /** Adds a bookmark. Unless `hasMoved` is true, it repeats the last
+   *  version. */
   bookmark(hasMoved = true): void {
     const version = hasMoved ? this.#next() : String(this.#revision);
     this.steps.push({ is: 'BOOKMARK', version });
@@ -128,7 +132,7 @@ export function statesIn(script: Script): readonly State[] {
     ('states' in step ? step.states : 'state' in step ? [step.state] : []));
 }
 
-/** Makes a new copy of a state: a Pod, or a Node if it has no namespace. */
+/** Builds a new object for a state: a Pod, or a Node if it has no namespace. */
 export function objectOf(state: State): ApiObject {
   const { key, version, createdAt, generation, isTerminating } = state;
   const names = keyParts(key);
@@ -145,7 +149,7 @@ export function objectOf(state: State): ApiObject {
   } as ApiObject;
 }
 
-/** Message of the recording watch-expired, with its versions. */
+/** The error message in the recording watch-expired. */
 const TOO_OLD = 'too old resource version: 2 (5014)';
 
 export function errorOf(reason: Reason): ApiError {
@@ -153,10 +157,10 @@ export function errorOf(reason: Reason): ApiError {
 }
 
 type Move = (builder: Builder) => void;
-/** Gives a whole number below its argument. */
+/** Returns a random integer from 0 to `below - 1`. */
 type Draw = (below: number) => number;
 
-/** Two of these have the same name, and one begins as another does. */
+/** Two of these Pods share a name, and one key is a prefix of another. */
 const PODS = ['default/web', 'ferry/web', 'default/web-2', 'default/till'];
 const NODES = ['node-1', 'node-10', 'node-2'];
 const EDITS: readonly Edit[] = ['version', 'spec', 'terminating'];
@@ -167,7 +171,7 @@ const all = (...moves: readonly Move[]): Move => (builder) =>
 const times = (count: number, move: Move): Move =>
   all(...Array<Move>(count).fill(move));
 
-/** Makes the first of the Pods that is not there. */
+/** Creates the first Pod in `PODS` that does not exist yet. */
 const create: Move = (builder) => {
   const key = PODS.find((each) => !builder.keys.includes(each));
   if (key !== undefined) builder.create(key);
@@ -183,7 +187,7 @@ const edit = (how: Edit): Move =>
 const remove = onLast((builder, key) => builder.delete(key));
 const removeAll: Move = (builder) =>
   builder.keys.forEach((key) => builder.delete(key));
-/** Leaves as many objects as there were. */
+/** Replaces one object with another, so that the count stays the same. */
 const swap = onLast((builder, key) => {
   create(builder);
   builder.delete(key);
@@ -221,7 +225,8 @@ const UNPAIRED: readonly Move[] = [
   all(gap(remove), gap(create)), all(gap(removeAll), gap(create)),
 ];
 
-/** Runs for informers that count, and give up or list after so many. */
+/** Long repetitions, to catch informers that give up or relist after a fixed
+ *  number of attempts. */
 const LONG: readonly Move[] = [
   times(12, end), times(12, fail('ServiceUnavailable', 'thrown')),
   times(12, fail('TooManyRequests', 'event')), times(12, gap()),
@@ -229,7 +234,8 @@ const LONG: readonly Move[] = [
   times(20, edit('version')),
 ];
 
-/** Versions begin just below 10, so that texts of two lengths meet. */
+/** Versions start just below 10, to catch code that compares them as
+ *  strings. */
 function scriptOf(...moves: readonly Move[]): Script {
   const builder = new Builder(6);
   all(...moves)(builder);
@@ -265,7 +271,7 @@ function mixture(seed: number): Script {
 }
 
 function changeOne(builder: Builder, key: Key, draw: Draw): void {
-  // Draws beyond the edits are deletions.
+  // An index past the end of `EDITS` means a deletion.
   const how = EDITS[draw(EDITS.length + 2)];
   if (!builder.keys.includes(key)) builder.create(key);
   else if (how === undefined) builder.delete(key);
@@ -277,15 +283,15 @@ function sizeOf(script: Script): number {
     sum + 2 + ('states' in step ? step.states.length : 0), 0);
 }
 
-/** Story that is played first and alone, and then beside all others. Who gets
- *  it right the first time only keeps something between calls. */
+/** This script is played first on its own, and then together with all others.
+ *  An informer that passes only the first time shares state between calls. */
 const TWICE = scriptOf(create, create, list, create, edit('spec'), end,
   bookmark, fail('ServiceUnavailable', 'thrown'), gap(remove, edit('version')),
   remove, end);
 
 let made: readonly Script[] | undefined;
 
-/** Gives TWICE two times, and then the others, the smallest first. */
+/** Returns `TWICE` twice, followed by the other scripts, smallest first. */
 export function scripts(): readonly Script[] {
   made ??= [TWICE, TWICE, ...[
     scriptOf(list, create, end), scriptOf(create, list),
@@ -305,10 +311,10 @@ export function scripts(): readonly Script[] {
   return made;
 }
 
-/** Steps that a message tells at most. */
+/** The maximum number of steps shown in a message. */
 const SHOWN_MAX = 8;
 
-/** Tells the first `count` steps of a story. */
+/** Describes the first `count` steps of a script. */
 export function describeScript(script: Script, count: number): string {
   if (count === 0) return 'at the start';
   const from = Math.max(0, count - SHOWN_MAX);
@@ -333,7 +339,7 @@ function describeItem(state: State): string {
   return describeState(state) + (state.isTerminating ? ' (terminating)' : '');
 }
 
-/** Names a state by its key and version: 'default/web@7'. */
+/** Describes a state by its key and version, such as 'default/web@7'. */
 export function describeState({ key, version }: State): string {
   return `${key}@${version}`;
 }

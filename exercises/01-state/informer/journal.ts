@@ -1,5 +1,4 @@
-// Judges a run in which the engine's controller works on the learner's
-// informer.
+// Evaluates runs in which the engine's controller uses the learner's informer.
 
 import { controllerOf, isActive, isTerminating, keyOf } from '#engine';
 import type { appsv1, v1 } from '#engine';
@@ -7,7 +6,7 @@ import { fail, pass, requestsIn, seconds, storedIn } from '#kit';
 import type { Outcome, Run } from '#kit';
 import { HAS_ENDED, WATCH_FAILS } from './harness.ts';
 
-/** Longest back-off of client-go: 30 s, and as much again by chance. */
+/** The longest back-off in client-go: 30 s, plus up to 30 s of jitter. */
 const BACKOFF_MS_MAX = 60_000;
 
 function logged(run: Run, words: string) {
@@ -15,16 +14,16 @@ function logged(run: Run, words: string) {
     actor === run.actor && text.includes(`: ${words}`));
 }
 
-/** Tells whether the controller has made a Pod and has then counted it, which
- *  takes both caches. */
+/** Whether the controller has created a Pod and then counted it in a
+ *  ReplicaSet's status, which requires both caches to work. */
 export function hasReconciled(run: Run): boolean {
   return storedIn(run, 'replicasets.apps').some(({ by, after }) =>
     by === run.actor
     && ((after as appsv1.ReplicaSet | undefined)?.status?.replicas ?? 0) > 0);
 }
 
-/** Holds each set against its Pods at the end of a run, which leaves time after
- *  its last step. */
+/** Checks that each ReplicaSet has and reports the desired number of Pods at
+ *  the end of the run. Scenarios leave time to settle after their last step. */
 export function checkReplicaSets(run: Run): Outcome {
   const [ended] = logged(run, HAS_ENDED);
   if (ended !== undefined) {
@@ -51,8 +50,9 @@ export function checkReplicaSets(run: Run): Outcome {
   return pass(hasReconciled(run));
 }
 
-/** Holds a run against the recording watch-expired, in which a watch from a
- *  forgotten version gets one ERROR event with 410. Only a list leads on. */
+/** Checks that a list comes before the next watch after each ERROR event with
+ *  code 410. The recording watch-expired shows that event for a version that
+ *  the server has compacted. */
 export function checkExpiries(run: Run): Outcome {
   const expiries = logged(run, `${WATCH_FAILS}410 `);
   for (const expiry of expiries) {
@@ -81,7 +81,7 @@ export function checkExpiries(run: Run): Outcome {
   return pass(expiries.length > 0);
 }
 
-/** Tells whether the component stayed up for a whole back-off from then on. */
+/** Whether the component stayed up from `at` for the longest back-off. */
 function isUp(run: Run, at: number): boolean {
   const until = Math.min(run.endedAt, at + BACKOFF_MS_MAX);
   return run.upBetween.some(({ from, to }) => from <= at && to >= until);

@@ -1,11 +1,11 @@
-// Duties of an informer at each step of a story, and a story in words.
+// The model of a correct informer: what it must do after each step of a script.
 
 import type { Key, ResourceVersion } from '#engine';
 import type { Action } from './driver.ts';
 import { isExpiry } from './inputs.ts';
 import type { Script, State, Step } from './inputs.ts';
 
-/** Call of a handler, with the states that it is given. */
+/** An expected call of a handler, with its arguments. */
 export interface HandlerCall {
   readonly handler: 'onAdd' | 'onUpdate' | 'onDelete';
   readonly states: readonly State[];
@@ -13,7 +13,8 @@ export interface HandlerCall {
 
 export type Cache = ReadonlyMap<Key, State>;
 
-/** Duties of an informer after one step; the first has no step. */
+/** What an informer must do after one step, or at the start if `step` is
+ *  undefined. */
 export interface Expectation {
   readonly step: Step | undefined;
   readonly before: Cache;
@@ -23,10 +24,10 @@ export interface Expectation {
   /** True if a list came before this step. */
   readonly hasListed: boolean;
   readonly backsOff: boolean;
-  /** Request that has to follow; none within a watch. */
+  /** The request that must come next. Undefined while a watch is open. */
   readonly request: 'list' | 'watch' | 'either' | undefined;
   readonly position: ResourceVersion;
-  /** Step that gave the position. */
+  /** The step that set `position`, the version to watch from. */
   readonly positionBy: Step | undefined;
 }
 
@@ -39,17 +40,17 @@ export interface Fault {
   readonly expected: string;
   readonly happened: string;
   readonly look: string;
-  /** Method whose call was wrong, or is missing. */
+  /** The method whose call was wrong or missing. */
   readonly call: string;
-  /** True if later steps of the story would only show what follows from it. */
+  /** True if later steps would only show consequences of this fault. */
   readonly endsScript: boolean;
 }
 
-/** One step as it was played. */
+/** What was expected and what the informer did after one step. */
 export interface PlayedStep {
   readonly want: Expectation;
   readonly actions: readonly Action[];
-  /** States of the story by their versions. */
+  /** All object states in the script, by version. */
   readonly states: ReadonlyMap<string, State>;
 }
 
@@ -105,8 +106,9 @@ function differences(before: Cache, after: Cache): HandlerCall[] {
   });
 }
 
-/** Follows client-go's reflector, which goes on watching where the connection
- *  failed or the server is busy, and lists after other errors. It need not. */
+/** Follows client-go's reflector, which resumes the watch if the connection
+ *  failed or the server is busy. It relists after other errors, but resuming is
+ *  correct there too. */
 function requestAfter(step: Step): Expectation['request'] {
   if (step.is === 'list' || step.is === 'end') return 'watch';
   if (step.is === 'failed list') return 'list';

@@ -1,4 +1,4 @@
-// Copy of all objects of one kind, kept up to date by list and watch.
+// Caches all objects of one kind, and keeps them up to date by list and watch.
 // Real thing: client-go/tools/cache, reflector.go and shared_informer.go.
 
 import { ApiError, isExpired, keyOf } from '#engine';
@@ -28,7 +28,7 @@ export async function runInformer<T extends ApiObject>(
         position = event.object.metadata.resourceVersion;
       }
     } catch (error) {
-      // Mistakes of this file are no failures of the server, and have to show.
+      // Any other error is a bug in this file, so do not hide it.
       if (!(error instanceof ApiError)) throw error;
       if (isExpired(error)) position = undefined;
       await ctx.backOff();
@@ -36,8 +36,8 @@ export async function runInformer<T extends ApiObject>(
   }
 }
 
-/** Makes the cache like a list. No event tells of what went in a gap, so only
- *  the comparison finds it. */
+/** Makes the cache match a list. No event reports an object that was deleted
+ *  between two watches, so only this comparison can find it. */
 function replace<T extends ApiObject>(
   items: readonly T[], cache: Map<Key, T>, handlers: Handlers<T>,
 ): void {

@@ -1,5 +1,5 @@
-// Copy of all objects of one kind, kept up to date by list and watch. So far it
-// keeps nothing, and lists again whenever a watch is over.
+// Caches all objects of one kind, and keeps them up to date by list and watch.
+// So far it caches nothing, and lists again whenever a watch ends.
 // Real thing: client-go/tools/cache, reflector.go and shared_informer.go.
 
 import { ApiError, isExpired, keyOf } from '#engine';
@@ -13,16 +13,16 @@ export async function runInformer<T extends ApiObject>(
   for (;;) {
     try {
       const { items, resourceVersion } = await source.list();
-      // TODO 1: make the cache like the list, and tell the handlers.
+      // TODO 1: make the cache match the list, and call the handlers.
       void [items, cache, handlers, keyOf];
 
       for await (const event of source.watch(resourceVersion)) {
         // TODO 2: what does each type of event mean?
         void event;
       }
-      // TODO 3: the watch has ended quietly. Where does the next one begin?
+      // TODO 3: the watch ended normally. Where does the next one start?
     } catch (error) {
-      // Mistakes of this file are no failures of the server, and have to show.
+      // Any other error is a bug in this file, so do not hide it.
       if (!(error instanceof ApiError)) throw error;
       // TODO 4: after which failure is a new list needed?
       void isExpired;

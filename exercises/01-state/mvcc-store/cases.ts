@@ -1,5 +1,6 @@
-// Puts a question to a learner's store and to a model. Where they differ, it
-// leaves out calls as long as they still do, and tells what is left.
+// Test cases for `createStore`: each sequence of calls runs on the learner's
+// store and on the engine's. If their answers differ, the sequence is shrunk
+// for as long as they still do, and the result is reported.
 
 import { cases, createOwnStore, deepFreeze } from '#kit';
 import type { CaseFault } from '#kit';
@@ -17,17 +18,17 @@ import type { Fault, RuleId } from './model.ts';
 
 type Create = () => MvccStore;
 
-/** Calls that the search for a shorter question may make. */
+/** The maximum number of store calls spent on shrinking one case. */
 const SHRINK_CALLS_MAX = 4_000;
 const SEARCHES_MAX = 16;
-/** Earlier calls that a message lists. */
+/** The maximum number of earlier calls shown in a message. */
 const SHOWN_MAX = 8;
 export const ANSWER_MAX = 1_200;
 const NONE = Object.freeze([]);
 /** The number of cases to run per turn, because each turn has a deadline. */
 const TURN = 20;
-/** Right questions that prove a check. The shortest few ask for so little that
- *  a store may be right by chance. */
+/** The number of passed cases that prove a check. A store may pass the few
+ *  shortest ones by chance. */
 const PROOFS_MIN = 15;
 
 const createModel: Create = () => createOwnStore();
@@ -76,14 +77,14 @@ export const suite = cases<Learner, Expected, CaseFault<RuleId>>({
   },
 });
 
-/** Fault, and the calls up to the one that shows it. */
+/** A fault, and the calls up to the one that reveals it. */
 interface Found {
   readonly fault: Fault;
   readonly calls: readonly Call[];
 }
 
-/** Gives the text that stands for a question's right answers. Checks make it
- *  once more, where a learner's code does not reach. */
+/** The digest of a case's correct answers. The grader computes it outside the
+ *  sandbox, where the learner's code cannot interfere. */
 export function expectedOutput(create: Create, testCase: TestCase): string {
   return digestOf(modelAnswers(create, testCase));
 }
@@ -91,7 +92,7 @@ export function expectedOutput(create: Create, testCase: TestCase): string {
 export class CaseRunner {
   readonly #yours: Create;
   readonly #model: Create;
-  /** Checks that a fault was told for; one for each is enough. */
+  /** Rules for which a fault was reported. One fault per rule is enough. */
   readonly #reported = new Set<Fault['rule']>();
   #searches = 0;
 
@@ -100,7 +101,8 @@ export class CaseRunner {
     this.#model = model;
   }
 
-  /** Gives the digest of the store's answers, or the line of a fault. */
+  /** Returns the digest of the store's answers, or a description of the
+   *  fault. */
   answer(testCase: TestCase): string {
     const given = answersOf(this.#yours, testCase);
     const digest = digestOf(given.answers);
@@ -111,7 +113,7 @@ export class CaseRunner {
     }
     this.#searches += 1;
     if (this.#searches === 1 && isShared(this.#yours)) {
-      // Earlier questions would have a part in each further answer.
+      // State from earlier cases would affect every later answer.
       this.#searches = SEARCHES_MAX;
       return faultLine(SHARED);
     }
@@ -157,7 +159,7 @@ export class CaseRunner {
 
 interface Answers {
   readonly answers: readonly Answer[];
-  /** First answer that is no longer what it was when it was handed out. */
+  /** The first answer that was mutated after the store returned it. */
   readonly changed?: Fault;
 }
 
@@ -167,7 +169,8 @@ const SHARED: Fault = {
   happened: 'a new store has what was put into another',
 };
 
-/** Tells whether a put into one store shows in the next that is made. */
+/** Whether a put into one store is visible in the next store that is
+ *  created. */
 function isShared(create: Create): boolean {
   const key = 'elsewhere';
   const looks = deepFreeze<readonly Call[]>([
@@ -204,7 +207,8 @@ function answersOf(create: Create, { calls, hasCounters }: TestCase): Answers {
   return { answers };
 }
 
-/** Lays to compaction or to a compare what goes wrong only with one. */
+/** Blames compaction or compares if the shrunk case still needs them to
+ *  fail. */
 function ruleIn({ fault: { rule }, calls }: Found): Fault['rule'] {
   const needed = calls.some(({ call }) => call === 'compact') ? 'edges-refused'
     : calls.some(isConditional) ? 'compare-decides' : rule;
@@ -216,7 +220,7 @@ function describeHistory(
 ): string {
   const texts = calls.map((call, i) =>
     callText(call) + (wanted[i]!.refuses === undefined ? '' : ' (refused)'));
-  // Later calls are what changes an answer, so the last one counts there.
+  // An answer is mutated by later calls, so include the last call then.
   const past = fault.rule === 'answers-stay' ? texts : texts.slice(0, -1);
   if (past.length === 0) return 'in a new store';
   const more = past.length - SHOWN_MAX;
@@ -224,7 +228,7 @@ function describeHistory(
     past.slice(-SHOWN_MAX).join(', ')}`;
 }
 
-/** Lists questions with less in them, the boldest first. */
+/** Yields smaller sequences of calls, with the largest reductions first. */
 function* shorterThan(calls: readonly Call[]): Generator<readonly Call[]> {
   const last = calls.length - 1;
   const writes = calls.filter(({ call }, i) =>
@@ -234,7 +238,7 @@ function* shorterThan(calls: readonly Call[]): Generator<readonly Call[]> {
     for (let i = 0; i + size <= calls.length; i += size) {
       const [before, after] = [calls.slice(0, i), calls.slice(i + size)];
       yield [...before, ...after];
-      // Revisions behind these transactions have lower numbers without them.
+      // Removing transactions lowers the revisions that later calls refer to.
       const gone = calls.slice(i, i + size)
         .filter(({ call }) => call === 'txn').length;
       if (gone > 0) yield [...before, ...after.map((it) => earlier(it, gone))];
@@ -269,7 +273,7 @@ function* smallerThan(call: Call): Generator<Call> {
   }
 }
 
-/** Hashes by FNV-1a, with 32 bits. */
+/** Hashes the answers with 32-bit FNV-1a. */
 function digestOf(answers: readonly Answer[]): string {
   const text = answers.map((answer) => answer.text).join('\n');
   let hash = 0x811c9dc5;

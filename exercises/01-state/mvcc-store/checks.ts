@@ -1,5 +1,6 @@
-// Properties of a store, in the order in which they are told. Each is asked in
-// questions without a cluster, and of every answer that a cluster gets.
+// The checks of a store, in the order in which they are reported. Each applies
+// to the test cases in cases.ts, and to every answer that a cluster's etcd
+// gets.
 
 import { ruleChecks, UNLIKE_TWIN } from '#kit';
 import type { RuleResults, Run } from '#kit';
@@ -26,8 +27,8 @@ export const checks = ruleChecks({
   'answers-stay': 'What the store has handed out stays as it was.',
 }, (run) => (suite.ranIn(run) ? suite.results(run) : evaluateCluster(run)));
 
-/** Finds the answer at which etcd gave up. Questions alone prove a check: a
- *  cluster asks only for some of what each one says. */
+/** Finds the wrong answer that made etcd exit. A cluster run never proves a
+ *  check, because it exercises only part of each rule. */
 function evaluateCluster(run: Run): RuleResults<RuleId> {
   const says = run.of('says').filter(({ actor }) => actor === run.actor);
   const stop = says.find(({ text }) => text === UNLIKE_TWIN);

@@ -1,27 +1,28 @@
-// Types of the store inside etcd, which store.ts exports. The etcd around it
-// keeps the log, the leases and the watchers, and serves the API server.
+// The types for store.ts, the store inside etcd. The rest of etcd keeps the
+// log, the leases and the watchers, and serves the API server.
 
-/** '/registry/pods/default/web', or any other text. Keys are ordered as `<`
- *  orders texts. */
+/** Any string, such as '/registry/pods/default/web'. Keys are ordered by
+ *  `<`. */
 export type EtcdKey = string;
 
-/** Number of a state of the whole store: a whole number from 1 on. */
+/** Identifies a state of the whole store. An integer that starts at 1. */
 export type Revision = number;
 
 /** One version of a key. */
 export interface KeyValue {
   readonly key: EtcdKey;
-  /** Holds any JSON, also `null`, `0` and `''`; never `undefined`. */
+  /** Any JSON value, including `null`, `0` and `''`, but never `undefined`. */
   readonly value: unknown;
-  /** Revision of the put that began this life of the key. */
+  /** The revision of the put that created the key. It is reset when the key is
+   *  deleted and created again. */
   readonly createRevision: Revision;
   /** Revision of the put that wrote this version. */
   readonly modRevision: Revision;
-  /** Counts the puts of this life, from 1. */
+  /** The number of puts since the key was created, starting at 1. */
   readonly version: number;
 }
 
-/** Condition that reads from left to right: the key's `target` `is` `value`. */
+/** A condition on a key, read as `target is value`, such as `version > 0`. */
 export interface Compare {
   readonly key: EtcdKey;
   readonly target: 'createRevision' | 'modRevision' | 'version';
@@ -29,8 +30,8 @@ export interface Compare {
   readonly value: number;
 }
 
-/** Operation of a transaction. Deletes and ranges mean all keys from `key` up
- *  to, but without, `to`; where `to` is absent they mean the one key. */
+/** An operation in a transaction. Deletes and ranges cover the keys in [key,
+ *  to), or only `key` if `to` is absent. */
 export type Op =
   | { readonly op: 'put'; readonly key: EtcdKey; readonly value: unknown }
   | { readonly op: 'delete'; readonly key: EtcdKey; readonly to?: EtcdKey }
@@ -44,18 +45,18 @@ export type OpResult =
   | { readonly op: 'range'; readonly found: readonly KeyValue[] };
 
 export interface TxnResult {
-  /** Tells whether all compares held, so that `then` was done. */
+  /** Whether all compares held, so that `then` ran. */
   readonly succeeded: boolean;
-  /** Revision of the store afterwards. */
+  /** The store's revision after the transaction. */
   readonly revision: Revision;
-  /** One result for each operation that was done, in their order. */
+  /** One result for each operation that ran, in order. */
   readonly results: readonly OpResult[];
 }
 
 export interface RangeResult {
-  /** Revision of the store now, whichever one was asked about. */
+  /** The store's current revision, even if an earlier one was read. */
   readonly revision: Revision;
-  /** Versions of the keys that were there, in key order. */
+  /** The versions of the keys that existed, in key order. */
   readonly found: readonly KeyValue[];
 }
 
@@ -65,11 +66,12 @@ export interface Change {
   readonly key: EtcdKey;
   /** Version that was written; absent for a delete. */
   readonly now?: KeyValue;
-  /** Version that it replaced or removed; absent where a life begins. */
+  /** The version that was replaced or removed; absent if the key was
+   *  created. */
   readonly before?: KeyValue;
 }
 
-/** Refusal of a revision: `throw new StoreError('future')`. */
+/** Rejects a request for a revision: `throw new StoreError('future')`. */
 export class StoreError extends Error {
   readonly reason: 'compacted' | 'future';
 
@@ -80,7 +82,7 @@ export class StoreError extends Error {
   }
 }
 
-/** Sorted map that remembers. All methods answer at once. */
+/** A sorted map with a history. All methods are synchronous. */
 export interface MvccStore {
   /** Latest revision; 1 in a new store. */
   readonly revision: Revision;
@@ -89,17 +91,17 @@ export interface MvccStore {
   txn(
     compares: readonly Compare[], then: readonly Op[], otherwise: readonly Op[],
   ): TxnResult;
-  /** Reads the keys from `from` up to, but without, `to`, or the one key if
-   *  `to` is absent: as they were at the revision `at`, or else as they are. */
+  /** Reads the keys in [from, to), or only `from` if `to` is absent. Returns
+   *  them as of the revision `at`, which defaults to the current one. */
   range(from: EtcdKey, to?: EtcdKey, at?: Revision): RangeResult;
-  /** Gives all changes of this revision and of later ones. */
+  /** Returns all changes at this revision and later ones. */
   changesSince(revision: Revision): readonly Change[];
-  /** Gives up the past before this revision. */
+  /** Discards the history before this revision. */
   compact(revision: Revision): void;
 }
 
-/** Exports that the harness finds in your file. */
+/** What your file must export. */
 export interface Learner {
-  /** Makes an empty store, which shares nothing with other stores. */
+  /** Creates an empty store, which shares nothing with other stores. */
   createStore(): MvccStore;
 }

@@ -1,5 +1,5 @@
-// Calls of a store as data, and its answers as copies that hold the contract's
-// fields and nothing else, so that two stores can be compared.
+// Runs calls, described as data, on a store. Answers are copied with only the
+// contract's fields, so that two stores can be compared.
 
 import { describeThrown } from '#kit';
 import type {
@@ -24,23 +24,24 @@ export type Call =
   }
   | { readonly call: 'changesSince' | 'compact'; readonly revision: Revision }
   | { readonly call: 'revision' }
-  /** Makes a second store and writes there; the first must not notice. */
+  /** Creates a second store and writes to it, which must not affect the
+   *  first. */
   | { readonly call: 'createStore' };
 
 export interface Answer {
-  /** Text of all of it, by which two answers are compared. */
+  /** The whole answer as a string, for comparison. */
   readonly text: string;
-  /** Copy of what was returned. */
+  /** A copy of the return value. */
   readonly gives?: unknown;
-  /** Reason of a StoreError. */
+  /** The reason, if the call threw a StoreError. */
   readonly refuses?: string;
-  /** Words of any other error. */
+  /** A description of any other error that the call threw. */
   readonly throws?: string;
 }
 
-/** Store that is asked, with the answer that it has last handed out. */
+/** Runs calls on one store, and remembers the last result. */
 export class StoreDriver {
-  /** Last answer itself, which the store may still hold. */
+  /** The last return value itself, which the store may still mutate. */
   handedOut: unknown;
   /** Error of the last call that threw. */
   error: unknown;
@@ -48,7 +49,7 @@ export class StoreDriver {
   readonly #hasCounters: boolean;
   #store: MvccStore | undefined;
 
-  /** Copies have `createRevision` and `version` only if `hasLives`. */
+  /** Copies include `createRevision` and `version` only if `hasCounters`. */
   constructor(create: () => MvccStore, hasCounters = true) {
     this.#create = create;
     this.#hasCounters = hasCounters;
@@ -65,7 +66,8 @@ export class StoreDriver {
     return this.copy(call, this.handedOut);
   }
 
-  /** Reads an answer, which may be anything and may throw at each field. */
+  /** Copies a return value, which may be anything. Even reading one of its
+   *  fields may throw. */
   copy({ call }: Call, given: unknown): Answer {
     try {
       const gives = call === 'compact' && !isPromise(given)
@@ -106,7 +108,7 @@ type Field = keyof (
   TxnResult & RangeResult & KeyValue & Change
 ) | 'op' | 'written' | 'removed';
 
-/** Fields stand in the order in which a difference is looked for. */
+/** The fields to copy, in the order in which they are compared. */
 const VERSION: readonly Field[] =
   ['key', 'value', 'modRevision', 'createRevision', 'version'];
 const COUNTERS: readonly Field[] = ['createRevision', 'version'];
@@ -114,7 +116,8 @@ const CHANGE: readonly Field[] = ['revision', 'key', 'now', 'before'];
 /** Depth of the deepest field: `results[0].found[0].key`. */
 const DEPTH_MAX = 5;
 
-/** Stands for what is neither JSON nor of the contract: 'a Map'. */
+/** Replaces a value that the contract does not allow. `is` describes it, such
+ *  as 'a promise'. */
 export class NonJson {
   readonly is: string;
 
@@ -148,7 +151,8 @@ function copyOf(
   return copy;
 }
 
-/** Leaves out what a store adds for its own use, such as a flag `deleted`. */
+/** The contract's fields at this position. Fields that a store adds for its own
+ *  use, such as a `deleted` flag, are ignored. */
 function fieldsWithin(
   within: Field | 'changes' | undefined, given: object,
 ): readonly Field[] {

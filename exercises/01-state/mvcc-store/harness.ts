@@ -1,8 +1,8 @@
-// Puts your store into the engine's own etcd. That keeps the log on the disk,
-// the leases and the watchers, refuses a key that a transaction writes twice,
-// and cuts ranges to a limit. At each start it replays its log into a new store
-// of yours. It gives up at your first answer that etcd's own store would not
-// give, since the whole cluster would believe it.
+// Runs your store inside the engine's etcd, which keeps the log on disk,
+// manages leases and watchers, rejects a transaction that writes a key twice,
+// and applies range limits. On each start it replays its log into a new store
+// of yours. It exits at your first answer that differs from the built-in
+// store's, because the whole cluster would trust that answer.
 // Real thing: etcd's server/etcdserver.
 
 import type { Component, ComponentContext } from '#engine';
@@ -22,14 +22,15 @@ export function harness(learner: Learner): Component {
       etcdWithStore(() => checkedStore(learner, ctx))(ctx);
       return;
     }
-    // Answers travel through the cluster, so this one may not rest on them.
+    // The test results are stored in the cluster, so its etcd must not depend
+    // on the learner's store.
     etcdWithOwnStore(ctx);
     suite.start(learner, ctx);
   };
 }
 
-/** Gives etcd copies of the learner's answers, so that no later change of these
- *  reaches the cluster. */
+/** Compares each of the learner's answers with the built-in store's. etcd gets
+ *  copies, so that mutating an answer later cannot affect the cluster. */
 function checkedStore(
   learner: Learner, { log }: Pick<ComponentContext, 'log'>,
 ): EtcdStore {
@@ -38,7 +39,7 @@ function checkedStore(
   let hasCompacted = false;
   const ask = <T>(call: Call): T => {
     const wanted = model.answer(call);
-    // Refuses a key that is written twice, about which no learner is asked.
+    // The model rejects a key that is written twice, so the learner need not.
     if (wanted.throws !== undefined) throw model.error;
     const given = yours.answer(call);
     const fault = faultIn(call, wanted, given);
@@ -59,7 +60,7 @@ function checkedStore(
       otherwise: otherwise.map(withoutLease),
     })),
     range(from, to, at, { limit, countOnly = false } = {}) {
-      // etcd says 0 for the present.
+      // etcd passes 0 to mean the current revision.
       const { revision, found } = ask<RangeResult>({
         call: 'range', from, to, at: at === 0 ? undefined : at,
       });

@@ -1,6 +1,6 @@
-// Questions for a store without a cluster: seeded sequences of calls, each for
-// a new store. They come in the order of the checks, and each uses only what
-// its check and those before it need, so that half a store earns points.
+// The test cases for a store: seeded sequences of calls, each run on a new
+// store. They follow the order of the checks, and each uses only the features
+// of its own and earlier checks, so that a partial store earns points.
 
 import { deepFreeze } from '#kit';
 import type { Call, Txn } from './driver.ts';
@@ -9,18 +9,20 @@ import { RULES } from './model.ts';
 import type { RuleId } from './model.ts';
 
 export interface TestCase {
-  /** Check that right answers are a proof for. */
+  /** The check that passing this case counts toward. */
   readonly about: RuleId;
-  /** Tells whether `createRevision` and `version` are looked at. */
+  /** Whether `createRevision` and `version` are compared. */
   readonly hasCounters: boolean;
   readonly calls: readonly Call[];
 }
 
-/** Questions of each check; all together have to stay below 500. */
+/** The number of cases per check. The total must stay below 500, the most
+ *  distinct outputs that the kit can store. */
 const EACH = 56;
 
 const PLAIN: readonly EtcdKey[] = ['a', 'b', 'c', 'd'];
-/** Keys that locales, numbers, prefixes, separators and objects get wrong. */
+/** Keys that break locale or numeric sorting, prefix matching, joining with a
+ *  separator, or plain objects used as maps. */
 const ODD: readonly (readonly EtcdKey[])[] = [
   ['a', 'B', 'b', 'A', 'Z'], ['9', '10', '2', '1', '01'],
   ['a', 'a/', 'a/b', 'a-b', 'a0', 'ab'], ['', 'a', ' ', 'a '],
@@ -35,8 +37,8 @@ const ODD_VALUES: readonly unknown[] = [
 const TARGETS = ['modRevision', 'createRevision', 'version'] as const;
 const RELATIONS = ['=', '!=', '<', '>'] as const;
 
-/** `model` makes a right store, by which a question finds the revisions and
- *  versions that are worth asking about. */
+/** Yields all test cases. `model` creates a correct store, which is used to
+ *  find revisions and versions that are worth testing. */
 export function* testCases(model: () => MvccStore): Generator<TestCase> {
   for (const [level, about] of RULES.entries()) {
     if (about === 'compare-decides') yield* compareTables(model);
@@ -55,7 +57,8 @@ export function* testCases(model: () => MvccStore): Generator<TestCase> {
   yield* longCases(model);
 }
 
-/** Asks each compare about a key in each state of its life. */
+/** Tests every compare on a key that is absent, new, updated, deleted or
+ *  recreated. */
 function* compareTables(model: () => MvccStore): Generator<TestCase> {
   const put = (key: EtcdKey): Op => ({ op: 'put', key, value: 1 });
   const gone: Op = { op: 'delete', key: 'a' };
@@ -77,7 +80,7 @@ function* compareTables(model: () => MvccStore): Generator<TestCase> {
   }
 }
 
-/** Shows limits that a store sets itself, and numbers sorted as texts. */
+/** Large cases, which expose size limits and numbers sorted as strings. */
 function* longCases(model: () => MvccStore): Generator<TestCase> {
   const many = new CaseBuilder(model(), 'ranges-in-order', true, 1);
   many.keys = Array.from({ length: 600 }, (_, i) => `k${i * 37 % 600}`);
@@ -104,7 +107,7 @@ function* longCases(model: () => MvccStore): Generator<TestCase> {
   yield worn.ended();
 }
 
-/** Makes up the calls of one question, and plays the writes on the model. */
+/** Generates the calls of one case, and applies its writes to the model. */
 class CaseBuilder {
   keys = PLAIN;
   hasOddValues = false;
@@ -142,8 +145,8 @@ class CaseBuilder {
     for (let n = 0; n < count; n += 1) this.#step();
   }
 
-  /** Writes once, and reads at times: a store may go wrong by a read that it
-   *  remembers, or by one that it has missed. */
+  /** Adds one write and up to two reads. The number of reads varies, because a
+   *  store may wrongly cache a read or depend on one. */
   #step(): void {
     if (this.#uses('edges-refused') && this.#below(4) === 0) this.#compact();
     else if (this.#uses('compare-decides') && this.#below(3) === 0) {
@@ -155,7 +158,7 @@ class CaseBuilder {
     for (let n = this.#below(3); n > 0; n -= 1) this.ask(this.#read());
   }
 
-  /** Ends with a look at all that may be asked. */
+  /** Finishes the case by reading everything that its check covers. */
   ended(): TestCase {
     const { revision } = this.#model;
     const all = this.#uses('ranges-in-order') ? [{ from: '', to: this.#end }]
@@ -179,7 +182,7 @@ class CaseBuilder {
     };
   }
 
-  /** Gives a key that sorts after all of this story's. */
+  /** A key that sorts after all keys in this case. */
   get #end(): EtcdKey {
     return this.keys.every((key) => key < 'y') ? 'z' : '\uffff\uffff';
   }
@@ -207,7 +210,7 @@ class CaseBuilder {
     return { call: 'range', from, to, at };
   }
 
-  /** Draws a revision, and often one at an edge. */
+  /** Picks a random revision, often near the current or the compacted one. */
   #revision(mayBeFuture: boolean): number {
     const { revision } = this.#model;
     const near = this.#pick([revision, this.#compacted]) + this.#below(3) - 1;
@@ -223,7 +226,8 @@ class CaseBuilder {
     return { key, target, is: this.#pick(['=', ...RELATIONS]), value };
   }
 
-  /** Draws one branch, in which no put meets another put or a delete. */
+  /** Generates one branch of a transaction, in which no key is put twice or
+   *  both put and deleted. */
   #ops(): readonly Op[] {
     const ops: Op[] = [];
     const count = this.#pick([1, 1, 1, 1, 2, 2, 3, 4, 0]);
@@ -269,7 +273,8 @@ class CaseBuilder {
     return all[this.#below(all.length)]!;
   }
 
-  /** Draws from a counter that MurmurHash3's finalizer mixes. */
+  /** Returns a random integer below `end`, from a counter mixed by
+   *  MurmurHash3's finalizer. */
   #below(end: number): number {
     this.#state = (this.#state + 0x9e3779b9) | 0;
     let bits = Math.imul(this.#state ^ (this.#state >>> 16), 0x85ebca6b);
@@ -278,7 +283,7 @@ class CaseBuilder {
   }
 }
 
-/** Tells whether `put` is one, and names a key that `other` writes too. */
+/** Whether `put` is a put of a key that `other` also writes. */
 function clash(put: Op, other: Op): boolean {
   if (put.op !== 'put' || other.op === 'range') return false;
   return other.op === 'put' || other.to === undefined ? put.key === other.key

@@ -1,4 +1,4 @@
-// Calls of a store and parts of its answers, as short texts for messages.
+// Formats a store's calls and parts of its answers for failure messages.
 
 import { NonJson } from './driver.ts';
 import type { Call, Txn } from './driver.ts';
@@ -7,7 +7,8 @@ import type { Op } from './contract.ts';
 const VALUE_MAX = 24;
 const ITEMS_MAX = 6;
 
-/** Gives "range('a', 'c', 2)" or "txn(if version of 'a' = 0: put 'a' = 1)". */
+/** Formats a call, such as "range('a', 'c', 2)" or "txn(if version of 'a' = 0:
+ *  put 'a' = 1)". */
 export function callText(call: Call): string {
   switch (call.call) {
     case 'txn': return `txn(${txnText(call)})`;
@@ -43,7 +44,8 @@ function argumentText(given: unknown): string {
   return typeof given === 'string' ? keyText(given) : String(given);
 }
 
-/** Escapes what is no ASCII, since a terminal may show two such keys alike. */
+/** Escapes non-ASCII characters, because a terminal may show two different keys
+ *  the same way. */
 function keyText(key: unknown): string {
   if (typeof key !== 'string') return jsonText(key);
   return `'${key.slice(0, 80).replace(/[^ -~]/g, (unit) =>
@@ -58,8 +60,8 @@ export function jsonText(value: unknown): string {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Says of a version, a change or a result which one it is, and of a list which
- *  it holds, from the place `from` on. */
+/** Summarizes a key's version, a change or a result. For a list, it summarizes
+ *  the items from the index `from` on. */
 export function partText(part: unknown, from = 0): string {
   if (part instanceof NonJson) return part.is;
   if (Array.isArray(part)) {

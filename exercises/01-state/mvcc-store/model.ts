@@ -1,5 +1,5 @@
-// First difference between what a store answers and what etcd's does: the check
-// that it breaks, and the words for it.
+// Finds the first difference between the learner's answer and the built-in
+// store's, describes it, and names the check that it fails.
 
 import type { Failure } from '#kit';
 import { NonJson } from './driver.ts';
@@ -32,8 +32,9 @@ const LOOKS: Readonly<Record<RuleId, string>> = {
   'answers-stay': 'an object or a list that you hand out and keep, too',
 };
 
-/** Stands where an answer is not the right one, and the harness names no fault:
- *  then the file has changed what the harness works with. */
+/** Reported when an output is wrong but the harness named no fault. That means
+ *  that the learner's file has tampered with something that the harness
+ *  uses. */
 export const UNEXPLAINED: Fault = {
   rule: 'answers-stay',
   expected: 'the answers of etcd\'s own store',
@@ -51,7 +52,7 @@ export function failureOf(
   };
 }
 
-/** Gives undefined where both answers are the same. */
+/** Returns undefined if both answers are the same. */
 export function faultIn(
   call: Call, wanted: Answer, given: Answer,
 ): Fault | undefined {
@@ -77,7 +78,8 @@ export function faultIn(
   };
 }
 
-/** Words an answer that was right when it was given, and is another by now. */
+/** Describes an answer that was correct when it was returned, but was mutated
+ *  afterward. */
 export function changedFault(call: Call, was: Answer, is: Answer): Fault {
   const { path = [], ours = '', theirs = 'unreadable' }
     = 'gives' in is ? differenceIn(was.gives, is.gives, []) ?? {} : {};
@@ -117,7 +119,7 @@ function ruleOf(call: Call, path: Path): RuleId {
   }
 }
 
-/** Tells whether a call is a transaction with more than operations to do. */
+/** Whether a call is a transaction with compares or an `otherwise` branch. */
 export function isConditional(call: Call): boolean {
   return call.call === 'txn'
     && call.compares.length + call.otherwise.length > 0;
@@ -129,7 +131,8 @@ interface Difference {
   readonly theirs: string;
 }
 
-/** Tells lists whole where they hold other things, and else the one field. */
+/** Finds the first difference. Lists with different items are reported whole.
+ *  Otherwise, the single field that differs is reported. */
 function differenceIn(
   ours: unknown, theirs: unknown, path: Path,
 ): Difference | undefined {
@@ -162,13 +165,13 @@ function isContainer(part: unknown): part is Readonly<Record<string, unknown>> {
 
 const LINE = /^etcd gives up \(([a-z-]+)\): expected (.*?) \| but (.*)$/s;
 
-/** Gives the line with which the harness tells a fault, in the log or as its
- *  answer to a question. */
+/** Formats a fault as a line for the log or for a test case's output. */
 export function faultLine({ rule, expected, happened }: Fault): string {
   return `etcd gives up (${rule}): expected ${expected} | but ${happened}`;
 }
 
-/** Reads such a line, which comes out of a learner's realm. */
+/** The inverse of `faultLine`. The line comes from the sandbox and may be
+ *  anything. */
 export function readFault(line: string): Fault | undefined {
   const [, id, expected = '', happened = ''] = LINE.exec(line) ?? [];
   const rule = RULES.find((each) => each === id);

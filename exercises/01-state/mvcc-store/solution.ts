@@ -1,4 +1,4 @@
-// Store inside etcd: a sorted map with one counter of revisions and a history.
+// The store inside etcd: a sorted map with a revision counter and a history.
 // Real thing: etcd's server/storage/mvcc.
 
 import { StoreError } from './contract.ts';
@@ -95,14 +95,14 @@ class Store implements MvccStore {
     this.#log.push(change);
   }
 
-  /** Gives the versions of the keys in [from, to), or of the one. */
+  /** Returns the versions of the keys in [from, to), or of `from` alone. */
   #read(from: EtcdKey, to: EtcdKey | undefined, at: Revision): KeyValue[] {
     const keys = to === undefined ? [from]
       : [...this.#history.keys()].filter((key) => from <= key && key < to);
     return keys.sort().flatMap((key) => this.#versionAt(key, at) ?? []);
   }
 
-  /** Gives undefined for a key that was not there, or was deleted by then. */
+  /** Returns undefined if the key did not exist at that revision. */
   #versionAt(key: EtcdKey, at: Revision): KeyValue | undefined {
     const changes = this.#history.get(key) ?? [];
     return changes.findLast((change) => change.revision <= at)?.now;

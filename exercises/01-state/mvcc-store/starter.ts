@@ -1,5 +1,5 @@
-// Store inside etcd: a sorted map with one counter of revisions and a history.
-// So far it keeps nothing.
+// The store inside etcd: a sorted map with a revision counter and a history. So
+// far it stores nothing.
 // Real thing: etcd's server/storage/mvcc.
 
 import { StoreError } from './contract.ts';
@@ -20,7 +20,7 @@ class Store implements MvccStore {
   txn(
     compares: readonly Compare[], then: readonly Op[], otherwise: readonly Op[],
   ): TxnResult {
-    // TODO 3: which branch is to be done?
+    // TODO 3: which branch should run?
     void [compares, otherwise];
     const results = then.map((op) => this.#do(op, this.revision + 1));
     return { succeeded: true, revision: this.revision, results };
@@ -39,7 +39,7 @@ class Store implements MvccStore {
   }
 
   compact(revision: Revision): void {
-    // TODO 6: what may be forgotten, and who is refused from then on?
+    // TODO 6: what can be discarded, and which reads must fail afterward?
     if (revision > this.revision) throw new StoreError('future');
   }
 
@@ -58,7 +58,7 @@ class Store implements MvccStore {
     return { op: 'delete', removed: found };
   }
 
-  /** Gives the latest versions of the keys in [from, to), or of the one. */
+  /** Returns the latest versions of the keys in [from, to), or of `from`. */
   #read(from: EtcdKey, to: EtcdKey | undefined): KeyValue[] {
     const keys = to === undefined ? [from]
       : [...this.#history.keys()].filter((key) => from <= key && key < to);

@@ -1,5 +1,5 @@
-// Properties of turnstiles that share one count, in the order in which they are
-// told.
+// The checks of concurrent calls that increment one shared count, in the order
+// in which they are reported.
 
 import type { v1 } from '#engine';
 import { fail, FOLLOWS_RECORDING, pass, seconds, storedIn } from '#kit';
@@ -18,8 +18,8 @@ function outcome(failure: Failure | undefined, isWitness: boolean): Outcome {
   return failure === undefined ? pass(isWitness) : fail(failure);
 }
 
-/** Fails at the earliest step that breaks the rule. It is proven by a call that
- *  has ended and `shows` it. */
+/** Fails at the earliest request that breaks the rule. The rule is proven by a
+ *  finished call for which `shows` is true. */
 function checkRetries(
   run: Run, rule: RuleId, shows: (call: Invocation) => boolean,
 ): Outcome {
@@ -66,7 +66,8 @@ export const checks: readonly Check[] = [
   {
     id: 'hands-on-errors',
     sentence: 'Any other error is thrown at once, and nothing is tried again.',
-    // Code that tries nothing again hands on every error by itself.
+    // Code that never retries rethrows every error anyway, so only a call that
+    // also had a Conflict proves this rule.
     run: (run) => checkRetries(run, 'hands-on-errors', (call) =>
       conflictsOf(call) > 0 && call.steps.some((step) =>
         step.failure !== undefined && !isConflicting(step))),
@@ -81,7 +82,7 @@ export const checks: readonly Check[] = [
   },
 ];
 
-/** Finds the first write that the server took and that did not add one. */
+/** Finds the first accepted write that did not raise the count by one. */
 function lostUpdate(run: Run): Failure | undefined {
   const steps = stepsIn(run);
   const history = storedIn(run, 'configmaps').filter(({ key }) => key === KEY);
@@ -89,7 +90,7 @@ function lostUpdate(run: Run): Failure | undefined {
   for (const write of steps.filter(isStored)) {
     const stored = history.find(({ rv }) => String(rv) === write.version);
     if (stored === undefined) continue;
-    // Writing what is there already is answered 200, and stores nothing.
+    // A write that changes nothing gets a 200 response, but is not stored.
     const isOwn = stored.by === run.actor && !claimed.has(stored)
       && stored.at >= write.entry.sentAt;
     claimed.add(stored);
@@ -107,8 +108,8 @@ function lostUpdate(run: Run): Failure | undefined {
   return undefined;
 }
 
-/** Tells the read and the write of a call, and between them those of whoever
- *  has made the state `over`, which that write replaced. */
+/** Describes a call's read and write, and between them the rival's write that
+ *  produced `over`, the state that this call overwrote. */
 function describeRace(
   run: Run, steps: readonly Step[], write: Step, over: Stored | undefined,
 ): Pick<Failure, 'happened' | 'look'> {
@@ -153,7 +154,7 @@ function otherChange(run: Run): Failure | undefined {
     }
     const before = fieldsOf(configMapOf(entry.before));
     const after = fieldsOf(configMapOf(entry.after));
-    // Prefers the shortest path, which makes the plainest message.
+    // Prefer the shortest path, which gives the simplest message.
     const name = [...before.keys(), ...after.keys()]
       .toSorted((a, b) => a.length - b.length)
       .find((each) => before.get(each) !== after.get(each));
@@ -177,12 +178,12 @@ function cut(text: string | undefined): string | undefined {
     ? `${text.slice(0, VALUE_MAX)}…` : text;
 }
 
-/** Fields that each write changes. */
+/** Fields that every write is expected to change. */
 const IGNORED_FIELDS = [
   'data.count', 'metadata.resourceVersion', 'metadata.managedFields',
 ];
 
-/** Gives the fields of an object as JSON, by paths such as 'data.captain'. */
+/** Flattens an object into JSON values by path, such as 'data.captain'. */
 function fieldsOf(object: Partial<v1.ConfigMap>): Map<string, string> {
   const parts = new Map<string, string>();
   const walk = (value: unknown, path: string): void => {
@@ -199,9 +200,9 @@ function fieldsOf(object: Partial<v1.ConfigMap>): Map<string, string> {
   return parts;
 }
 
-/** Requests that all name one version: the read gets it, and both writes carry
- *  it. They are exchanges of recordings/api/api-semantics.jsonl, made with a
- *  real kube-apiserver, and a test compares them with that file. */
+/** Three requests from recordings/api/api-semantics.jsonl, recorded with a real
+ *  kube-apiserver. The read returns a version, and both writes carry it. A test
+ *  compares this list with the recording. */
 export const RECORDED = [
   { exchange: 14, isWrite: false, code: 200 },
   { exchange: 19, isWrite: true, code: 200 },
@@ -214,7 +215,7 @@ function textOf({ isWrite, code }: Exchange): string {
   return `${isWrite ? 'write' : 'read'} ${code}`;
 }
 
-/** Looks for the recorded exchanges, in their order, among the calls' own. */
+/** Fails unless the learner's requests include the recorded ones, in order. */
 function recordingMismatch(run: Run): Failure | undefined {
   const steps = stepsIn(run);
   const version = steps[0]?.version;

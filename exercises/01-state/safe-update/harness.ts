@@ -1,5 +1,5 @@
-// Lets passengers arrive, and calls your function once for each. Every call
-// gets a client of its own, which tells the timeline what it read and wrote.
+// Calls your function once for each arriving passenger. Every call gets its own
+// client, which logs its reads and writes to the timeline.
 // Real thing: several replicas of one program, which share nothing but the
 // API server.
 
@@ -9,11 +9,12 @@ import { describeThrown } from '#kit';
 import type { ConfigMaps, Learner } from './contract.ts';
 import { LINES, NAMESPACE, versionIn } from './messages.ts';
 
-/** Passengers of one group at most, so that a slip floods no real cluster. */
+/** The largest group of passengers, so that a typo cannot flood a real
+ *  cluster. */
 const GROUP_MAX = 20;
 
-/** Brings three passengers for each new ConfigMap with `arriving: '3'` in the
- *  namespace: all at once, or with `apart: 1ms` one after the other. */
+/** A new ConfigMap in the namespace with `arriving: '3'` makes three passengers
+ *  arrive. They arrive at once, or one after the other with `apart: 1ms`. */
 export function harness(learner: Learner): Component {
   return (ctx) => {
     let calls = 0;
@@ -24,7 +25,7 @@ export function harness(learner: Learner): Component {
     };
     const groups = ctx.informer(configmaps, { namespace: NAMESPACE });
     ctx.spawn('arrivals', function* () {
-      // Groups from before this start have had their turn.
+      // Ignore groups that were created before this process started.
       yield* groups.synced;
       const before = new Set(groups.list().map(({ metadata }) => metadata.uid));
       groups.onAdd(({ metadata, data = {} }) => {
@@ -57,8 +58,9 @@ async function runTurnstile(
   }
 }
 
-/** Says each answer in the turn in which it arrives, so that the journal has
- *  the request as the cause of the line. Failures are added to `errors`. */
+/** Wraps the client to log each response as soon as it arrives, so that the
+ *  journal records the request as the line's cause. Failures are added to
+ *  `errors`. */
 function withLogging(
   real: ComponentContext['client']['configMaps'],
   say: (words: string) => void,

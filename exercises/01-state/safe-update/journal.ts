@@ -1,6 +1,6 @@
-// Calls of the learner's function, as the checks read them out of a run. The
-// harness's lines say whose each request is; the journal says what was sent,
-// what was answered and what was stored.
+// Reconstructs the calls of the learner's function from a run. The harness's
+// log lines show which call sent each request, and the journal shows what was
+// sent, answered and stored.
 
 import type { Millis, v1 } from '#engine';
 import { perRun, requestsIn } from '#kit';
@@ -10,20 +10,20 @@ import { LINES, versionIn } from './messages.ts';
 type Line = EntryOf<'says'>;
 export type Stored = EntryOf<'stored'>;
 
-/** Request of a call, with its answer. */
+/** One request of a call, with its response. */
 export interface Step {
-  /** Name of the call: '#2'. */
+  /** The name of the call that sent the request, such as '#2'. */
   readonly by: string;
   readonly entry: EntryOf<'request'>;
   readonly line: Line;
   readonly isWrite: boolean;
   readonly sentAt: Millis;
   readonly at: Millis;
-  /** Reason of a failure: 'Conflict'. */
+  /** The reason why the request failed, such as 'Conflict'. */
   readonly failure: string | undefined;
-  /** Version that a write was sent with. */
+  /** The resourceVersion that a write carried. */
   readonly basis: string | undefined;
-  /** Count and version of the answer, where it is an object. */
+  /** The count and resourceVersion in a successful response. */
   readonly count: string | undefined;
   readonly version: string | undefined;
 }
@@ -33,7 +33,8 @@ export interface Invocation {
   readonly begin: Line;
   /** Requests in the order in which they were answered. */
   readonly steps: Step[];
-  /** Line that says how it ended; absent while it goes on. */
+  /** The log line that reports how the call ended; absent while it is
+   *  running. */
   end?: Line;
 }
 
@@ -80,7 +81,7 @@ function stepOf(by: string, entry: EntryOf<'request'>, line: Line): Step {
   };
 }
 
-/** Gives the harness's words without the call's name: 'returned 42'. */
+/** A log line without the call's name, such as 'returned 42'. */
 export function messageOf({ text }: Line): string {
   return text.replace(/^#\d+ /, '');
 }
@@ -93,7 +94,7 @@ export function isConflicting(step: Step): boolean {
   return step.isWrite && step.failure === 'Conflict';
 }
 
-/** Lists what the learner's component has changed in the store. */
+/** The stored changes that the learner's component made. */
 export function ownWrites(run: Run): readonly Stored[] {
   return run.of('stored').filter(({ by }) => by === run.actor);
 }

@@ -1,5 +1,5 @@
-// Words in which the harness tells what each call does. Learners read them in
-// the timeline, and journal.ts reads them back.
+// The log lines in which the harness reports what each call does. Learners read
+// them in the timeline, and journal.ts parses them.
 
 import type { v1 } from '#engine';
 
@@ -8,13 +8,13 @@ export const KEY = `${NAMESPACE}/passengers`;
 
 const TEXT_MAX = 20;
 
-/** Gives the count as it is stored; an absent one is '0'. */
+/** The count as it is stored, or '0' if there is none. */
 export function countIn({ data }: Pick<v1.ConfigMap, 'data'>): string {
   return data?.['count'] ?? '0';
 }
 
-/** Finds the version that the body of an update or a patch asks the server to
- *  compare. Learners make the body, so it may be anything. */
+/** Finds the resourceVersion precondition in the body of an update or a patch.
+ *  The body comes from the learner and may be anything. */
 export function versionIn(body: unknown): string | undefined {
   const found: unknown = Array.isArray(body)
     ? body.findLast((step) => step?.op !== 'test'

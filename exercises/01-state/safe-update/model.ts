@@ -1,5 +1,5 @@
-// Follows one call from request to request. Each answer leaves exactly one
-// thing to do next, and the first step that is another one breaks a rule.
+// The model of a correct retry loop. After each response there is exactly one
+// correct next action, and the first action that differs breaks a rule.
 
 import type { Failure, JournalEntry } from '#kit';
 import type { Millis } from '#engine';
@@ -15,17 +15,17 @@ export interface Fault extends Failure {
 
 export const TRIES = 5;
 const FIRST_WAIT_MS = 10;
-/** Slack for "at once", and for what a wait loses by rounding. */
+/** The tolerance for "at once", and for rounding errors in waits. */
 const INSTANT_MS = 0.01;
-/** Time after which a call that has sent nothing is taken to hang. Requests
- *  without an answer have no entry until they time out, after 30 s. */
+/** A call that has sent nothing for this long is considered stuck. An
+ *  unanswered request is not in the journal until it times out, after 30 s. */
 const SILENCE_MS = 31_000;
 
-/** Next thing that a call has done. */
+/** What a call did after its last response. */
 interface Next {
   readonly kind: 'read' | 'write' | 'end' | 'nothing';
   readonly at: Millis;
-  /** Words for it: 'read again', 'returned 42'. */
+  /** A description for messages, such as 'sent a read' or 'returned 42'. */
   readonly did: string;
   readonly entry: JournalEntry | undefined;
   readonly step?: Step;
@@ -82,7 +82,7 @@ function afterEnd({ by, entry, at }: Step): Fault {
   };
 }
 
-/** `gap` is the time from the answer `last` to `next`. */
+/** `gap` is the time from the response to `last` until `next`. */
 function violationIn(
   last: Step | undefined, next: Next, gap: Millis, conflicts: number,
 ): Violation | undefined {

@@ -1,5 +1,5 @@
 // Counts a passenger who boards the ferry. Each write carries the version that
-// it builds on, so the server refuses it if somebody else was quicker.
+// it is based on, so the server rejects it if another client wrote first.
 // Real thing: RetryOnConflict in client-go/util/retry.
 
 import { isConflict } from '#engine';

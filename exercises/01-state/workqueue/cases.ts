@@ -77,7 +77,7 @@ async function runAll(
     if (count % BATCH === 0) results.push([]);
     const result = await runCase(learner, testCase);
     results.at(-1)!.push(result);
-    // Later questions would run into the same limit, and take long.
+    // Later cases would hit the same limit, which takes a long time.
     if (result.trouble?.[1] === ENDLESS_TIMERS) break;
     count += 1;
     if (count % TURN === 0) await ctx.clock.sleep(0);
@@ -115,7 +115,7 @@ function reported(failed: readonly Failed[], proven: Set<RuleId>): Failed[] {
       if (BASIC_RULES.includes(rule)) {
         return [{ ...each, fault: { ...fault, rule: 'no-wish-lost' } }];
       }
-      // Shared times or counts spoil only the questions with timers.
+      // Shared timers or failure counts affect only the cases that use timers.
       found.set(rule, { ...each, fault });
       continue;
     }
@@ -129,9 +129,10 @@ function reported(failed: readonly Failed[], proven: Set<RuleId>): Failed[] {
   return [...found.values()].filter(({ fault }) => !isExplained(fault, found));
 }
 
-/** Tells whether a failure may only follow from another, and is not to be told.
- *  Timers build on all rules before theirs. One mistake in the line shows as
- *  any other once the story is long enough, so there the shortest counts. */
+/** Whether a failure may just be a consequence of another, and should be
+ *  hidden. The timer rules depend on all earlier rules. A mistake in one basic
+ *  rule breaks the others too in a long enough script, so the shortest one
+ *  counts. */
 function isExplained(
   { rule, size }: Found, found: ReadonlyMap<RuleId, Failed>,
 ): boolean {
@@ -140,7 +141,8 @@ function isExplained(
     : RULES.slice(0, RULES.indexOf(rule)).some((other) => found.has(other));
 }
 
-/** Blames the part that a question adds to those before it. */
+/** Blames the most advanced method that the case called. Returns undefined if
+ *  it used only the basic ones. */
 function ruleOf(
   { about }: TestCase, { played }: Divergence,
 ): RuleId | undefined {
@@ -159,8 +161,8 @@ function sizeOf({ played }: Divergence): number {
 
 const NO_RESULT: Result = { handouts: [], trouble: [0, 'no answer'] };
 
-/** Reads a batch of answers. It comes out of the learner's realm, and may be
- *  any text. */
+/** Parses a batch of results. The text comes from the sandbox and may be
+ *  anything. */
 function batchIn(text: string): (Result | undefined)[] {
   let batch: unknown;
   try {

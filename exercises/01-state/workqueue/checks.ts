@@ -1,5 +1,5 @@
-// Properties of a queue of keys, in the order in which they are told. Each is
-// asked in questions without a cluster, and in runs of a controller.
+// The checks of a work queue, in the order in which they are reported. Each
+// applies to the test cases in cases.ts and to runs of a controller.
 
 import { ruleChecks } from '#kit';
 import { suite } from './cases.ts';

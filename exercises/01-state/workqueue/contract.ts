@@ -1,40 +1,39 @@
-// Types of the queue that queue.ts exports. Handlers of informers add keys to
-// it, and a controller's workers take them.
+// The types for queue.ts. Informer handlers add keys to the queue, and a
+// controller's workers take them.
 
 import type { Key, Millis, Timer } from '#engine';
 
 /** Virtual time. It stands still while your code runs. */
 export interface Clock {
-  /** Milliseconds since the cluster began. */
+  /** Milliseconds since the cluster started. */
   now(): Millis;
-  /** Calls `run` once after this time, unless the timer's `cancel()` comes
-   *  first. */
+  /** Calls `run` once after `ms`, unless the timer is canceled first. */
   after(ms: Millis, run: () => void): Timer;
 }
 
-/** Keys of objects that are to be looked at. A key is any text but the empty
- *  one: 'ferry/web', or a node's name. */
+/** A queue of the keys of objects to reconcile. A key is any non-empty string,
+ *  such as 'ferry/web' or a node's name. */
 export interface Workqueue {
-  /** Asks for a worker to look at the key. */
+  /** Requests that a worker process the key. */
   add(key: Key): void;
-  /** Gives the next key, and waits for one if none is ready. From then until
-   *  `done` the key is in that worker's hand. Many workers may wait at once. */
+  /** Returns the next key, waiting for one if none is ready. That worker then
+   *  holds the key until it calls `done`. Many workers may wait at once. */
   get(): Promise<Key>;
-  /** Ends the work on a key. Workers call it once for each key that they got,
-   *  and for no other. */
+  /** Marks the key as processed. Workers call it exactly once for each key that
+   *  they got, and for no other key. */
   done(key: Key): void;
-  /** Acts as `add`, after this time. */
+  /** Like `add`, but after a delay of `ms`. */
   addAfter(key: Key, ms: Millis): void;
-  /** Acts as `addAfter`, with a time that doubles at each call. Workers
-   *  call it when the work on a key has failed, before `done`. */
+  /** Like `addAfter`, with a delay that doubles on each call for the key.
+   *  Workers call it before `done` when processing the key has failed. */
   addRateLimited(key: Key): void;
-  /** Lets the key's next `addRateLimited` count as its first. Workers call it
-   *  when the work on a key went well, before `done`. */
+  /** Resets the key's delay for `addRateLimited`. Workers call it before `done`
+   *  when processing the key has succeeded. */
   forget(key: Key): void;
 }
 
-/** Exports that the harness finds in your file. */
+/** What your file must export. */
 export interface Learner {
-  /** Makes an empty queue. Each controller has one of its own. */
+  /** Creates an empty queue. Each controller has its own. */
   createQueue(clock: Clock): Workqueue;
 }

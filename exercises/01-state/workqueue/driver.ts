@@ -1,5 +1,5 @@
-// Plays one question with a learner's queue, on a clock of its own, and notes
-// when workers get which key. It runs in the learner's realm.
+// Runs one test case on the learner's queue with a manual clock, and records
+// when workers get which key. This code runs in the sandbox.
 
 import type { Key, Millis } from '#engine';
 import { describeThrown } from '#kit';
@@ -10,10 +10,11 @@ import type { Call, Handout, Result } from './model.ts';
 
 export const ENDLESS_TIMERS = 'timers without end';
 
-/** Time of the clock at the start: not 0, which would hide a mix-up of moments
- *  and durations. */
+/** The clock's initial time. Starting at 0 would hide code that confuses
+ *  timestamps with durations. */
 const BEGIN: Millis = 7_000;
-/** Microtasks after which a queue that hands out nothing counts as quiet. */
+/** The queue is considered idle after this many microtasks without a
+ *  handout. */
 const QUIET_TICKS = 24;
 const TIMERS_MAX = 20_000;
 const KEY_MAX = 30;
@@ -38,7 +39,7 @@ class ManualClock implements Clock {
     };
   };
 
-  /** Runs the next timer that is due by then. False if there is none. */
+  /** Runs the next timer that is due by `until`. Returns false if none is. */
   fire(until: Millis): boolean {
     const [timer] = this.#timers;
     if (timer === undefined || timer.at > until) return false;
@@ -94,7 +95,7 @@ export async function runCase(
   }
 }
 
-/** Waits until the queue's promises have had their turns. */
+/** Waits until the queue's pending promises stop handing out keys. */
 async function quiet(handouts: readonly Handout[]): Promise<void> {
   for (let seen = -1; seen < handouts.length;) {
     seen = handouts.length;

@@ -1,6 +1,6 @@
-// Puts your queue under the engine's own ReplicaSet controller, or in the slot
-// deployment-controller under that one. Their informers add keys to it, and
-// five workers take them. It also asks your queue questions without a cluster.
+// Runs the engine's ReplicaSet controller on your queue, or the Deployment
+// controller in the slot deployment-controller. Its informers add keys, and
+// five workers take them. This file also starts the test cases for your queue.
 // Real thing: pkg/controller/replicaset and pkg/controller/deployment.
 
 import type { Component, ComponentContext, Key } from '#engine';
@@ -11,14 +11,15 @@ import { VIOLATIONS } from './messages.ts';
 
 export function harness(learner: Learner): Component {
   return (ctx) => {
-    // Questions come from the grader alone, so `attach` need not read nodes.
+    // Only the grader runs test cases, so `attach` need not read nodes.
     if (ctx.flags['exercise'] !== undefined) suite.serve(learner, ctx);
     controllerOnQueues((clock) =>
       guarded(learner.createQueue(clock), ctx))(ctx);
   };
 }
 
-/** Times that workers may get one key at one instant, between two adds. */
+/** How often workers may get the same key at one instant without a new
+ *  `add`. */
 const ROUNDS_MAX = 50;
 
 /** Wraps the learner's queue, withholds any key that a worker must not get, and
@@ -28,7 +29,7 @@ function guarded(
   queue: Workqueue, { log, clock }: Pick<ComponentContext, 'log' | 'clock'>,
 ): Workqueue {
   const held = new Set<Key>();
-  /** Hand-outs at the instant `countedAt`, by key. */
+  /** How often each key was handed out at the instant `countedAt`. */
   const rounds = new Map<Key, number>();
   const delayed = new Set<Key>();
   let countedAt = -1;

@@ -1,14 +1,14 @@
-// Questions to a queue without a cluster: short stories of calls and waits.
-// Those of a few calls are all there, and chance makes up longer ones.
+// The test cases for a queue: scripts of calls and waits. They include every
+// short sequence of calls, and seeded random longer ones.
 
 import type { Key, Millis } from '#engine';
 import { afterMoves, EMPTY } from './model.ts';
 import type { Call, Move, Step } from './model.ts';
 
 export interface TestCase {
-  /** 'line' has no timers. 'sharing' is answered rightly by whoever answers the
-   *  questions before it so, unless two queues share something. 'mixed' needs
-   *  all that the others ask for. */
+  /** What the case tests. 'line' uses no timers. 'sharing' repeats earlier
+   *  cases next to a second queue, so it fails only if queues share state.
+   *  'mixed' combines all features. */
   readonly about: 'line' | 'sharing' | 'delay' | 'failures' | 'mixed';
   readonly steps: readonly Step[];
 }
@@ -20,7 +20,7 @@ const after = (key: Key, ms: Millis): Call => ['addAfter', key, ms];
 const fail = (key: Key): Call => ['addRateLimited', key];
 const forget = (key: Key): Call => ['forget', key];
 
-/** Makes a step of each call, and a wait of each number. */
+/** Turns each call into a step, and each number into a wait in milliseconds. */
 function script(...parts: readonly (Call | Millis)[]): Step[] {
   return parts.flatMap((part): Step[] => (typeof part !== 'number'
     ? [{ calls: [part] }] : part > 0 ? [{ wait: part }] : []));
@@ -30,13 +30,13 @@ function times<T>(count: number, make: (i: number) => T): T[] {
   return Array.from({ length: count }, (_, i) => make(i));
 }
 
-/** Brings to light what a queue still holds, and that it takes keys again. */
+/** Steps that drain the queue, and then show that it still accepts keys. */
 function emptying(keys: readonly Key[]): Step[] {
   const round = [...keys.map(() => GET), ...keys.map(done)];
   return script(...round, ...round, ...keys.map(add), GET, GET);
 }
 
-/** Longer than any wait of a key. */
+/** Longer than the longest back-off, which is 1000 s. */
 const LONG_MS: Millis = 1_100_000;
 
 export function* testCases(): Generator<TestCase> {
@@ -49,8 +49,8 @@ export function* testCases(): Generator<TestCase> {
   yield* randomCases();
 }
 
-/** Asks for the plainest use of each part, and then for the same beside another
- *  queue. They come first, since state that queues share spoils all others. */
+/** The simplest use of each feature, and then the same next to a second queue.
+ *  These cases come first, because shared state would break all the others. */
 function* firstCases(): Generator<TestCase> {
   const beside = (before: Step[], elsewhere: Call[], rest: Step[]): TestCase =>
     ({ about: 'sharing', steps: [...before, { elsewhere }, ...rest] });
@@ -67,7 +67,7 @@ function* firstCases(): Generator<TestCase> {
 
 const MOVES = [add('A'), GET, done('A'), add('B'), done('B')];
 
-/** Lists all ways to make so many more moves, after those that are made. */
+/** Yields every useful way to extend `made` by `more` moves. */
 function* sequences(made: readonly Move[], more: number): Generator<Move[]> {
   if (more === 0) {
     yield [...made];
@@ -92,7 +92,8 @@ function* shortScripts(): Generator<Step[]> {
   }
 }
 
-/** Makes two or three calls at one instant, in each kind of state. */
+/** Makes two or three calls at one instant, starting from each kind of
+ *  state. */
 function* bursts(): Generator<Step[]> {
   const a = add('A');
   for (const made of [
@@ -106,7 +107,8 @@ function* bursts(): Generator<Step[]> {
   }
 }
 
-/** Goes past any size at which a queue may grow, or tidy up. */
+/** Long scripts that exceed any size at which a queue might resize or
+ *  compact. */
 function* longScripts(): Generator<Step[]> {
   const keys = times(1_100, (i) => `K${i}`);
   yield [
@@ -122,7 +124,7 @@ function* longScripts(): Generator<Step[]> {
     ...script(add('A'), GET), { calls: times(50, () => add('A')) },
     ...emptying(['A']),
   ];
-  // Time alone changes nothing, however long a key or a worker waits.
+  // The passing of time changes nothing, however long a key or a worker waits.
   yield [
     ...script(GET, LONG_MS, add('A'), add('A'), add('B'), LONG_MS, GET, GET,
       LONG_MS),
@@ -130,7 +132,7 @@ function* longScripts(): Generator<Step[]> {
   ];
 }
 
-/** Lets one worker look at 'A' whenever it comes, between these parts. */
+/** A script in which one worker finishes 'A' after each part, if it has it. */
 function served(...parts: readonly (Call | Millis)[]): Step[] {
   const next = { calls: [done('A'), GET], ifHeld: 'A' };
   return [...script(GET), ...script(...parts).flatMap((step) => [step, next])];
@@ -178,7 +180,7 @@ function* failures(): Generator<Step[]> {
     yield [...begin, ...rounds(count), ...round(after('A', 7)), ...rounds(1)];
     yield [...begin, ...rounds(count), ...script(GET, fail('B'), LONG_MS)];
   }
-  // Shifts wrap at 32, and powers of two end at 1024.
+  // Bit shifts wrap at 32, and powers of two overflow at an exponent of 1024.
   for (const count of [...times(20, (i) => i + 1), 29, 30, 31, 32, 64, 1_100]) {
     yield [...begin, ...round(...times(count, () => fail('A'))), ...rounds(1)];
   }
@@ -189,7 +191,8 @@ function* failures(): Generator<Step[]> {
   yield times(150, (i) => script(GET, fail(`K${i}`), 1)).flat();
 }
 
-/** Keys that plain objects, sorting or a look at a part of them confuse. */
+/** Includes keys that break plain objects used as maps, sorting, or matching on
+ *  part of a key. */
 const KEY_SETS: readonly (readonly Key[])[] = [
   ['A', 'B'], ['C', 'A', 'B'], ['A'], ['B', 'A', 'C'], ['10', '2', '0'],
   ['constructor', '__proto__', 'A'], ['ferry/web', 'island/web', 'web'],

@@ -1,4 +1,4 @@
-// Reads from a run how the ReplicaSet controller fared on a learner's queue.
+// Evaluates runs in which the ReplicaSet controller uses the learner's queue.
 
 import { isActive, isOwnedBy, keyOf } from '#engine';
 import type { appsv1, Key, Millis, v1 } from '#engine';
@@ -15,8 +15,8 @@ const EXPECTED: Readonly<Record<keyof typeof VIOLATIONS, string>> = {
 };
 
 const FAILED = /: (\S+) requeued after error: /;
-/** Failures of one key that cannot lie within a second unless something has
- *  changed: the waits between them add up to 5 s. */
+/** One key cannot fail this often within a second unless something else adds it
+ *  again, because the back-offs in between add up to more than 5 s. */
 const RETRIES_MAX = 12;
 
 export function evaluateRun(run: Run): RuleResults<RuleId> {
@@ -33,11 +33,12 @@ export function evaluateRun(run: Run): RuleResults<RuleId> {
   }
   const rapid = rapidRetries(run);
   if (rapid !== undefined) failures.set('failures-slow-down', rapid);
-  // Workers that the guard has stopped leave work undone, whatever the queue.
+  // Once the harness has withheld a key, work is left undone in any case.
   const [rule, undone] = failures.size > 0 ? [] : workUndone(run) ?? [];
   if (rule !== undefined) failures.set(rule, undone!);
   const hasWorked = storedIn(run, 'pods').some(({ by }) => by === run.actor);
-  // Questions prove the other checks: a run meets few of their cases.
+  // Only the test cases prove the other checks, because a run covers too
+  // little.
   return { failures, proven: new Set(hasWorked ? ['no-wish-lost'] : []) };
 }
 
@@ -64,7 +65,7 @@ function rapidRetries(run: Run): Failure | undefined {
   return undefined;
 }
 
-/** Finds a set that is not as it should be at the end, when all is quiet. */
+/** Finds a ReplicaSet that has not converged by the end of the run. */
 function workUndone(run: Run): [RuleId, Failure] | undefined {
   const at = run.endedAt;
   const pods = run.objectsAt<v1.Pod>('pods', at).filter(isActive);
@@ -92,8 +93,8 @@ function workUndone(run: Run): [RuleId, Failure] | undefined {
   return undefined;
 }
 
-/** Tells whether the work on a key failed after the last write to its set, so
- *  that only `addRateLimited` could bring it back. */
+/** Whether a sync of the key failed after the last write to its ReplicaSet, so
+ *  that only `addRateLimited` could bring the key back. */
 function hasFailedLast(run: Run, key: Key): boolean {
   return run.entries.findLast((entry) => (entry.kind === 'stored'
     ? entry.resource === 'replicasets.apps' && entry.key === key

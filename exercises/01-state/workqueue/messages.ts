@@ -1,5 +1,5 @@
-// Tells a departure from the model in the three parts of a message, and says
-// which rule of the line it breaks.
+// Describes a divergence from the model for a failure message, and names the
+// basic queue rule that it breaks.
 
 import type { Key, Millis } from '#engine';
 import type { Failure } from '#kit';
@@ -10,7 +10,8 @@ type BasicRule =
 
 export type RuleId = BasicRule | 'comes-when-due' | 'failures-slow-down';
 
-/** Words with which the guard's lines begin, by the check that they are for. */
+/** Prefixes of the lines that the harness logs when it withholds a key, by the
+ *  check that fails. */
 export const VIOLATIONS = {
   'no-wish-lost': 'a worker got what is no key',
   'one-hand-per-key': 'a second worker got',
@@ -22,7 +23,7 @@ interface Explanation extends Pick<Failure, 'expected' | 'happened' | 'look'> {
   readonly rule: BasicRule;
 }
 
-/** Parts of a story that are told; of a longer one, the last. */
+/** A message shows at most this many of a script's last steps. */
 const PARTS_MAX = 14;
 const CALLS_MAX = 6;
 
@@ -86,7 +87,8 @@ function waitText({ ms, failures }: Due): string {
     : `the wait of ${msText(ms)} for its failure ${failures}`;
 }
 
-/** Joins calls of one instant by '+'. Each '→' names what workers got. */
+/** Joins the calls of one instant with '+'. The keys that workers got follow
+ *  '→'. */
 function describeSteps(played: readonly Played[]): string {
   const parts: string[] = [];
   let waited = 0;

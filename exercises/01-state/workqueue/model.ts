@@ -1,19 +1,21 @@
-// Model of client-go's queue (util/workqueue/queue.go), without its timers.
-// There a worker that waits takes its key some time after the add that woke it.
-// So calls of one instant can end in several states, and each of them is right.
+// A model of client-go's queue (util/workqueue/queue.go). There, a waiting
+// worker takes its key some time after the add that woke it. The calls of one
+// instant can therefore end in several states, all of them correct. `Replay`
+// adds the timers, and finds the first instant at which the learner's queue
+// matches none of these states.
 
 import type { Key, Millis } from '#engine';
 
 export interface State {
   /** Keys that wait for a worker, oldest first. */
   readonly line: readonly Key[];
-  /** Keys in a worker's hand. */
+  /** Keys that workers are processing. */
   readonly held: readonly Key[];
   /** Keys of `held` that were added since they were taken. */
   readonly again: readonly Key[];
   /** Number of workers that wait in `get`. */
   readonly waiting: number;
-  /** Keys that workers have got at this instant. */
+  /** Keys that were handed to workers at this instant. */
   readonly handed: readonly Key[];
 }
 
@@ -30,9 +32,9 @@ export type Call =
   | readonly ['addRateLimited' | 'forget', Key]
   | readonly ['addAfter', Key, Millis];
 
-/** Calls that nothing is awaited between, or time that passes, or calls to
- *  another queue. Askers leave out a `done` for a key that is in no hand, and
- *  all calls of a step whose `ifHeld` is in none. */
+/** Calls made without awaiting in between, a wait, or calls to a second queue.
+ *  A `done` is skipped if no worker holds its key, and all calls of a step are
+ *  skipped if no worker holds `ifHeld`. */
 export type Step =
   | { readonly calls: readonly Call[]; readonly ifHeld?: Key }
   | { readonly wait: Millis }
@@ -43,13 +45,13 @@ export function callsOf(step: Step, held: ReadonlySet<Key>): readonly Call[] {
   return step.ifHeld === undefined || held.has(step.ifHeld) ? step.calls : [];
 }
 
-/** Answers are JSON lists of these: a worker got a key during a step, so long
- *  after the question began. Null stands for what is no key. */
+/** Records that a worker got a key during a step. `at` counts from the start of
+ *  the case, and `key` is null if the value was not a string. */
 export type Handout = readonly [step: number, at: Millis, key: Key | null];
 
 export interface Result {
   readonly handouts: readonly Handout[];
-  /** Step at which the question broke off, and why. */
+  /** The step at which the case was aborted, and why. */
   readonly trouble?: readonly [step: number, words: string];
 }
 
@@ -69,8 +71,8 @@ function moved(state: State, [name, key]: Move): State {
     ? { ...state, again: [...again, key] } : { ...state, line: [...line, key] };
 }
 
-/** Lists the states in which all, some and none of the workers that could take
- *  a key have done so, in this order. */
+/** The states in which all, some and none of the waiting workers have taken a
+ *  ready key, in that order. */
 function handOuts(state: State): State[] {
   const { line, held, waiting, handed } = state;
   const [key] = line;
@@ -81,8 +83,8 @@ function handOuts(state: State): State[] {
   }), state];
 }
 
-/** Gives the states in which these moves of one instant can end. In the first,
- *  each worker has taken its key as soon as it could. */
+/** The states in which these moves of one instant can end. In the first, each
+ *  worker took its key as soon as it could. */
 export function afterMoves(
   states: readonly State[], moves: readonly Move[],
 ): readonly State[] {
@@ -102,11 +104,11 @@ function distinct(states: readonly State[]): readonly State[] {
 const FIRST_WAIT_MS = 5;
 const LONGEST_WAIT_MS = 1_000_000;
 
-/** Time at which a key is to be added, and the call that has asked for it. */
+/** When a delayed key is due, and the delay that was requested. */
 export interface Due {
   readonly at: Millis;
   readonly ms: Millis;
-  /** Number of the key's failures, if the call was an `addRateLimited`. */
+  /** How often the key has failed, if `addRateLimited` set the delay. */
   readonly failures?: number;
 }
 
@@ -117,17 +119,17 @@ export interface Played {
 }
 
 export interface Divergence {
-  /** Steps up to the instant of the departure; the last wait is cut there. */
+  /** The steps up to the divergence. The last wait is cut off there. */
   readonly played: readonly Played[];
-  /** State of the model after that instant, with what it has handed out. */
+  /** The model's state after that instant, including the keys it handed out. */
   readonly wanted: State;
   readonly got: readonly (Key | null)[];
-  /** Keys that the learner's workers still had from earlier instants. */
+  /** Keys that the learner's workers still held from earlier instants. */
   readonly held: ReadonlySet<Key>;
-  /** Last time that each key was given, whether it is over or not. */
+  /** The most recent due time of each key, even if it has passed. */
   readonly dues: ReadonlyMap<Key, Due>;
   readonly at: Millis;
-  /** Words for an error, or for another reason why the question broke off. */
+  /** The error or other reason for which the case was aborted. */
   readonly trouble?: string;
 }
 
@@ -178,7 +180,8 @@ class Replay {
         .map(([key]): Move => ['add', key]);
       const wait = time - this.#now;
       this.#now = time;
-      // client-go's heap leaves open which of two keys with one time is first.
+      // client-go's heap does not define the order of keys that are due
+      // together.
       const divergence = this.#instant({ wait }, ordersOf(adds), gotAt(time));
       if (divergence !== undefined) return divergence;
     }

@@ -1,5 +1,5 @@
-// Queue of keys between a controller's informers and its workers: no key twice
-// in the line, none in two hands, no wish forgotten, and failures slowed.
+// The queue between a controller's informers and its workers. It merges
+// repeated keys, gives a key to one worker at a time, and backs off on failure.
 // Real thing: client-go/util/workqueue.
 
 import type { Key, Millis, Timer } from '#engine';
@@ -13,11 +13,11 @@ export function createQueue(clock: Clock): Workqueue {
   const ready: Key[] = [];
   /** Keys that were added since a worker last took them. */
   const dirty = new Set<Key>();
-  /** Keys in a worker's hand. */
+  /** Keys that workers are processing. */
   const processing = new Set<Key>();
-  /** Workers that wait in `get`: call one with a key to let it go on. */
+  /** Workers that are waiting in `get`. Call one to give it a key. */
   const workers: ((key: Key) => void)[] = [];
-  /** Time ahead of each delayed key, and wait for each key's next failure. */
+  /** When each delayed key is due, and each key's next back-off. */
   const delayed = new Map<Key, { at: Millis; timer: Timer }>();
   const nextWaits = new Map<Key, Millis>();
 

@@ -1,5 +1,5 @@
-// Queue of keys between a controller's informers and its workers. So far it
-// drops every key, and workers wait for ever.
+// The queue between a controller's informers and its workers. So far it drops
+// every key, and workers wait forever.
 // Real thing: client-go/util/workqueue.
 
 import type { Key, Millis } from '#engine';
@@ -10,19 +10,19 @@ export function createQueue(clock: Clock): Workqueue {
   const ready: Key[] = [];
   /** Keys that were added since a worker last took them. */
   const dirty = new Set<Key>();
-  /** Keys in a worker's hand. */
+  /** Keys that workers are processing. */
   const processing = new Set<Key>();
-  /** Workers that wait in `get`: call one with a key to let it go on. */
+  /** Workers that are waiting in `get`. Call one to give it a key. */
   const workers: ((key: Key) => void)[] = [];
 
   function add(key: Key): void {
-    // TODO 1: note the wish. When does the key join the line?
+    // TODO 1: mark the key as dirty. When does it join `ready`?
     void [key, dirty];
   }
 
   /** Gives ready keys to waiting workers, as long as there are both. */
   function handOut(): void {
-    // TODO 2: which key goes, and what do you note about it?
+    // TODO 2: which key is next, and what do you record about it?
     void [ready, processing];
   }
 
@@ -39,12 +39,12 @@ export function createQueue(clock: Clock): Workqueue {
   }
 
   function addAfter(key: Key, ms: Millis): void {
-    // TODO 4: add it later. What if it has a time already?
+    // TODO 4: add it later. What if the key is already delayed?
     void [key, ms, clock];
   }
 
   function addRateLimited(key: Key): void {
-    // TODO 5: how long does the key wait this time? `forget` belongs to it.
+    // TODO 5: how long does the key wait this time? Write `forget` too.
     void key;
   }
 

@@ -1,6 +1,5 @@
-// Holds the stories of the exercise informer against the recording and against
-// transcripts that no stage could write, and lets the engine's controllers work
-// on the solution.
+// Tests the informer exercise: its scripts match the recording, malformed
+// transcripts prove nothing, and the engine's controllers work on the solution.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,5 @@
-// Holds the harness of mvcc-store against stores that throw, lie or change what
-// they have handed out: in questions, and under a cluster.
+// Tests the mvcc-store harness with stores that throw, give wrong answers or
+// mutate their results, both in the test cases and in a cluster.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadExercise } from '../../../cli/course/exercises.ts';
@@ -20,7 +20,7 @@ type Methods = Partial<Record<keyof MvccStore, (...given: never[]) => unknown>>;
 const model = (): MvccStore => createOwnStore();
 const ALL = [...testCases(model)];
 
-/** Gives the solution with some methods of another kind. */
+/** Returns a factory for the solution's store with some methods replaced. */
 function except(other: (right: MvccStore) => Methods): () => MvccStore {
   return () => {
     const right = createStore();
@@ -55,7 +55,7 @@ async function failuresIn(name: string, create: () => MvccStore) {
 }
 
 test('the solution and the engine\'s store agree on every question', () => {
-  // Harnesses can store 500 different answers.
+  // The kit can store 500 distinct outputs.
   assert.ok(ALL.length > 400 && ALL.length < 500);
   assert.deepEqual(ALL.map((each) => expectedOutput(createStore, each)),
     ALL.map((each) => expectedOutput(model, each)));

@@ -1,5 +1,5 @@
-// Holds the model of workqueue against the engine's own queue, and the engine's
-// controllers on a learner's queue against the same on their own.
+// Compares the workqueue model with the engine's queue, and the engine's
+// controllers on the solution's queue with the same controllers on their own.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -21,7 +21,8 @@ import { testCases } from '../../../exercises/01-state/workqueue/inputs.ts';
 import { createQueue } from '../../../exercises/01-state/workqueue/solution.ts';
 import { playTrial } from '../../../grader/judge/trial.ts';
 
-/** Burst of the engine's shared bucket, which the exercise's queue lacks. */
+/** The burst of the engine's shared token bucket, which the exercise's queue
+ *  does not have. */
 const RETRIES_FREE = 100;
 
 function enginesQueue(clock: Clock): Workqueue {

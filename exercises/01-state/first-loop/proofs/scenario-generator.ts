@@ -1,5 +1,5 @@
-// Worlds for the loop that keeps one Pod: it goes, again and again, in every
-// way in which Pods go; there are others like it; and requests get lost.
+// Generates scenarios in which the Pod is deleted repeatedly and in different
+// ways, similar Pods exist, and requests get lost.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario } from '#kit';
@@ -7,7 +7,8 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'keep-one';
-/** Two requests may get lost one after the other: each is missed after 30 s. */
+/** Seconds to wait at the end. Two requests in a row may get lost, and each
+ *  times out after 30 s. */
 const REST = 75;
 
 const at = fc.integer({ min: 1, max: 60 });

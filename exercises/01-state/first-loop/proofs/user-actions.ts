@@ -1,4 +1,4 @@
-// What people do around the Pod that has to exist.
+// The setting for generated user actions around the Pod that must exist.
 
 import type { UserActions } from '#kit';
 

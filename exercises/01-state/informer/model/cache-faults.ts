@@ -1,5 +1,5 @@
-// Holds what an informer did after one step against its duties there, and says
-// for each difference which rule it breaks.
+// Compares an informer's cache and handler calls after one step with the model,
+// and names the rule that each difference breaks.
 
 import type { Key } from '#engine';
 import { ENTRY_SEPARATOR, KEY_SEPARATOR } from '../driver.ts';
@@ -10,7 +10,8 @@ import type { Cache, Expectation, Fault, HandlerCall, PlayedStep }
 
 const HANDLERS: readonly string[] = ['onAdd', 'onUpdate', 'onDelete'];
 
-/** Finds a cache that is unlike the server's state while the informer rests. */
+/** Finds a cache that differs from the server's state while the informer is
+ *  idle. */
 export function cacheFault(played: PlayedStep): Fault | undefined {
   const { want: { before, after, step, hasListed }, actions } = played;
   const wanted = new Map([...after].map(([key, { version }]) =>
@@ -43,7 +44,7 @@ export function cacheFault(played: PlayedStep): Fault | undefined {
   };
 }
 
-/** Finds a call of a handler that is too many, too few, or too early. */
+/** Finds a handler call that is unexpected, missing or too early. */
 export function handlerFault(played: PlayedStep): Fault | undefined {
   const { want, actions } = played;
   const owed = [...want.calls];
@@ -88,7 +89,8 @@ function unexpectedCall(
   };
 }
 
-/** Finds a handler that would read a state which is not to be seen. */
+/** Finds a handler call during which the cache was in a state that handlers
+ *  must not see. */
 function earlyCall(
   played: PlayedStep, action: Action, { states }: HandlerCall,
 ): Fault | undefined {
@@ -125,7 +127,7 @@ function lookFor({ handler, states }: HandlerCall, want: Expectation): string {
     : 'an object that was deleted and made again in the gap, with another uid';
 }
 
-/** Finds a call of onSynced that is missing, too early, or too many. */
+/** Finds a call of onSynced that is missing, too early or repeated. */
 export function syncFault(played: PlayedStep): Fault | undefined {
   const { want: { isFirstList, hasListed, after }, actions } = played;
   const [first, second] = actions.filter(([what]) => what === 'onSynced');
@@ -151,7 +153,8 @@ export function syncFault(played: PlayedStep): Fault | undefined {
     : undefined;
 }
 
-/** Gives the names of a cache's objects by their keys. */
+/** Parses a serialized cache into a map from key to version. An unknown object
+ *  has a description in place of its version. */
 function entriesIn(
   text: string | undefined, { states }: PlayedStep,
 ): ReadonlyMap<Key, string> {

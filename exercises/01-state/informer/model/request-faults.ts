@@ -1,5 +1,4 @@
-// Holds the requests and waits of an informer after one step against its duties
-// there.
+// Compares an informer's requests and back-offs after one step with the model.
 
 import type { Action } from '../driver.ts';
 import type { Expectation, Fault, PlayedStep, RuleId } from '../model.ts';
@@ -7,7 +6,7 @@ import type { Expectation, Fault, PlayedStep, RuleId } from '../model.ts';
 const REQUESTS: readonly string[] = ['list', 'watch'];
 const ENDS: readonly string[] = ['throws', 'returns', 'leaves', 'idles'];
 
-/** Names the rule that says which request follows a step. */
+/** The rule that determines which request must follow a step. */
 export function requestRule({ step, request }: Expectation): RuleId {
   if (step === undefined || step.is === 'list') {
     return 'starts-where-list-ended';
@@ -15,8 +14,8 @@ export function requestRule({ step, request }: Expectation): RuleId {
   return request === 'list' ? 'relists-when-expired' : 'resumes-from-last';
 }
 
-/** Finds an error that the informer ran into while it took in a list or an
- *  event. It explains whatever else is amiss there. */
+/** Finds an error that the informer threw while processing a list or an event.
+ *  That error explains any other fault at this step. */
 export function thrownFault({ want, actions }: PlayedStep): Fault | undefined {
   const [, error] = actions.find(([what]) => what === 'throws') ?? [];
   if (error === undefined || want.backsOff) return undefined;
@@ -80,7 +79,7 @@ function stepLook({ step, request }: Expectation): string {
     request === 'list' ? 'is' : 'is not'} expired`;
 }
 
-/** Finds a back-off that is missing, not awaited, or too many. */
+/** Finds a back-off that is missing, not awaited or unnecessary. */
 export function waitFault({ want, actions }: PlayedStep): Fault | undefined {
   const words = actions.map(([what]) => what);
   const count = words.filter((what) => what === 'backOff').length;
@@ -98,7 +97,7 @@ export function waitFault({ want, actions }: PlayedStep): Fault | undefined {
   if (count > 1) {
     return fault('you back off again', 'how many lines wait for one failure');
   }
-  // Informers that ask for nothing more break another rule.
+  // An informer that sends no further request breaks a different rule.
   if (asks < 0 || words.slice(0, asks).includes('rested')) return undefined;
   return count === 0
     ? fault(`you ${words[asks]} at once`, 'each way in which a request fails')

@@ -1,5 +1,5 @@
-// Worlds for an informer: sets change and Pods go, while watches are cut, are
-// refused and expire, and the controller sleeps or begins anew.
+// Generates scenarios in which ReplicaSets change and Pods are deleted, while
+// watches break, are rejected or expire, and the controller pauses or restarts.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario } from '#kit';
@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'replicaset-controller';
-/** Seconds for the back-offs after all failures that a world may have. */
+/** Seconds to wait at the end, enough for the back-offs after all failures. */
 const REST = 130;
 
 const at = fc.integer({ min: 4, max: 40 });

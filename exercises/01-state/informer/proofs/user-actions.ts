@@ -1,5 +1,5 @@
-// People's doings in a cluster whose ReplicaSet controller runs on the
-// learner's informer.
+// The setting for generated user actions in a cluster whose ReplicaSet
+// controller uses the learner's informer.
 
 import type { UserActions } from '#kit';
 

@@ -1,5 +1,5 @@
-// Worlds for a store: objects that come, change, go and come again, while etcd
-// and the API server are away at times.
+// Generates scenarios in which objects are created, changed, deleted and
+// recreated, while etcd and the API server pause or crash.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario } from '#kit';

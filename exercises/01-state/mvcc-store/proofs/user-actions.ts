@@ -1,4 +1,5 @@
-// People's doings in a cluster whose etcd has the learner's store.
+// The setting for generated user actions in a cluster whose etcd uses the
+// learner's store.
 
 import type { UserActions } from '#kit';
 

@@ -1,5 +1,5 @@
-// Worlds for turnstiles: groups of any size arrive, others change the ConfigMap
-// meanwhile, and requests are slow, refused or lost.
+// Generates scenarios in which groups of passengers arrive, users edit the
+// ConfigMap meanwhile, and requests are slow, rejected or lost.
 
 import { scenarioOf } from '#kit';
 import type { GeneratedScenario } from '#kit';
@@ -7,10 +7,11 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'turnstile';
-/** Seconds in which a lost request times out, and five slow tries end. */
+/** Seconds to wait at the end, enough for a lost request to time out and for
+ *  five slow attempts. */
 const REST = 40;
 
-/** Quarters of a second, so that things often meet. */
+/** Multiples of a quarter second, so that events often coincide. */
 const at = fc.integer({ min: 4, max: 24 }).map((quarters) => quarters / 4);
 
 const group = fc.record({

@@ -1,4 +1,4 @@
-// People's doings in a cluster whose turnstiles count passengers.
+// The setting for generated user actions while turnstiles count passengers.
 
 import type { UserActions } from '#kit';
 

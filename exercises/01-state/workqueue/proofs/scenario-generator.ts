@@ -1,5 +1,5 @@
-// Worlds for a queue under the ReplicaSet controller: sets change often, their
-// Pods go, and the controller's requests are slow or refused.
+// Generates scenarios in which ReplicaSets change often, their Pods are
+// deleted, and the controller's requests are slow or rejected.
 
 import { scenarioOf } from '#kit';
 import type { GeneratedScenario, TimedStep } from '#kit';
@@ -7,10 +7,12 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'replicaset-controller';
-/** Seconds for the longest back-off here, a start of Pods and their wait. */
+/** Seconds to wait at the end, enough for the longest back-off and for Pods to
+ *  start and become available. */
 const REST = 40;
 
-/** Quarters of a second, so that changes meet a worker that is busy. */
+/** Multiples of a quarter second, so that changes arrive while a worker is
+ *  busy. */
 const at = fc.integer({ min: 4, max: 32 }).map((quarters) => quarters / 4);
 
 const change = fc.oneof(
@@ -25,7 +27,7 @@ const change = fc.oneof(
   ),
 ).chain((step) => at.map((time): TimedStep[] => [{ at: time, step }]));
 
-/** Lets one kind of request go wrong for up to three seconds. */
+/** Rejects or delays one kind of request for up to three seconds. */
 function trouble(method: string): Arbitrary<TimedStep[]> {
   return fc.tuple(
     at, fc.integer({ min: 1, max: 3 }),

@@ -1,4 +1,4 @@
-// Says how the Pod should be, and leaves it to the server to make it so.
+// Creates the Pod with server-side apply instead of a create request.
 
 import type { ComponentContext, v1 } from '#engine';
 import { isNotFound, keyOf } from '#engine';

@@ -1,4 +1,4 @@
-// Asks and creates by HTTP, as a program in any language would.
+// Reads and creates the Pod with raw HTTP requests.
 
 import type { ComponentContext, v1 } from '#engine';
 

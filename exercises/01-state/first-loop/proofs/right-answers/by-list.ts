@@ -1,5 +1,4 @@
-// Lists what has the name, and looks whether that is nobody. What it does is
-// told as an Event.
+// Lists Pods by name instead of using get, and records Events.
 
 import type { ComponentContext, v1 } from '#engine';
 

@@ -1,5 +1,5 @@
-// Begins at its first call and then looks for itself, three times a second,
-// whoever calls.
+// Starts its own loop on the first call. The loop polls three times a second,
+// regardless of later calls.
 
 import { isNotFound, keyOf } from '#engine';
 import type { ComponentContext, v1 } from '#engine';

@@ -1,5 +1,5 @@
-// Reflector and informer apart, as in client-go: one turns lists and watches
-// into a stream of deltas, and the other takes them in one by one.
+// Separates the reflector from the informer, as client-go does. One turns lists
+// and watches into a stream of deltas, and the other applies them one by one.
 
 import { ApiError, isExpired, keyOf } from '#engine';
 import type { ApiObject, Key, ResourceVersion } from '#engine';

@@ -1,5 +1,5 @@
-// Loops inside each other, as in client-go's reflector: the outer one lists,
-// and the inner one watches until an error calls for a list.
+// Nested loops, as in client-go's reflector. The outer loop lists, and the
+// inner loop watches until an error requires a new list.
 
 import { ApiError, keyOf } from '#engine';
 import type { ApiObject, Key, ResourceVersion } from '#engine';

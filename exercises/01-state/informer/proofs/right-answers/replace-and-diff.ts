@@ -1,5 +1,5 @@
-// Makes a whole new state of every change. The cache takes that at once, and
-// the handlers are then told the difference.
+// Replaces the whole cache on every change, and then reports the differences to
+// the handlers.
 
 import { isExpired, keyOf } from '#engine';
 import type { ApiObject, Key } from '#engine';

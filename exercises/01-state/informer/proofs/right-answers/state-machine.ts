@@ -1,5 +1,6 @@
-// States that each name the next. It reads a watch without `for await`, asks
-// for the next event before it takes one in, and keeps copies of its own.
+// A state machine in which each state returns the next. It reads a watch
+// without `for await`, requests the next event before processing the current
+// one, and caches copies of the objects.
 
 import { isExpired, keyOf } from '#engine';
 import type { ApiObject, Key, ResourceVersion } from '#engine';

@@ -1,5 +1,5 @@
-// Keeps one log and nothing else, and folds it for each read. Compaction only
-// moves the edge.
+// Keeps only a log, and replays it for each read. Compaction discards nothing
+// and only records the revision.
 
 import { StoreError } from '../../contract.ts';
 import type {

@@ -1,5 +1,5 @@
-// Keeps the whole state of each revision. A transaction works on a copy, which
-// becomes the next state if it has changed. It copies values, too.
+// Keeps a snapshot of each revision. A transaction works on a copy, which
+// becomes the next snapshot if anything changed. Values are copied too.
 
 import { StoreError } from '../../contract.ts';
 import type {

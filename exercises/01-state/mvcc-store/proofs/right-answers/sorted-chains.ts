@@ -1,5 +1,5 @@
-// Keeps keys sorted and finds them by binary search. Each has a chain of its
-// changes, newest first, and watchers' changes are gathered from the chains.
+// Keeps keys sorted and finds them by binary search. Each key has a linked list
+// of its changes, newest first, from which `changesSince` collects its result.
 
 import { StoreError } from '../../contract.ts';
 import type {
@@ -8,7 +8,7 @@ import type {
 
 interface Link {
   readonly change: Change;
-  /** Place among all changes of the store. */
+  /** The position of this change among all changes in the store. */
   readonly order: number;
   older?: Link | undefined;
 }

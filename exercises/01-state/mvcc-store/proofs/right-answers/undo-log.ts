@@ -1,5 +1,5 @@
-// Keeps the present, and reads the past by undoing later changes. Its versions
-// have a field of its own.
+// Keeps the current state, and reads the past by undoing later changes. Its key
+// versions have an extra field that is not in the contract.
 
 import { StoreError } from '../../contract.ts';
 import type {

@@ -1,4 +1,4 @@
-// Right answer: timers and callbacks in place of a loop, and a strategic patch.
+// Uses timers and callbacks instead of a loop, and a strategic merge patch.
 
 import { isConflict } from '#engine';
 import type { Context } from '../../contract.ts';

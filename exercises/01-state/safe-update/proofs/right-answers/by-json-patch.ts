@@ -1,4 +1,4 @@
-// Right answer: a JSON patch that sets the version, and the longest waits.
+// Uses a JSON patch that sets the version, and the longest allowed waits.
 
 import { isConflict } from '#engine';
 import type { Context } from '../../contract.ts';

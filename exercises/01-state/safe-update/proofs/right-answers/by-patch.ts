@@ -1,5 +1,5 @@
-// Right answer: a merge patch names the count and the version, and the answer
-// says what was stored.
+// Uses a merge patch with the count and the version, and returns the count from
+// the response.
 
 import { isConflict } from '#engine';
 import type { Context } from '../../contract.ts';

@@ -1,4 +1,4 @@
-// Right answer: a helper like client-go's, whose waits chance stretches.
+// Uses a helper like client-go's RetryOnConflict, with jitter in its waits.
 
 import { isConflict } from '#engine';
 import type { Context } from '../../contract.ts';

@@ -1,12 +1,12 @@
-// Right answer: workers sleep on a signal and look again when it comes, as they
-// do on client-go's condition variable. Old timers fire, and do nothing.
+// Workers wait for a signal and then check again, as with client-go's condition
+// variable. Outdated timers still fire, but do nothing.
 
 import type { Key, Millis } from '#engine';
 import type { Clock, Workqueue } from '../../contract.ts';
 
 export function createQueue(clock: Clock): Workqueue {
   const line = new Set<Key>();
-  /** Keys in a hand, each with whether it was added since. */
+  /** Keys being processed, and whether each was added again meanwhile. */
   const taken = new Map<Key, boolean>();
   const dueAt = new Map<Key, Millis>();
   const failures = new Map<Key, number>();

@@ -1,5 +1,5 @@
-// Right answer: three layers as in client-go, over a line in which workers
-// stand behind each other on one chain of promises.
+// Three layers, as in client-go: a plain, a delaying and a rate-limiting queue.
+// Workers wait their turn on one chain of promises.
 
 import type { Key, Millis } from '#engine';
 import type { Clock, Workqueue } from '../../contract.ts';

@@ -1,5 +1,5 @@
-// Right answer: a class with one state for each key, and a single timer for the
-// key that is due next. Of workers that wait, the newest is served first.
+// A class with one state per key, and a single timer for the key that is due
+// next. The worker that started waiting last is served first.
 
 import type { Key, Millis, Timer } from '#engine';
 import type { Clock, Workqueue } from '../../contract.ts';

@@ -1,5 +1,5 @@
-// Right answer: a record for each key holds its number in the line. Keys are
-// handed out by a timer of no time, after all calls of an instant.
+// Gives each queued key a sequence number. A zero-delay timer hands out keys
+// after all calls of an instant.
 
 import type { Key, Millis, Timer } from '#engine';
 import type { Clock, Workqueue } from '../../contract.ts';
