@@ -4,10 +4,11 @@
 import { satteri } from '@astrojs/markdown-satteri';
 import mdx from '@astrojs/mdx';
 import { defineConfig } from 'astro/config';
-import { courseAddress } from './site/build/course-address.ts';
+import { courseAddress } from './site/build/course-url.ts';
 import { finishing } from './site/build/finish-build.ts';
 import { lessonTerms } from './site/glossary/lesson-terms.ts';
-import { memoryAtOnce, memoryLater } from './site/memory/build.ts';
+import { memoryAtOnce, memoryLater }
+  from './site/browser-memfs/vite-plugins.ts';
 import { searchIndex } from './site/search/build-index.ts';
 
 // Every lesson compiles to a module with a directive that Rolldown ignores.

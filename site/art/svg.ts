@@ -25,7 +25,8 @@ export function short(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** Draws text. `looks` is a list of CSS classes from styles/art.css. */
+/** Draws text. `looks` is a list of CSS classes from
+ *  styles/illustrations.css. */
 export function words(
   x: number, y: number, what: Markup, looks = '',
 ): Html {

@@ -1,5 +1,5 @@
 // The props that a lesson author passes to a component that shows a cluster.
-import type { Dial } from '../widgets/player/dial.ts';
+import type { Dial } from '../widgets/player/parameter-slider.ts';
 
 export interface ClusterProps {
   /** A title that states what the run demonstrates. */

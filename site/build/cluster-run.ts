@@ -6,7 +6,7 @@ import { milestonesOf, readMilestones }
 import { recordedCrash } from '../client/crash-step.ts';
 import type { ClusterProps } from './cluster-props.ts';
 import type { LessonRun, RecordedRun } from '../client/lesson-run.ts';
-import { checkDial } from '../widgets/player/dial.ts';
+import { checkDial } from '../widgets/player/parameter-slider.ts';
 import { loadRecording } from './recordings.ts';
 
 const SCENARIOS = import.meta.glob<string>(

@@ -4,7 +4,7 @@
 import { getCollection } from 'astro:content';
 import type { CollectionEntry } from 'astro:content';
 import { exerciseLink, lessonLink } from '../client/link.ts';
-import { inOrder } from '../progress/order.ts';
+import { inOrder } from '../progress/step-order.ts';
 
 export type Lesson = CollectionEntry<'lessons'>;
 export type Exercise = CollectionEntry<'exercises'>;

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { createRequire } from 'node:module';
-import { componentProgram } from '../reference/program.ts';
+import { componentProgram } from '../reference/typescript-program.ts';
 
 const ENTRY = 'engine/realm.ts';
 const LIBRARY = 'lib.es2023.d.ts';

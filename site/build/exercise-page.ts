@@ -8,13 +8,13 @@ import { OUTCOME_SENTENCE } from '../../grader/checks/outcome-check.ts';
 import {
   FOLLOWS_RECORDING, recordingSentence,
 } from '../../grader/checks/recording-check.ts';
-import { FAILURES } from '../cards/failures.ts';
+import { FAILURES } from '../link-previews/failed-check-cards.ts';
 import { besideStep, loadCourse, slugOf } from './course.ts';
 import type { Exercise, Lesson } from './course.ts';
 import type { NamedLessons } from '../client/lesson-links.ts';
 import { exerciseLink, lessonLink } from '../client/link.ts';
 import { ROOT } from './root.ts';
-import type { Crew } from '../pass-demo/crew.ts';
+import type { Crew } from '../pass-demo/progress-row.ts';
 
 export interface CheckText {
   readonly id: string;

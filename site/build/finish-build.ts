@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import blankTypes from 'ts-blank-space';
 import { BUILD_MARK } from './build-id-placeholder.ts';
-import { NO_ADDRESS } from './course-address.ts';
+import { NO_ADDRESS } from './course-url.ts';
 import { checkOfflineBudget, offlineBudget } from './offline-budget.ts';
 
 const WORKER = 'service-worker.js';

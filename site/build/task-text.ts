@@ -1,7 +1,7 @@
 // The task of an exercise as markup. It is Markdown of a small kind:
 // paragraphs, lists, fences, headings after `##`, and code within a sentence.
 // Terms of the glossary open their cards where they are mentioned first.
-import { withTerms } from '../glossary/card.ts';
+import { withTerms } from '../glossary/term-markup.ts';
 import { highlightedLines, languageOf } from './highlight.ts';
 import type { NamedLessons } from '../client/lesson-links.ts';
 import { html } from '../../engine/entry/drawing.ts';

@@ -8,16 +8,16 @@ import type { MilestoneFile, Reached }
   from '../../grader/parity/recording/index.ts';
 import { readScenario, Session } from '../../grader/scenario/index.ts';
 import { parseYaml } from '../../grader/base/yaml.ts';
-import { withoutRepeats } from '../widgets/figure/answers.ts';
-import { figureOf } from '../widgets/figure/figure-of.ts';
-import { lessonFile } from '../lesson-parts/files.ts';
-import { lessonPart } from '../lesson-parts/parts.ts';
+import { withoutRepeats } from '../widgets/figure/repeated-cloud-calls.ts';
+import { figureOf } from '../widgets/figure/from-journal.ts';
+import { lessonFile } from '../lesson-parts/scenario-files.ts';
+import { lessonPart } from '../lesson-parts/component-registry.ts';
 import { ownCrash } from './crash-step.ts';
 import type { PlayerData } from '../widgets/player/data.ts';
-import type { Dial } from '../widgets/player/dial.ts';
+import type { Dial } from '../widgets/player/parameter-slider.ts';
 import { compareSteps } from './recorded-strip.ts';
 import { trafficOf } from './traffic.ts';
-import { decisionsIn } from '../widgets/why-this-node/matrix.ts';
+import { decisionsIn } from '../widgets/why-this-node/score-table.ts';
 
 /** Plain data, so that a page can hand it to a worker. */
 export interface LessonRun {

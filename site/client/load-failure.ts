@@ -1,7 +1,7 @@
 // Shows an error banner when one of the site's files fails to load, because the
 // network is down or a new deployment has replaced the file.
 
-import { NOT_LOADED } from '../worker/not-loaded.ts';
+import { NOT_LOADED } from '../worker/load-error.ts';
 
 const SENTENCE
   = 'The course has changed or the network is away. Your code is saved.';

@@ -3,7 +3,8 @@
 import type { EntryOf, JournalEntry } from '../../engine/index.ts';
 import type { LanesData, Traffic } from '../widgets/player/data.ts';
 import { stopsOf } from '../../engine/entry/drawing.ts';
-import { StripReader } from '../widgets/requests/strip-reader.ts';
+import { StripReader }
+  from '../widgets/request-tracing/traffic-strip-reader.ts';
 
 type Routed = EntryOf<'routed'>;
 

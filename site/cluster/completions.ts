@@ -6,7 +6,7 @@ import {
 import type { Flags, Verb, Verbs } from '../../engine/index.ts';
 import { COMMAND_FORMS, PIPED_PROGRAMS }
   from '../../grader/scenario/index.ts';
-import { isDeed } from './story.ts';
+import { isDeed } from './session-script.ts';
 
 export interface Completions {
   /** The offset of the word that a completion replaces. */

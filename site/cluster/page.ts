@@ -1,24 +1,24 @@
 // The <cw-cluster> element, an interactive cluster playground. This file wires
 // up the UI; the simulation runs in a web worker.
 import { saveFile } from '../client/save-file.ts';
-import { newStory, whyNoPlace } from './anew.ts';
-import { Channel } from './channel.ts';
+import { newStory, whyNoPlace } from './new-cluster.ts';
+import { Channel } from './worker-channel.ts';
 import { spelledOut, withFile } from './command-line.ts';
-import { Decisions } from './decisions.ts';
-import { dropped } from './dropping.ts';
-import { RequestTracing } from './following.ts';
-import { keepInView } from './in-view.ts';
-import { momentHash, momentIn } from './link.ts';
-import { Menu } from './menu.ts';
-import type { Components } from './messages.ts';
-import { offerFor } from './offers.ts';
+import { Decisions } from './scheduling-decisions.ts';
+import { dropped } from './file-drop.ts';
+import { RequestTracing } from './request-tracing.ts';
+import { keepInView } from './keep-in-view.ts';
+import { momentHash, momentIn } from './share-link.ts';
+import { Menu } from './action-menu.ts';
+import type { Components } from './worker-messages.ts';
+import { offerFor } from './object-actions.ts';
 import { Prompt } from './prompt.ts';
-import { Screen } from './screen.ts';
-import { SHOP_OPEN_MS } from './shop.ts';
+import { Screen } from './page-view.ts';
+import { SHOP_OPEN_MS } from './default-app.ts';
 import {
   inputOf, isDeed, leapOf, readStory, sentenceOf, storyText,
-} from './story.ts';
-import type { Script } from './story.ts';
+} from './session-script.ts';
+import type { Script } from './session-script.ts';
 import { timeWords } from './transcript-view.ts';
 
 const reduced = matchMedia('(prefers-reduced-motion: reduce)');
@@ -153,7 +153,7 @@ export class ClusterPage extends HTMLElement {
   }
 
   async #ownParts(uses: readonly string[]): Promise<Components> {
-    const { ownParts } = await import('./own-parts.ts');
+    const { ownParts } = await import('./learner-components.ts');
     const { components, says } = await ownParts(uses);
     this.#say(says.join(' '));
     return components;

@@ -2,8 +2,8 @@
 // restores Tab's normal behavior, so that keyboard users are not trapped.
 import { completed, History } from './command-line.ts';
 import type { Completions } from './completions.ts';
-import { part } from './keyed.ts';
-import { readPaste } from './pasting.ts';
+import { part } from './keyed-list.ts';
+import { readPaste } from './parse-paste.ts';
 
 interface PromptHost {
   /** Runs a line. Returns a suggested correction if it is not a valid

@@ -1,11 +1,11 @@
 // Renders the cluster page's command transcript (past and scheduled commands,
 // with times and output) and its event log. Nothing is parsed as HTML.
-import { fill, part } from './keyed.ts';
-import type { ItemRenderer } from './keyed.ts';
-import type { CommandResult } from './playing.ts';
-import type { Command } from './story.ts';
-import { lastTold } from './told.ts';
-import type { LogLine, RepeatedLine } from './told.ts';
+import { fill, part } from './keyed-list.ts';
+import type { ItemRenderer } from './keyed-list.ts';
+import type { CommandResult } from './script-runner.ts';
+import type { Command } from './session-script.ts';
+import { lastTold } from './event-log.ts';
+import type { LogLine, RepeatedLine } from './event-log.ts';
 
 /** Formats a duration, such as '12.345 s' or '3 min 5 s'. */
 export function timeWords(ms: number): string {

@@ -1,7 +1,7 @@
 // Renders the list of workloads with their status.
 import type { Census } from '../../grader/scenario/index.ts';
-import { fill, part } from './keyed.ts';
-import type { ItemRenderer } from './keyed.ts';
+import { fill, part } from './keyed-list.ts';
+import type { ItemRenderer } from './keyed-list.ts';
 
 type Workload = Census['workloads'][number];
 

@@ -4,7 +4,7 @@ import type { APIRoute } from 'astro';
 import { CONSOLE_TYPES } from '../../grader/sandbox/index.ts';
 import { jsonOfBuild } from '../build/build-id-placeholder.ts';
 import { engineTypes } from '../build/engine-declarations.ts';
-import { editorPlaces } from '../reference/editor-places.ts';
+import { editorPlaces } from '../reference/editor-links.ts';
 
 export const GET: APIRoute = () => jsonOfBuild({
   files: {

@@ -1,8 +1,8 @@
 // Turns a page's "Start" link into "Continue" for a reader who comes back.
 import { lastPlace } from '../client/read-lessons.ts';
-import { goingOn, howFar } from './continue.ts';
-import type { StepLink } from './continue.ts';
-import { showStates, stepStates } from './states.ts';
+import { goingOn, howFar } from './next-step.ts';
+import type { StepLink } from './next-step.ts';
+import { showStates, stepStates } from './step-states.ts';
 
 async function show(link: HTMLAnchorElement): Promise<void> {
   const steps = JSON.parse(link.dataset['steps'] ?? '[]') as StepLink[];

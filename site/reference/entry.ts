@@ -1,5 +1,5 @@
 // The data model of an entry in the API reference.
-import { HELD_AS } from './rooms.ts';
+import { HELD_AS } from './pages.ts';
 
 /** A fragment of a signature. `to` names the entry that it links to. */
 export interface Piece {

@@ -1,7 +1,7 @@
 // Formats signatures for the API reference. They follow the source, but omit
 // `readonly` and bodies, and give destructured parameters a name.
 import ts from 'typescript';
-import type { Links } from './door.ts';
+import type { Links } from './extract-api.ts';
 import type { Piece } from './entry.ts';
 
 const COLUMNS_MAX = 64;

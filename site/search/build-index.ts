@@ -3,8 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { AstroIntegration } from 'astro';
 import MiniSearch from 'minisearch';
-import { OPTIONS } from './options.ts';
-import { sectionsOf } from './sections.ts';
+import { OPTIONS } from './index-options.ts';
+import { sectionsOf } from './page-sections.ts';
 
 /** Pages that are not indexed, because they only link to other pages. */
 const LISTS = new Set(['', 'course/', 'exercises/', '404/', 'grader/']);

@@ -7,8 +7,8 @@ import { link } from '../client/link.ts';
 import { excerpt, marked } from './excerpt.ts';
 import { find } from './find.ts';
 import type { SearchHit } from './find.ts';
-import { OPTIONS } from './options.ts';
-import type { Section } from './options.ts';
+import { OPTIONS } from './index-options.ts';
+import type { Section } from './index-options.ts';
 import styles from './search.css?url';
 
 const SHOWN = 12;

@@ -1,7 +1,7 @@
 // Builds the excerpt for a search result, with the matching words highlighted.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
-import { stemOf } from './options.ts';
+import { stemOf } from './index-options.ts';
 
 const LENGTH = 150;
 const BEFORE = 40;

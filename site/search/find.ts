@@ -1,8 +1,8 @@
 // Runs a search query and ranks the results.
 import type MiniSearch from 'minisearch';
 import type { SearchResult } from 'minisearch';
-import { isStopWord, stemOf, wordsOf } from './options.ts';
-import type { Section } from './options.ts';
+import { isStopWord, stemOf, wordsOf } from './index-options.ts';
+import type { Section } from './index-options.ts';
 
 export type SearchHit = SearchResult & Section;
 

@@ -6,7 +6,7 @@ import type {
 } from '@codemirror/autocomplete';
 import type { Extension } from '@codemirror/state';
 import type { Language } from './language.ts';
-import { toldView } from './told-view.ts';
+import { toldView } from './tooltip-view.ts';
 
 const KINDS: Readonly<Record<string, string>> = {
   method: 'method', function: 'function', const: 'constant',

@@ -17,7 +17,7 @@ import { colours, look } from './editor-look.ts';
 import type { Language } from './language.ts';
 import type { Lens } from './lens.ts';
 import { goToLine, lensSlot, nextProblem, showLens } from './lens.ts';
-import { lookUpWith } from './look-up.ts';
+import { lookUpWith } from './hover-docs.ts';
 import { typeOver } from './type-over.ts';
 
 export interface EditorOptions {
@@ -74,7 +74,7 @@ function startWith(language: Language) {
   const start = (_event: Event, view: EditorView): void => {
     if (language.isStarted) return;
     const { doc } = view.state;
-    void import('./assistance.ts').then(({ assist }) => {
+    void import('./editor-assistance.ts').then(({ assist }) => {
       assist(view, language, doc);
     }, () => {
       // Without it one can still write, and the run says that a file is gone.

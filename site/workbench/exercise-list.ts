@@ -2,7 +2,7 @@
 // that carries it elsewhere.
 import type { ExerciseProgress } from '../../grader/progress/index.ts';
 import { glyph } from './glyph.ts';
-import { isDeletedAfterAWeek } from './persisting.ts';
+import { isDeletedAfterAWeek } from './persistent-storage.ts';
 import { allWork, forget } from './store.ts';
 
 type State = 'passed' | 'started' | 'none';

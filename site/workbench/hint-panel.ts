@@ -2,9 +2,9 @@
 // none, for the exercise's default check (its `witness`).
 import { firstFailed } from '../../grader/verdict/verdict.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
-import type { Bench } from './bench.ts';
+import type { Bench } from './context.ts';
 import { hintsView } from './hints.ts';
-import type { Autosave } from './saving.ts';
+import type { Autosave } from './autosave.ts';
 
 export class HintPanel {
   readonly #bench: Bench;

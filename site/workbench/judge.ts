@@ -7,7 +7,7 @@ import type { CheckResult, Progress, Verdict }
   from '../../grader/verdict/verdict.ts';
 import type { LineValues } from '../../grader/debug/line-values.ts';
 import type { PlayerData } from '../widgets/player/data.ts';
-import type { ShopRun } from '../pass-demo/shop-run.ts';
+import type { ShopRun } from '../pass-demo/run-result.ts';
 import type { Made } from './language.ts';
 import type { ReplayPoint } from './replay-point.ts';
 

@@ -7,12 +7,12 @@ import type { VirtualTypeScriptEnvironment } from '@typescript/vfs';
 import ts from 'typescript';
 import { SubmissionError } from '../../grader/sandbox/sandbox.ts';
 import { INSTEAD, newerSyntax, programOf } from '../../grader/sandbox/index.ts';
-import type { DocLinks } from '../reference/editor-places.ts';
+import type { DocLinks } from '../reference/editor-links.ts';
 import type {
   Completion, Hover, LanguageMethods, Problem,
 } from './language.ts';
-import { callHelp, told } from './names-told.ts';
-import { refusedNames } from './refused-names.ts';
+import { callHelp, told } from './symbol-info.ts';
+import { refusedNames } from './forbidden-globals.ts';
 
 const FILE = '/exercise/learner.ts';
 

@@ -8,7 +8,7 @@ import {
 import type {
   ExerciseProgress, Progress,
 } from '../../grader/progress/index.ts';
-import { tellOtherTabs } from './other-tabs.ts';
+import { tellOtherTabs } from './cross-tab-sync.ts';
 import { allWork, opened, readRecord } from './store.ts';
 
 const MEGABYTES_MAX = FILE_BYTES_MAX / 1_000_000;

@@ -5,7 +5,7 @@ import type { CheckResult, Progress, Verdict }
 import { firstFailed } from '../../grader/verdict/verdict.ts';
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
-import type { Bench } from './bench.ts';
+import type { Bench } from './context.ts';
 
 type Views = typeof import('./verdict-view.ts');
 

@@ -3,18 +3,18 @@
 // to; a link that carries code opens paused.
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 import type { WorkbenchData } from '../build/exercise-page.ts';
-import type { Bench, Offer } from './bench.ts';
-import { SolutionTab } from './comparing.ts';
+import type { Bench, Offer } from './context.ts';
+import { SolutionTab } from './solution-tab.ts';
 import { Editor } from './editor.ts';
 import { HintPanel } from './hint-panel.ts';
 import type { JudgeMaker } from './judge.ts';
 import { Language } from './language.ts';
-import { GradingRunner } from './running.ts';
-import { Autosave } from './saving.ts';
+import { GradingRunner } from './run-grader.ts';
+import { Autosave } from './autosave.ts';
 import { workOn } from './store.ts';
-import { isDeletedAfterAWeek } from './persisting.ts';
+import { isDeletedAfterAWeek } from './persistent-storage.ts';
 import { choosePanel, chooseTab } from './tabs.ts';
-import type { Versions } from './versions.ts';
+import type { Versions } from './version-history.ts';
 
 export class Workbench extends HTMLElement {
   #bench!: Bench;
@@ -151,12 +151,12 @@ export class Workbench extends HTMLElement {
   /** By a link, which may carry code. */
   async #arrive(): Promise<void> {
     if (location.hash === '') return;
-    const { arrive } = await import('./offering.ts');
+    const { arrive } = await import('./code-links.ts');
     await arrive(this.#bench, this.#running);
   }
 
   async #copyLink(check?: string): Promise<void> {
-    const { copyLink } = await import('./offering.ts');
+    const { copyLink } = await import('./code-links.ts');
     await copyLink(this.#bench, this.#running, check);
   }
 
@@ -213,7 +213,7 @@ export class Workbench extends HTMLElement {
   async #inVersions(
     act: (versions: Versions) => void | Promise<void>,
   ): Promise<void> {
-    const { Versions } = await import('./versions.ts');
+    const { Versions } = await import('./version-history.ts');
     await act(this.#versions ??= new Versions(this.#bench, this.#saving));
   }
 
@@ -221,7 +221,7 @@ export class Workbench extends HTMLElement {
   async #put(
     name: 'putStarter' | 'putStage' | 'putSolution',
   ): Promise<void> {
-    const texts = await import('./replacing.ts');
+    const texts = await import('./replace-code.ts');
     // To choose a file takes the notice away, and the text comes with one.
     await this.#chooseFile('code');
     await texts[name](this.#bench);

@@ -9,17 +9,17 @@ import { completionsOf } from '../cluster/completions.ts';
 import type { KnownNames } from '../cluster/completions.ts';
 import type {
   Components, FromCluster, ToCluster,
-} from '../cluster/messages.ts';
-import { meantBy } from '../cluster/meant.ts';
-import { isSentence } from '../cluster/playing.ts';
-import { Playback } from '../cluster/projector.ts';
-import type { PlaybackHost } from '../cluster/projector.ts';
+} from '../cluster/worker-messages.ts';
+import { meantBy } from '../cluster/did-you-mean.ts';
+import { isSentence } from '../cluster/script-runner.ts';
+import { Playback } from '../cluster/playback.ts';
+import type { PlaybackHost } from '../cluster/playback.ts';
 import {
   isDeed, readStory, sentenceOf, storyText,
-} from '../cluster/story.ts';
-import { FrameRequester } from './asked-frames.ts';
+} from '../cluster/session-script.ts';
+import { FrameRequester } from './request-sandbox-frames.ts';
 import { FrameSandboxes } from './frame-sandbox.ts';
-import { hop } from './hop.ts';
+import { hop } from './yield-to-event-loop.ts';
 
 function say(message: FromCluster): void {
   postMessage(message);
@@ -181,7 +181,8 @@ async function answer(message: ToCluster): Promise<void> {
     }
     case 'ask-why': {
       const { id, index } = message;
-      const { decisionAt } = await import('../widgets/why-this-node/matrix.ts');
+      const { decisionAt } =
+        await import('../widgets/why-this-node/score-table.ts');
       const { cluster } = projector;
       const matrix = decisionAt([...cluster.entries()], index,
         cluster.flags['kube-scheduler']?.['config']);

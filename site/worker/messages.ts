@@ -5,7 +5,7 @@ import type { SideBySide } from '../../grader/judge/side-by-side.ts';
 import type { CheckResult, Progress, Verdict }
   from '../../grader/verdict/verdict.ts';
 import type { PlayerData } from '../widgets/player/data.ts';
-import type { ShopRun } from '../pass-demo/shop-run.ts';
+import type { ShopRun } from '../pass-demo/run-result.ts';
 import type { ValuesSeen, ValuesWanted } from '../workbench/judge.ts';
 import type { Made } from '../workbench/language.ts';
 import type { ReplayPoint } from '../workbench/replay-point.ts';

@@ -5,11 +5,11 @@ import type { ComparisonWords, TableProgress }
 import type { SideBySide } from '../../grader/judge/side-by-side.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 import { fetchJson } from '../client/versioned-files.ts';
-import { loadGround } from '../grounds/load.ts';
-import type { LoadedGround } from '../grounds/load.ts';
+import { loadGround } from '../sandbox-programs/load.ts';
+import type { LoadedGround } from '../sandbox-programs/load.ts';
 import { forgetLoadFailure, loadFailure } from '../client/load-failure.ts';
 import type { PlayerData } from '../widgets/player/data.ts';
-import type { ShopRun } from '../pass-demo/shop-run.ts';
+import type { ShopRun } from '../pass-demo/run-result.ts';
 import type {
   Judge, JudgeTools, Known, Source, Tell, ValuesSeen, ValuesWanted,
 } from '../workbench/judge.ts';

@@ -12,12 +12,12 @@ import type { SideBySide } from '../../grader/judge/side-by-side.ts';
 import { AT_ONCE, LocalTrialHost } from '../../grader/judge/trial-host.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 import type { PlayerData } from '../widgets/player/data.ts';
-import type { ShopRun } from '../pass-demo/shop-run.ts';
+import type { ShopRun } from '../pass-demo/run-result.ts';
 import type { ValuesSeen } from '../workbench/judge.ts';
-import { FrameRequester } from './asked-frames.ts';
+import { FrameRequester } from './request-sandbox-frames.ts';
 import { loadExercise, loadPlayed, NotLoaded } from './exercise-parts.ts';
 import { FrameSandboxes } from './frame-sandbox.ts';
-import { hop } from './hop.ts';
+import { hop } from './yield-to-event-loop.ts';
 import type { FromWorker, Told, ToWorker } from './messages.ts';
 import { replayed, seenValues } from './replay.ts';
 
@@ -92,7 +92,7 @@ async function shopOf(wanted: Wanted<'shop'>): Promise<ShopRun> {
   const { exercise } = await loadExercise(wanted.exercise);
   const { made: { program, error } } = wanted;
   if (error !== undefined) throw new Error(error.message);
-  const { shopRun } = await import('../pass-demo/run.ts');
+  const { shopRun } = await import('../pass-demo/simulate.ts');
   const sandbox = await sandboxes.open();
   try {
     await sandbox.load(program);
@@ -123,9 +123,9 @@ async function comparisonOf(
   const ending = new AbortController();
   comparisons.set(id, ending);
   try {
-    const { compared } = await import('./decisions.ts')
+    const { compared } = await import('./compare-scheduler.ts')
       .catch((cause: unknown) => {
-        throw new NotLoaded('decisions.ts', { cause });
+        throw new NotLoaded('compare-scheduler.ts', { cause });
       });
     return await compared({
       exercise, made, sandboxes, signal: ending.signal,

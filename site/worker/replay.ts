@@ -7,7 +7,7 @@ import { playTrial } from '../../grader/judge/trial.ts';
 import type { Trial, TrialSpec } from '../../grader/judge/trial.ts';
 import { writtenSeeds } from '../../grader/exercise/seeds.ts';
 import { valuesIn } from '../../grader/debug/line-values.ts';
-import { figureOf } from '../widgets/figure/figure-of.ts';
+import { figureOf } from '../widgets/figure/from-journal.ts';
 import type { PlayerData } from '../widgets/player/data.ts';
 import type { ValuesSeen, ValuesWanted } from '../workbench/judge.ts';
 import type { ReplayPoint } from '../workbench/replay-point.ts';

@@ -1,8 +1,9 @@
 // The web worker that traces requests in a lesson's run. It simulates the run
 // once and reuses it for later queries.
 import { lessonEntries } from '../client/lesson-run.ts';
-import type { TraceResponse, TraceRequest } from '../widgets/player/follow.ts';
-import { RequestLog } from '../widgets/requests/request-log.ts';
+import type { TraceResponse, TraceRequest }
+  from '../widgets/player/trace-request.ts';
+import { RequestLog } from '../widgets/request-tracing/request-log.ts';
 import { isWithin } from '../client/traffic.ts';
 
 let played: { readonly key: string; readonly log: Promise<RequestLog> }

@@ -2,13 +2,13 @@
 // run when it can. A new switch press invalidates what was simulated ahead, so
 // the presses are replayed on a fresh cluster.
 import { parseYaml } from '../../grader/base/yaml.ts';
-import { filmOf } from '../board/film-of.ts';
-import { ScriptRunner } from '../cluster/playing.ts';
-import { readStory } from '../cluster/story.ts';
-import SHOP from '../harbour/shop.txt?raw';
-import type { RunResponse, RunRequest } from '../home/messages.ts';
-import { BEGINS_MS } from '../home/opening.ts';
-import { hop } from './hop.ts';
+import { filmOf } from '../run-history/from-journal.ts';
+import { ScriptRunner } from '../cluster/script-runner.ts';
+import { readStory } from '../cluster/session-script.ts';
+import SHOP from '../ferry-shop/shop.txt?raw';
+import type { RunResponse, RunRequest } from '../home/worker-messages.ts';
+import { BEGINS_MS } from '../home/start-times.ts';
+import { hop } from './yield-to-event-loop.ts';
 
 /** The simulated time to run between checks for a newer request. */
 const SLICE_MS = 10_000;

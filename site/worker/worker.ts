@@ -1,7 +1,7 @@
 // The entry point of every web worker that runs the engine. The worker's name
 // selects its job. Sharing one entry point lets the browser cache the engine
 // once.
-import { NOT_LOADED } from './not-loaded.ts';
+import { NOT_LOADED } from './load-error.ts';
 import type { WorkerName } from './start-worker.ts';
 
 interface Job {

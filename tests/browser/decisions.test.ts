@@ -21,7 +21,8 @@ test('a scheduler is compared with a real one, until somebody edits it',
     const part = page.locator('.decisions');
     const says = part.getByRole('status');
     await pasteCode(page, ENDLESS);
-    expect(loaded.filter((url) => /decisions.*\.js$/.test(url))).toEqual([]);
+    const comparison = /(compare-scheduler|scheduler-comparison).*\.js$/;
+    expect(loaded.filter((url) => comparison.test(url))).toEqual([]);
     await part.getByRole('button', { name: /^Compare/ }).press('Enter');
     await expect(part).toContainText('Table 1 of 28', SLOW);
     await page.getByRole('textbox', { name: /your code/ }).press('Space');

@@ -3,8 +3,8 @@
 import { expect, test } from './setup.ts';
 import { open } from './waiting.ts';
 
-/** Matches the built file of site/widgets/experiments/live.ts. */
-const STEPPER = /\/live\.[\w-]+\.js/;
+/** Matches the built file of site/widgets/experiments/stepper.ts. */
+const STEPPER = /\/stepper\.[\w-]+\.js/;
 
 test('a reader loses an update on a phone, and keeps it with a version',
   async ({ page }) => {

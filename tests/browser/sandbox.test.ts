@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { ALLOWED } from '../../grader/sandbox/globals.ts';
 import type { ModuleText, Program } from '../../grader/sandbox/sandbox.ts';
-import { loadGround } from '../../site/grounds/load.ts';
+import { loadGround } from '../../site/sandbox-programs/load.ts';
 import { expect, long, test } from './setup.ts';
 import { untilKept } from './without-network.ts';
 

@@ -10,8 +10,8 @@ import { majorityOf } from '../../engine/control-plane/etcd/raft/quorum.ts';
 import { milestonesOf, readMilestones }
   from '../../grader/parity/recording/index.ts';
 import { recordedCrash } from '../../site/client/crash-step.ts';
-import { planeView } from '../../site/widgets/figure/plane-view.ts';
-import { sceneAt } from '../../site/widgets/figure/scene.ts';
+import { planeView } from '../../site/widgets/figure/control-plane-view.ts';
+import { sceneAt } from '../../site/widgets/figure/state-at-step.ts';
 import { figureView } from '../../site/widgets/figure/view.ts';
 import { playLesson } from '../../site/client/lesson-run.ts';
 import type { RecordedRun } from '../../site/client/lesson-run.ts';

@@ -4,11 +4,12 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import type { appsv1 } from '@clusterwright/engine';
-import { EXPERIMENTS } from '../../site/widgets/experiments/experiments.ts';
-import { pictureView } from '../../site/widgets/experiments/frame.ts';
-import { gap } from '../../site/widgets/experiments/gap/story.ts';
-import { storm } from '../../site/widgets/experiments/storm/story.ts';
-import { turnstiles } from '../../site/widgets/experiments/turnstiles/story.ts';
+import { EXPERIMENTS } from '../../site/widgets/experiments/registry.ts';
+import { pictureView } from '../../site/widgets/experiments/view.ts';
+import { gap } from '../../site/widgets/experiments/watch-gap/steps.ts';
+import { storm } from '../../site/widgets/experiments/workqueue-burst/steps.ts';
+import { turnstiles }
+  from '../../site/widgets/experiments/lost-update/steps.ts';
 import { playLesson } from '../../site/client/lesson-run.ts';
 import { recordedCalls } from '../../site/build/recorded-calls.ts';
 import { all } from './lessons.ts';

@@ -1,9 +1,10 @@
 // Finds what became of writes and watches in the runs of the lessons on them,
 // in the words of the choice that says so.
 import type { appsv1 } from '@clusterwright/engine';
-import { gap } from '../../site/widgets/experiments/gap/story.ts';
-import { storm } from '../../site/widgets/experiments/storm/story.ts';
-import { turnstiles } from '../../site/widgets/experiments/turnstiles/story.ts';
+import { gap } from '../../site/widgets/experiments/watch-gap/steps.ts';
+import { storm } from '../../site/widgets/experiments/workqueue-burst/steps.ts';
+import { turnstiles }
+  from '../../site/widgets/experiments/lost-update/steps.ts';
 import { lessonRun, writes } from './runs.ts';
 
 /** Reads B's first write in the run with which the page begins. */

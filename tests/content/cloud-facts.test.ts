@@ -6,9 +6,9 @@ import type { EntryOf, v1 } from '@clusterwright/engine';
 import { cloudLoops }
   from '../../engine/control-plane/cloud-controller-manager/index.ts';
 import { minutesText, salePicture }
-  from '../../site/widgets/experiments/sale/picture.ts';
-import { playLoss } from '../../site/widgets/experiments/sale/run.ts';
-import { sale } from '../../site/widgets/experiments/sale/story.ts';
+  from '../../site/widgets/experiments/vm-loss/picture.ts';
+import { playLoss } from '../../site/widgets/experiments/vm-loss/run.ts';
+import { sale } from '../../site/widgets/experiments/vm-loss/steps.ts';
 import { LESSONS } from './lessons.ts';
 import { lessonRun, play, SCENARIOS, secondsOf, writes } from './runs.ts';
 import type { Run } from './runs.ts';

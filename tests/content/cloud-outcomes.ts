@@ -1,7 +1,7 @@
 // Finds what became of Pods and of a Service in the runs of the lesson on the
 // cloud, in the words of the choice that says so.
 import type { v1 } from '@clusterwright/engine';
-import { playLoss } from '../../site/widgets/experiments/sale/run.ts';
+import { playLoss } from '../../site/widgets/experiments/vm-loss/run.ts';
 import { requestsOf } from './network-outcomes.ts';
 import { lessonRun, secondsOf, writes } from './runs.ts';
 

@@ -1,7 +1,7 @@
 // Holds the coverage page's topics against a course, and names each gap.
 import {
   bestPassage, passagesOf, speaksOf,
-} from '../../site/coverage/prose.ts';
+} from '../../site/coverage/find-terms.ts';
 import type {
   Correction, Subject, Topic,
 } from '../../site/coverage/topics.ts';

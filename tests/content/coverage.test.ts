@@ -5,7 +5,7 @@ import { globSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import {
   bestPassage, passagesOf, speaksOf,
-} from '../../site/coverage/prose.ts';
+} from '../../site/coverage/find-terms.ts';
 import { TOPICS, topicSchema } from '../../site/coverage/topics.ts';
 import { gapsOf } from './coverage-gaps.ts';
 import type { Course } from './coverage-gaps.ts';

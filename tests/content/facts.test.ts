@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { podRequests } from '@clusterwright/engine';
 import { toleratedSeconds } from '@clusterwright/engine/realm';
 import type { v1 } from '@clusterwright/engine';
-import { filterMatrix } from '../../site/widgets/why-this-node/matrix.ts';
+import { filterMatrix } from '../../site/widgets/why-this-node/score-table.ts';
 import {
   SCENARIOS, crashOf, lessonRun, play, secondsOf, writes,
 } from './runs.ts';

@@ -4,9 +4,9 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { stopsOf } from '../../engine/entry/drawing.ts';
 import { playLesson } from '../../site/client/lesson-run.ts';
-import { cardOf } from '../../site/widgets/figure/cards.ts';
-import { pictureView } from '../../site/widgets/figure/picture.ts';
-import { cardsOf, sceneAt } from '../../site/widgets/figure/scene.ts';
+import { cardOf } from '../../site/widgets/figure/object-cards.ts';
+import { pictureView } from '../../site/widgets/figure/responsive-view.ts';
+import { cardsOf, sceneAt } from '../../site/widgets/figure/state-at-step.ts';
 import { all, strings } from './lessons.ts';
 import { SCENARIOS } from './runs.ts';
 

@@ -2,7 +2,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import type { v1 } from '@clusterwright/engine';
-import { lessonFile } from '../../site/lesson-parts/files.ts';
+import { lessonFile } from '../../site/lesson-parts/scenario-files.ts';
 import { LESSONS } from './lessons.ts';
 import { play, secondsOf, writes } from './runs.ts';
 

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { QUESTIONS } from '../../site/cluster/questions.ts';
+import { QUESTIONS } from '../../site/cluster/what-if-questions.ts';
 import { LESSONS, all, strings } from './lessons.ts';
 import { SCENARIOS } from './runs.ts';
 

@@ -17,12 +17,12 @@ import { informers } from '../../examples/informers.ts';
 import { objects } from '../../examples/objects.ts';
 import { resources } from '../../examples/resources.ts';
 import { time } from '../../examples/time.ts';
-import { doorEntries } from '../../site/reference/door.ts';
+import { doorEntries } from '../../site/reference/extract-api.ts';
 import { memberName } from '../../site/reference/entry.ts';
 import type { Member } from '../../site/reference/entry.ts';
 import { exampleFor, exampleTexts } from '../../site/reference/examples.ts';
-import { SERVED } from '../../site/reference/kinds.ts';
-import { HELD_AS } from '../../site/reference/rooms.ts';
+import { SERVED } from '../../site/reference/served-kinds.ts';
+import { HELD_AS } from '../../site/reference/pages.ts';
 
 const EXAMPLES: Examples = {
   ...component, ...client, ...resources, ...informers, ...time, ...errors,

@@ -4,8 +4,8 @@ import type { JournalEntry } from '@clusterwright/engine';
 import { readScenario } from '../../grader/scenario/read.ts';
 import { Session } from '../../grader/scenario/session.ts';
 import { parseYaml } from '../../grader/base/yaml.ts';
-import { lessonFile } from '../../site/lesson-parts/files.ts';
-import { lessonPart } from '../../site/lesson-parts/parts.ts';
+import { lessonFile } from '../../site/lesson-parts/scenario-files.ts';
+import { lessonPart } from '../../site/lesson-parts/component-registry.ts';
 
 /** 'node-death' of content/04-failure/scenarios/node-death.txt, by name. */
 export const SCENARIOS: ReadonlyMap<string, string> = new Map(

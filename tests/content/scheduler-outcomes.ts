@@ -2,8 +2,10 @@
 // choice that says so.
 import assert from 'node:assert/strict';
 import type { v1 } from '@clusterwright/engine';
-import { dayOf } from '../../site/widgets/scheduler-compare/day.ts';
-import { packed } from '../../site/widgets/scheduler-compare/packed.ts';
+import { dayOf }
+  from '../../site/widgets/scheduler-compare/hourly-placement.ts';
+import { packed }
+  from '../../site/widgets/scheduler-compare/bin-packing-run.ts';
 import {
   SCENARIOS, lessonRun, play, secondsOf, writes,
 } from './runs.ts';

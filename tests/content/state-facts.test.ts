@@ -5,16 +5,17 @@ import assert from 'node:assert/strict';
 import type { v1 } from '@clusterwright/engine';
 import type { RangeResult } from '../../engine/entry/mvcc-store.ts';
 import { MANIFESTS, SENDERS }
-  from '../../site/widgets/request-pipeline/requests.ts';
-import { refuserOf } from '../../site/widgets/request-pipeline/telling.ts';
-import { visit, visitsOf } from '../../site/widgets/request-pipeline/visits.ts';
-import { shopOf } from '../../site/widgets/ledgers/shop.ts';
-import { answersOf } from '../../site/widgets/ledgers/view.ts';
+  from '../../site/widgets/request-pipeline/sample-requests.ts';
+import { refuserOf } from '../../site/widgets/request-pipeline/captions.ts';
+import { visit, visitsOf }
+  from '../../site/widgets/request-pipeline/send-requests.ts';
+import { shopOf } from '../../site/widgets/ticket-databases/read-sales.ts';
+import { answersOf } from '../../site/widgets/ticket-databases/view.ts';
 import { lessonCluster } from '../../site/client/lesson-run.ts';
-import { ask } from '../../site/widgets/panel/ask.ts';
+import { ask } from '../../site/widgets/panel/send-request.ts';
 import { yamlLines } from '../../site/widgets/player/yaml.ts';
 import { historyOf } from '../../site/widgets/etcd-store/history.ts';
-import { lookInto, storeOf } from '../../site/widgets/etcd-store/look.ts';
+import { lookInto, storeOf } from '../../site/widgets/etcd-store/read-key.ts';
 import { SCENARIOS } from './runs.ts';
 import { TIMETABLE } from './state-outcomes.ts';
 

@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { isPodReady } from '@clusterwright/engine';
 import type { v1 } from '@clusterwright/engine';
 import type { RangeResult } from '../../engine/entry/mvcc-store.ts';
-import { visitsOf } from '../../site/widgets/request-pipeline/visits.ts';
-import { shopOf } from '../../site/widgets/ledgers/shop.ts';
+import { visitsOf } from '../../site/widgets/request-pipeline/send-requests.ts';
+import { shopOf } from '../../site/widgets/ticket-databases/read-sales.ts';
 import { lessonCluster } from '../../site/client/lesson-run.ts';
-import { ask } from '../../site/widgets/panel/ask.ts';
+import { ask } from '../../site/widgets/panel/send-request.ts';
 import { lessonRun, SCENARIOS, writes } from './runs.ts';
 
 type Outcome = () => Promise<string | undefined>;

@@ -2,7 +2,7 @@
 // It sets the global `seeds`.
 
 import { rolldown } from 'rolldown';
-import { memoryAtOnce } from '../../site/memory/build.ts';
+import { memoryAtOnce } from '../../site/browser-memfs/vite-plugins.ts';
 
 const ENTRY = new URL('./seed-run.ts', import.meta.url).pathname;
 

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { rolldown } from 'rolldown';
-import { memoryLater } from '../../site/memory/build.ts';
+import { memoryLater } from '../../site/browser-memfs/vite-plugins.ts';
 import { ROOT } from './tree.ts';
 import type { Finding } from './tree.ts';
 

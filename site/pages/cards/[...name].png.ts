@@ -1,10 +1,10 @@
 // Serves link preview cards as PNG files. The build skips them if the site's
 // URL is not configured, because pages could not refer to them.
 import type { APIRoute } from 'astro';
-import { cardSvg } from '../../cards/card.ts';
-import type { Card } from '../../cards/card.ts';
-import { loadCards } from '../../cards/pages.ts';
-import { pngOf } from '../../cards/png.ts';
+import { cardSvg } from '../../link-previews/render-card.ts';
+import type { Card } from '../../link-previews/render-card.ts';
+import { loadCards } from '../../link-previews/cards-by-page.ts';
+import { pngOf } from '../../link-previews/png.ts';
 
 interface Props extends Record<string, unknown> {
   readonly card: Card;

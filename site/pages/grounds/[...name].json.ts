@@ -7,9 +7,9 @@ import { compileGround } from '../../../grader/sandbox/index.ts';
 import { jsonOfBuild } from '../../build/build-id-placeholder.ts';
 import { loadCourse, slugOf } from '../../build/course.ts';
 import type { Exercise } from '../../build/course.ts';
-import type { ModulesFile } from '../../grounds/files.ts';
-import { splitGrounds } from '../../grounds/split.ts';
-import type { CompiledExercise } from '../../grounds/split.ts';
+import type { ModulesFile } from '../../sandbox-programs/files.ts';
+import { splitGrounds } from '../../sandbox-programs/split.ts';
+import type { CompiledExercise } from '../../sandbox-programs/split.ts';
 import { ROOT } from '../../build/root.ts';
 
 interface Props extends Record<string, unknown> {

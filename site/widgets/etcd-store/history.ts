@@ -6,8 +6,8 @@ import type {
   Change, EtcdKey, KeyValue, RangeResult, Revision,
 } from '../../../engine/entry/mvcc-store.ts';
 import { lessonCluster } from '../../client/lesson-run.ts';
-import { ask } from '../panel/ask.ts';
-import type { History, Write } from './look.ts';
+import { ask } from '../panel/send-request.ts';
+import type { History, Write } from './read-key.ts';
 
 /** The range of all Kubernetes keys. '0' is the character after '/'. */
 const REGISTRY = { from: '/registry/', to: '/registry0' };

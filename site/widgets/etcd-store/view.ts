@@ -1,14 +1,14 @@
 // Renders the etcd browser widget: each key's history, the revision slider and
-// etcd's response. The build renders it first, and live.ts updates it.
+// etcd's response. The build renders it first, and interaction.ts updates it.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { EtcdKey } from '../../../engine/entry/mvcc-store.ts';
 import { headView } from '../panel/panel.ts';
 import { yamlLines } from '../player/yaml.ts';
-import { firstValueOf, lookInto, storeOf } from './look.ts';
-import type { History, KeyRead } from './look.ts';
-import { rulerView, STRIP_HEIGHT, stripView } from './strips.ts';
-import { readingTold } from './telling.ts';
+import { firstValueOf, lookInto, storeOf } from './read-key.ts';
+import type { History, KeyRead } from './read-key.ts';
+import { rulerView, STRIP_HEIGHT, stripView } from './key-timeline.ts';
+import { readingTold } from './captions.ts';
 
 export const KEY_GROUP = 'store-key';
 

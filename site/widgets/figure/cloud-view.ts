@@ -4,18 +4,18 @@
 import { fitted, html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { BILLOW, cloud } from '../../art/cloud.ts';
-import { card, cardWidth } from '../../art/counter.ts';
-import type { Field } from '../../art/counter.ts';
-import { hears, isLost, writes } from '../../art/lines.ts';
-import { plate } from '../../art/press.ts';
+import { card, cardWidth } from '../../art/api-server.ts';
+import type { Field } from '../../art/api-server.ts';
+import { hears, isLost, writes } from '../../art/arrows.ts';
+import { plate } from '../../art/buttons.ts';
 import { words } from '../../art/svg.ts';
-import type { Provider, Room, CardField } from './figure.ts';
-import { PROVIDER } from './names.ts';
-import { widthOf } from './on-counter.ts';
-import { focusOf } from './places.ts';
-import type { Layout } from './places.ts';
-import { isInTrouble, roomsOf } from './scene.ts';
-import type { Named, Scene } from './scene.ts';
+import type { Provider, Room, CardField } from './figure-data.ts';
+import { PROVIDER } from './component-names.ts';
+import { widthOf } from './api-server-view.ts';
+import { focusOf } from './layout.ts';
+import type { Layout } from './layout.ts';
+import { isInTrouble, roomsOf } from './state-at-step.ts';
+import type { Named, Scene } from './state-at-step.ts';
 
 /** The vertical gap between the cloud and the components below it, in
  *  pixels. */

@@ -2,23 +2,23 @@
 // its objects in the middle, and the machines at the bottom.
 import { fitted, html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
-import { hears, isLost, sheet, silence, writes } from '../../art/lines.ts';
-import { person } from '../../art/people.ts';
-import type { Activity } from '../../art/people.ts';
-import { plate } from '../../art/press.ts';
+import { hears, isLost, sheet, silence, writes } from '../../art/arrows.ts';
+import { person } from '../../art/component-icons.ts';
+import type { Activity } from '../../art/component-icons.ts';
+import { plate } from '../../art/buttons.ts';
 import { INK, moved, words, YOURS } from '../../art/svg.ts';
 import type { Point } from '../../art/svg.ts';
 import { cloudView } from './cloud-view.ts';
-import type { Absent } from './figure.ts';
-import { AWAY, homeOf, machineOf, roleOf } from './names.ts';
-import { counterView } from './on-counter.ts';
-import { placesOf } from './places.ts';
-import type { Layout } from './places.ts';
-import { planeView } from './plane-view.ts';
-import { RESIDENT_X } from './residents.ts';
-import { KUBELET_X, roomsView } from './rooms.ts';
-import { isInTrouble } from './scene.ts';
-import type { Scene } from './scene.ts';
+import type { Absent } from './figure-data.ts';
+import { AWAY, homeOf, machineOf, roleOf } from './component-names.ts';
+import { counterView } from './api-server-view.ts';
+import { placesOf } from './layout.ts';
+import type { Layout } from './layout.ts';
+import { planeView } from './control-plane-view.ts';
+import { RESIDENT_X } from './node-agents-view.ts';
+import { KUBELET_X, roomsView } from './machines-view.ts';
+import { isInTrouble } from './state-at-step.ts';
+import type { Scene } from './state-at-step.ts';
 
 function doingOf(
   { step, things, number, data }: Scene, name: string,

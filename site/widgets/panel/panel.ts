@@ -2,7 +2,7 @@
 // rendering code.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
-import { sentenceView } from '../figure/sentence.ts';
+import { sentenceView } from '../figure/caption-view.ts';
 
 export interface Panel {
   /** Updates the display after an input has changed. */

@@ -1,10 +1,10 @@
 // What a player shows: one run as lanes, and beside it what a real cluster
 // did. Plain JSON, so that the build, a worker or a verdict can make it.
 import type { MarkedLanes } from '../../../engine/index.ts';
-import type { FigureData } from '../figure/figure.ts';
+import type { FigureData } from '../figure/figure-data.ts';
 import type { LessonRun } from '../../client/lesson-run.ts';
-import type { Strips } from '../requests/strips.ts';
-import type { WhyMatrix } from '../why-this-node/drawing.ts';
+import type { Strips } from '../request-tracing/traffic-strips.ts';
+import type { WhyMatrix } from '../why-this-node/score-table-view.ts';
 
 export type {
   Fill, Fold, Lane, LaneEvent, LanesData, MarkedLanes, ObjectBar,

@@ -1,16 +1,16 @@
 // <cw-player>: brings the built markup to life. What it shows is a function
 // of the data and the step; it keeps nothing else but the selection.
 import type { PlayerData } from './data.ts';
-import type { RequestTracing } from './follow.ts';
+import type { RequestTracing } from './trace-request.ts';
 import type { Tab } from './inspector.ts';
 import { objectAt, stepText, wrongAt, wrongStep } from './stage.ts';
 import { stopsOf, timeText } from '../../../engine/entry/drawing.ts';
 import type { Stop } from '../../../engine/entry/drawing.ts';
-import { filterRows } from './filter.ts';
+import { filterRows } from './event-filter.ts';
 import { firstStep } from './first-step.ts';
-import { stepFor } from './keys.ts';
-import { endsAt, pauseMs } from './pace.ts';
-import { offerWhy } from '../why-this-node/offer.ts';
+import { stepFor } from './keyboard.ts';
+import { endsAt, pauseMs } from './playback-timing.ts';
+import { offerWhy } from '../why-this-node/explain-button.ts';
 
 type View = 'picture' | 'beside' | 'told' | 'written' | 'why';
 
@@ -82,7 +82,8 @@ export class Player extends HTMLElement {
     this.#offerWhy();
     // A player with a dial is ready only when the dial's script has loaded.
     if (this.toggleAttribute('data-ready', !data.again?.dial)) return;
-    void import('./turn-dial.ts').then((it) => it.listenToDial(this, data));
+    void import('./parameter-slider-events.ts')
+      .then((it) => it.listenToDial(this, data));
   }
 
   #all<T extends Element = HTMLElement>(selector: string): T[] {
@@ -108,7 +109,7 @@ export class Player extends HTMLElement {
   async #drawPicture(now = this.#now): Promise<void> {
     const step = this.#step;
     const { besideStep, pictureView, showRequests, toldView, trackView }
-      = await import('./drawing.ts');
+      = await import('./lazy-views.ts');
     const { figure, beside } = this.#data;
     const told = figure.steps[step];
     // Who steps on meanwhile sees the later one.
@@ -312,7 +313,7 @@ export class Player extends HTMLElement {
   async #follow(pressed: HTMLElement, event: MouseEvent): Promise<void> {
     this.pause();
     if (this.#view !== 'picture') this.#open('picture');
-    const { RequestTracing } = await import('./follow.ts');
+    const { RequestTracing } = await import('./trace-request.ts');
     this.#following ??= new RequestTracing(this);
     await this.#following.press(pressed, event, this.#data, this.#step);
   }

@@ -3,20 +3,20 @@
 // told whom, or what was written.
 import { html, stopsOf, timeText } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
-import { pictureView } from '../figure/picture.ts';
-import { toldView } from '../figure/sentence.ts';
-import { trackView } from '../figure/track.ts';
+import { pictureView } from '../figure/responsive-view.ts';
+import { toldView } from '../figure/caption-view.ts';
+import { trackView } from '../figure/slider-track.ts';
 import type { PlayerData } from './data.ts';
-import { dialView } from './dial.ts';
+import { dialView } from './parameter-slider.ts';
 import { firstStep } from './first-step.ts';
 import { inspection } from './inspector.ts';
 import { legend } from './legend.ts';
-import { requestsView } from './requests.ts';
+import { requestsView } from './traffic-view.ts';
 import {
   objectAt, objectsOf, stepText, wrongAt, wrongStep,
 } from './stage.ts';
 import { eventTable, laneNames } from './table.ts';
-import { questionOf } from '../why-this-node/offer.ts';
+import { questionOf } from '../why-this-node/explain-button.ts';
 
 const SPEEDS: readonly (readonly [string, string])[] = [
   ['0.5', '½ event / s'],

@@ -5,7 +5,7 @@ import type { Line } from './change.ts';
 import type { PlayerData } from './data.ts';
 import { html, stopsOf, timeText } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
-import { tellingPart } from './telling.ts';
+import { tellingPart } from './strip-noisy-fields.ts';
 import { yamlLines } from './yaml.ts';
 
 export type Tab = 'change' | 'whole' | 'events';

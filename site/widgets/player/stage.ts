@@ -1,6 +1,6 @@
 // The small parts of a player that change with every step.
 import { stopsOf, timeText } from '../../../engine/entry/drawing.ts';
-import type { MistakeKind } from '../figure/sentence.ts';
+import type { MistakeKind } from '../figure/caption-view.ts';
 import type { PlayerData } from './data.ts';
 
 export function stepText(data: PlayerData, step: number): string {

@@ -1,8 +1,8 @@
 // The event table: the drawing that everybody can read.
 import type { Fold, LaneEvent, PlayerData } from './data.ts';
 import { gutter } from './gutter.ts';
-import { besideOf, recordedCell, recordedRow } from './recorded.ts';
-import type { MatchedSteps } from './recorded.ts';
+import { besideOf, recordedCell, recordedRow } from './real-cluster-timings.ts';
+import type { MatchedSteps } from './real-cluster-timings.ts';
 import { html, shortTime, stopsOf, timeText }
   from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';

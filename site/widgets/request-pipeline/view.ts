@@ -1,12 +1,13 @@
 // Renders the request pipeline widget: the options, the stages, and the request
-// next to its result. The build renders it first, and live.ts updates it.
+// next to its result. The build renders it first, and interaction.ts updates
+// it.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { headView } from '../panel/panel.ts';
-import { corridorView } from './corridor.ts';
-import { MANIFESTS, SENDERS } from './requests.ts';
-import { POSTS, refuserOf, WAITING } from './telling.ts';
-import type { Line, Visit, Visits } from './visit.ts';
+import { corridorView } from './stages-view.ts';
+import { MANIFESTS, SENDERS } from './sample-requests.ts';
+import { POSTS, refuserOf, WAITING } from './captions.ts';
+import type { Line, Visit, Visits } from './request-result.ts';
 
 export const SENDER_GROUP = 'door-sender';
 export const MANIFEST_GROUP = 'door-manifest';

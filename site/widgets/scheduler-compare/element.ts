@@ -1,8 +1,8 @@
 // The <cw-same-day> element, which steps both clusters through the day with one
 // slider.
-import type { Day } from './day.ts';
-import { dayTrack, sidesView, storyView } from './frame.ts';
-import { clockOf, tellingOf } from './telling.ts';
+import type { Day } from './hourly-placement.ts';
+import { dayTrack, sidesView, storyView } from './view.ts';
+import { clockOf, tellingOf } from './captions.ts';
 
 const HOUR_MS = 1_800;
 

@@ -5,7 +5,7 @@ import type { Html } from '../../../engine/entry/drawing.ts';
 import {
   box, CHANGED, EDGE, INK, moved, PAPER, path, SURFACE, TROUBLE, words,
 } from '../../art/svg.ts';
-import type { DayPod, Machine } from './day.ts';
+import type { DayPod, Machine } from './hourly-placement.ts';
 
 const WIDTH = 420;
 /** The width reserved for a node's name, in pixels. */

@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { test } from 'node:test';
 import MiniSearch from 'minisearch';
 import { searchIndex } from '../../../site/search/build-index.ts';
-import { OPTIONS } from '../../../site/search/options.ts';
+import { OPTIONS } from '../../../site/search/index-options.ts';
 
 test('the index holds every built page but those that only lead on', () => {
   const folder = mkdtempSync(join(tmpdir(), 'clusterwright-index-'));

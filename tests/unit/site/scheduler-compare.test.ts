@@ -2,13 +2,16 @@
 // them.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { dayOf } from '../../../site/widgets/scheduler-compare/day.ts';
-import type { Day } from '../../../site/widgets/scheduler-compare/day.ts';
-import { dayFrame } from '../../../site/widgets/scheduler-compare/frame.ts';
-import { packed } from '../../../site/widgets/scheduler-compare/packed.ts';
+import { dayOf }
+  from '../../../site/widgets/scheduler-compare/hourly-placement.ts';
+import type { Day }
+  from '../../../site/widgets/scheduler-compare/hourly-placement.ts';
+import { dayFrame } from '../../../site/widgets/scheduler-compare/view.ts';
+import { packed }
+  from '../../../site/widgets/scheduler-compare/bin-packing-run.ts';
 import { sideWords } from '../../../site/widgets/scheduler-compare/picture.ts';
 import { costOf, tellingOf }
-  from '../../../site/widgets/scheduler-compare/telling.ts';
+  from '../../../site/widgets/scheduler-compare/captions.ts';
 import { SCENARIOS, play } from '../../content/runs.ts';
 
 const scenario = SCENARIOS.get('one-day')!;

@@ -1,5 +1,6 @@
 // The in-memory file system (memfs) behind each node's disk. The website
-// replaces this file with site/memory/later.ts, which loads memfs on first use.
+// replaces this file with site/browser-memfs/lazy-load.ts, which loads memfs on
+// first use.
 
 import { Volume } from 'memfs';
 import type { Step } from '../../../kernel/sequence.ts';

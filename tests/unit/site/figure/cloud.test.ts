@@ -1,9 +1,10 @@
 // Figures of a cluster in a cloud: the provider, its machines and its answers.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { listView } from '../../../../site/widgets/figure/list.ts';
-import { roomsOf, sceneAt } from '../../../../site/widgets/figure/scene.ts';
-import type { Scene } from '../../../../site/widgets/figure/scene.ts';
+import { listView } from '../../../../site/widgets/figure/alt-text.ts';
+import { roomsOf, sceneAt }
+  from '../../../../site/widgets/figure/state-at-step.ts';
+import type { Scene } from '../../../../site/widgets/figure/state-at-step.ts';
 import { figureView } from '../../../../site/widgets/figure/view.ts';
 import { playLesson } from '../../../../site/client/lesson-run.ts';
 

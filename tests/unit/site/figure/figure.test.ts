@@ -4,13 +4,13 @@ import { test } from 'node:test';
 import { lanesOf } from '../../../../engine/index.ts';
 import { censusOf, readScenario, Session, toldOf }
   from '../../../../grader/scenario/index.ts';
-import { figureOf } from '../../../../site/widgets/figure/figure-of.ts';
+import { figureOf } from '../../../../site/widgets/figure/from-journal.ts';
 import type { Change, FigureData }
-  from '../../../../site/widgets/figure/figure.ts';
-import { LiveFigure } from '../../../../site/widgets/figure/live.ts';
-import { listView } from '../../../../site/widgets/figure/list.ts';
+  from '../../../../site/widgets/figure/figure-data.ts';
+import { LiveFigure } from '../../../../site/widgets/figure/live-figure.ts';
+import { listView } from '../../../../site/widgets/figure/alt-text.ts';
 import { podsOn, roomsOf, sceneAt }
-  from '../../../../site/widgets/figure/scene.ts';
+  from '../../../../site/widgets/figure/state-at-step.ts';
 import { figureView } from '../../../../site/widgets/figure/view.ts';
 import { HOST } from '../cluster/host.ts';
 

@@ -3,14 +3,15 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import type { JournalEntry } from '../../../../engine/index.ts';
-import type { FigureData } from '../../../../site/widgets/figure/figure.ts';
-import { listView } from '../../../../site/widgets/figure/list.ts';
-import { LiveFigure } from '../../../../site/widgets/figure/live.ts';
-import { sceneAt } from '../../../../site/widgets/figure/scene.ts';
+import type { FigureData }
+  from '../../../../site/widgets/figure/figure-data.ts';
+import { listView } from '../../../../site/widgets/figure/alt-text.ts';
+import { LiveFigure } from '../../../../site/widgets/figure/live-figure.ts';
+import { sceneAt } from '../../../../site/widgets/figure/state-at-step.ts';
 import { figureView } from '../../../../site/widgets/figure/view.ts';
 import { lessonEntries, playLesson }
   from '../../../../site/client/lesson-run.ts';
-import { SHOP } from '../requests/scenarios.ts';
+import { SHOP } from '../request-tracing/scenarios.ts';
 
 function lastWords(figure: FigureData): string {
   return listView(sceneAt(figure, figure.steps.length - 1)!).text;

@@ -6,11 +6,11 @@ import { loadExercise } from '../../../../cli/course/exercises.ts';
 import { hop } from '../../../../cli/hop.ts';
 import { places } from '../../../../cli/course/course.ts';
 import type { Component } from '../../../../engine/index.ts';
-import { FilmReader } from '../../../../site/board/reel.ts';
-import { momentIn } from '../../../../site/cluster/link.ts';
-import { shopAt } from '../../../../site/harbour/shop.ts';
-import { shopRun } from '../../../../site/pass-demo/run.ts';
-import { headlineOf, sentenceOf } from '../../../../site/pass-demo/telling.ts';
+import { FilmReader } from '../../../../site/run-history/reader.ts';
+import { momentIn } from '../../../../site/cluster/share-link.ts';
+import { shopAt } from '../../../../site/ferry-shop/shop-state.ts';
+import { shopRun } from '../../../../site/pass-demo/simulate.ts';
+import { headlineOf, sentenceOf } from '../../../../site/pass-demo/captions.ts';
 
 interface Expected {
   readonly headline: string;

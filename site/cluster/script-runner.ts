@@ -1,0 +1,222 @@
+// Runs a session script on a simulated cluster. Time only stops at whole
+// milliseconds, after everything due has run, so a replay gives identical
+// results however it is split into steps.
+import type { Cluster, KubectlRun } from '../../engine/index.ts';
+import {
+  KUBECTL_COMMANDS, readStep, ScenarioError, Session, startKubectl,
+} from '../../grader/scenario/index.ts';
+import type { SessionHost } from '../../grader/scenario/index.ts';
+import { sentenceOf } from './session-script.ts';
+import type { Command, Script } from './session-script.ts';
+
+/** A command that has been run, with its result. */
+export interface CommandResult extends Command {
+  /** The command's output so far. */
+  readonly output: string;
+  /** True while a kubectl command is still running. */
+  readonly isWaiting: boolean;
+  readonly hasFailed: boolean;
+}
+
+interface Waiting {
+  readonly index: number;
+  readonly run: KubectlRun;
+  /** The length of the output when it was last polled, used to detect new
+   *  text. */
+  heard: number;
+}
+
+/** Longer output is truncated from the start. `logs -f` can run for hours. */
+const OUTPUT_LENGTH_MAX = 100_000;
+/** Exit code after Ctrl-C. */
+const INTERRUPTED = 130;
+
+function outputOf({ run: { printed: text } }: Waiting): string {
+  const shown = text.length <= OUTPUT_LENGTH_MAX ? text
+    : text.slice(text.indexOf('\n', text.length - OUTPUT_LENGTH_MAX) + 1);
+  return shown.replace(/\n$/, '');
+}
+
+/** Returns true if an error was caused by the user's command. Any other error
+ *  is a bug in the engine. */
+export function isSentence(error: unknown): error is Error {
+  return error instanceof ScenarioError
+    || (error instanceof Error && error.name === 'Error');
+}
+
+export class ScriptRunner {
+  readonly #session: Session;
+  #story: Script;
+  readonly #done: CommandResult[] = [];
+  #waiting: readonly Waiting[] = [];
+  /** Indexes of kubectl commands that were still running when the next command
+   *  came. */
+  readonly #overlaps = new Set<number>();
+  /** Indexes of scripted commands that could not be run in this replay. */
+  readonly #impossible = new Set<number>();
+  /** Incremented whenever `done` changes. */
+  changes = 0;
+
+  private constructor(session: Session, story: Script) {
+    this.#session = session;
+    this.#story = story;
+  }
+
+  /** Creates the script's cluster, with the clock at 0. */
+  static async begin(story: Script, host: SessionHost): Promise<ScriptRunner> {
+    const session = new Session(host);
+    for (const use of story.uses) await session.execute(readStep(use));
+    const { text, input } = story.begin;
+    await session.execute({ ...readStep(text), input });
+    return new ScriptRunner(session, story);
+  }
+
+  get cluster(): Cluster {
+    return this.#session.cluster;
+  }
+
+  get now(): number {
+    return this.cluster.now;
+  }
+
+  /** The next whole millisecond at which a message arrives, a timer fires or a
+   *  command of the story is due. */
+  get nextAt(): number {
+    const { nextAt } = this.cluster.kernel.agenda;
+    const deedAt = this.#story.deeds[this.#done.length]?.at ?? Infinity;
+    return Math.max(
+      this.now + 1, Math.min(Math.ceil(nextAt / 1_000), deedAt),
+    );
+  }
+
+  get done(): readonly CommandResult[] {
+    return this.#done;
+  }
+
+  /** The commands that have run, followed by those still scheduled. */
+  get deeds(): readonly (CommandResult | Command)[] {
+    return [...this.#done, ...this.#story.deeds.slice(this.#done.length)];
+  }
+
+  /** The script to replay on this page, without the commands that could not be
+   *  run. */
+  get repeated(): Script {
+    return {
+      ...this.#story,
+      deeds: this.#story.deeds.filter((_, i) => !this.#impossible.has(i)),
+    };
+  }
+
+  /** The script as a scenario for export. A kubectl command that was still
+   *  running when the next one started gets a `&`, so that a replay does not
+   *  wait for it. */
+  get story(): Script {
+    const { deeds } = this.#story;
+    const alone = new Set(this.#waiting.map(({ index }) => index));
+    const marked = deeds.map((deed, i) => (
+      alone.has(i) || this.#overlaps.has(i)
+        ? { ...deed, text: `${deed.text} &` } : deed
+    ));
+    return {
+      ...this.#story,
+      deeds: marked.filter((_, i) => !this.#impossible.has(i)),
+    };
+  }
+
+  /** Advances to a whole millisecond, running the scripted commands on the
+   *  way. */
+  async playTo(to: number): Promise<void> {
+    for (;;) {
+      const next = this.#story.deeds[this.#done.length];
+      if (next === undefined || next.at > to) break;
+      await this.#runTo(next.at);
+      await this.#repeat(next);
+    }
+    await this.#runTo(to);
+  }
+
+  /** Runs a command now and inserts it into the script, keeping later commands.
+   *  If the command is invalid, throws without running it. */
+  async enter(text: string, input: string): Promise<void> {
+    // After rewinding to a command, the clock is at that command's time.
+    // Advance it, because no two commands may share a timestamp.
+    while (this.#done.at(-1)?.at === this.now) {
+      await this.playTo(this.now + 1);
+    }
+    // The page never waits for a command, so a trailing `&` has no effect.
+    const deed = { at: this.now, text: text.replace(/\s*&$/, ''), input };
+    const index = this.#done.length;
+    await this.#perform(deed);
+    const deeds = this.#story.deeds.toSpliced(index, 0, deed);
+    this.#story = { ...this.#story, deeds };
+    // Make sure that the next command gets a different timestamp.
+    await this.playTo(this.now + 1);
+  }
+
+  /** Drops the scripted commands that have not run yet. */
+  forgetLater(): void {
+    const deeds = this.#story.deeds.slice(0, this.#done.length);
+    this.#story = { ...this.#story, deeds };
+  }
+
+  /** Replays a scripted command. If an earlier change has made it invalid,
+   *  records the error as its output. */
+  async #repeat(deed: Command): Promise<void> {
+    try {
+      await this.#perform(deed);
+    } catch (error) {
+      if (!isSentence(error)) throw error;
+      this.#impossible.add(this.#done.length);
+      this.#note(this.#done.length, {
+        ...deed, output: sentenceOf(error), isWaiting: false, hasFailed: true,
+      });
+    }
+  }
+
+  async #runTo(at: number): Promise<void> {
+    if (at > this.now) await this.cluster.runAsync(at - this.now);
+    this.#hear();
+  }
+
+  async #perform(deed: Command): Promise<void> {
+    const directive = { ...readStep(deed.text), input: deed.input };
+    const index = this.#done.length;
+    for (const each of this.#waiting) this.#overlaps.add(each.index);
+    if (!KUBECTL_COMMANDS.has(directive.command)) {
+      const output = await this.#session.execute(directive);
+      // Round up, because `trace` can leave the clock between milliseconds.
+      await this.#runTo(Math.ceil(this.now));
+      this.#note(index, {
+        ...deed, output, isWaiting: false, hasFailed: false,
+      });
+      return;
+    }
+    const run = await startKubectl(this.#session, directive);
+    this.#waiting = [...this.#waiting, { index, run, heard: 0 }];
+    this.#note(index, {
+      ...deed, output: '', isWaiting: true, hasFailed: false,
+    });
+  }
+
+  #note(index: number, done: CommandResult): void {
+    this.#done[index] = done;
+    this.changes += 1;
+  }
+
+  #hear(): void {
+    for (const each of this.#waiting) {
+      const { index, run: { result, printed } } = each;
+      const heard = printed.length;
+      if (result === undefined && heard === each.heard) continue;
+      each.heard = heard;
+      const { code = 0 } = result ?? {};
+      this.#note(index, {
+        ...this.#done[index]!, output: outputOf(each),
+        isWaiting: result === undefined,
+        hasFailed: code !== 0 && code !== INTERRUPTED,
+      });
+    }
+    this.#waiting = this.#waiting
+      .filter(({ run }) => run.result === undefined);
+  }
+}

@@ -1,0 +1,52 @@
+// Encodes and decodes links to a point in a cluster session. The URL fragment
+// holds the session script and the time at which to open it.
+import { LinkError, packed, unpacked } from '../client/compressed-fragment.ts';
+import { readStory, storyText, TIME_MS_MAX } from './session-script.ts';
+import type { Script } from './session-script.ts';
+
+const VERSION = '1';
+const WHAT = 'commands';
+
+export interface Moment {
+  readonly story: Script;
+  /** Virtual milliseconds since t = 0, a whole number. */
+  readonly at: number;
+}
+
+/** Returns the URL fragment for a point in a session. It includes the whole
+ *  script, even later commands. Throws a LinkError if that is too long. */
+export async function momentHash({ story, at }: Moment): Promise<string> {
+  const fields = new URLSearchParams({
+    v: VERSION, t: String(at), s: await packed(storyText(story), WHAT),
+  });
+  return `#${fields}`;
+}
+
+/** Parses a URL fragment. Returns undefined if it is not a session link, and
+ *  throws a LinkError if it is damaged. */
+export async function momentIn(hash: string): Promise<Moment | undefined> {
+  const fields = new URLSearchParams(hash.replace(/^#/, ''));
+  const [version, time, text] = ['v', 't', 's'].map((name) => fields.get(name));
+  if (version == null) return undefined;
+  if (version !== VERSION) {
+    throw new LinkError('This link was made by a newer version of the course.');
+  }
+  if (time == null || text == null) {
+    throw new LinkError('This link is incomplete. Ask for it again.');
+  }
+  const at = /^\d{1,9}$/.test(time) ? Number(time) : Infinity;
+  if (at > TIME_MS_MAX) {
+    throw new LinkError(`This link opens at "${time}", which is no time within `
+      + 'the 24 hours that a session has.');
+  }
+  return { story: storyIn(await unpacked(text, WHAT)), at };
+}
+
+function storyIn(text: string): Script {
+  try {
+    return readStory(text);
+  } catch (error) {
+    const { message } = error as Error;
+    throw new LinkError(`This link was not opened: ${message}.`);
+  }
+}

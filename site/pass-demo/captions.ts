@@ -1,0 +1,105 @@
+// Builds the caption that says what the learner's component did in the demo, by
+// filling the exercise's template with facts from the run.
+import type { Blank } from '../../grader/shop/index.ts';
+import type { Millis } from '../../engine/index.ts';
+import type { FilmReader } from '../run-history/reader.ts';
+import { capital } from '../client/capitalize.ts';
+import { shopAt } from '../ferry-shop/shop-state.ts';
+import type { Booth, Machine } from '../ferry-shop/shop-state.ts';
+import type { DemoAction, ShopRun } from './run-result.ts';
+
+const BLANK = /\{(\w+)\}/g;
+
+interface Place {
+  readonly booth: Booth;
+  readonly machine: Machine;
+}
+
+/** Finds the booth and node of the Pod that an action affected, looking just
+ *  before the action if it deleted the Pod. */
+function placeOf(
+  reel: FilmReader, { object, at }: DemoAction,
+): Place | undefined {
+  const { to } = reel.film;
+  return [at, at - 1, to].flatMap((t) => (
+    shopAt(reel, t).machines.flatMap((machine) => (
+      machine.booths.filter(({ pod }) => pod === object)
+        .map((booth) => ({ booth, machine })))))).at(0);
+}
+
+function listed(words: readonly string[]): string {
+  const last = words.at(-1) ?? '';
+  return words.length < 2 ? last
+    : `${words.slice(0, -1).join(', ')} and ${last}`;
+}
+
+/** Describes Pod placements, such as 'counters A and B to machine 1, and
+ *  counter C to machine 2'. */
+function placesOf(places: readonly Place[]): string {
+  const machines = [...new Set(places.map(({ machine }) => machine.number))];
+  const groups = machines.sort().map((number) => {
+    const letters = places.filter(({ machine }) => machine.number === number)
+      .map(({ booth }) => booth.letter).sort();
+    return `counter${letters.length > 1 ? 's' : ''} ${listed(letters)
+    } to machine ${number}`;
+  });
+  return groups.join(', and ');
+}
+
+/** Counts the successful or failed requests sent from `since` on, optionally
+ *  only those to the Pod `at`. */
+function asksSince(
+  { film }: FilmReader, since: Millis, isAnswered: 0 | 1, at?: string,
+): number {
+  return film.users.flatMap(({ asks }) => asks)
+    .filter(([sent, , pod, answer]) => sent >= since && answer === isAnswered
+      && (at === undefined || pod === at)).length;
+}
+
+function people(count: number): string {
+  return `${count} passenger${count === 1 ? '' : 's'}`;
+}
+
+/** Formats a duration in whole seconds, rounded up because captions say
+ *  "within". */
+function secondsText(ms: Millis): string {
+  const seconds = Math.max(1, Math.ceil(ms / 1_000));
+  return seconds === 1 ? 'a second' : `${seconds} seconds`;
+}
+
+/** Lists the actions' delays, such as '0.5 and 11.5 seconds'. */
+function waitsOf(done: readonly DemoAction[]): string {
+  return `${listed(done.map(({ after }) => (
+    String(Math.round(after / 100) / 10))))} seconds`;
+}
+
+export function headlineOf({ name }: ShopRun): string {
+  return `Your ${name} is on duty.`;
+}
+
+export function sentenceOf(run: ShopRun, reel: FilmReader): string {
+  const own = run.done.filter(({ isYours }) => isYours);
+  const last = run.done.at(-1)!;
+  const place = placeOf(reel, last);
+  const number = place?.machine.number ?? Number(last.object.split('-').at(-1));
+  const letter = (done: DemoAction): string => (
+    `counter ${placeOf(reel, done)?.booth.letter ?? ''}`);
+  const blanks: Readonly<Record<Blank, () => string>> = {
+    old: () => letter(own.at(-1)!),
+    new: () => letter(last),
+    machine: () => `machine ${number}`,
+    places: () => placesOf(own.flatMap((done) => placeOf(reel, done) ?? [])),
+    after: () => secondsText(own.at(-1)!.after),
+    waits: () => waitsOf(own),
+    there: () => people(asksSince(reel, last.at, 1, last.object)),
+    sold: () => people(asksSince(reel, last.at, 1)),
+    vain: () => {
+      const count = asksSince(reel, last.at, 0);
+      return count === 0 ? 'nobody has waited in vain'
+        : `${people(count)} in vain`;
+    },
+  };
+  const text = run.says.replace(BLANK, (_all, name: Blank) => blanks[name]());
+  return text.replace(/(?:^|\. )[a-z]/g, (start) => (
+    `${start.slice(0, -1)}${capital(start.slice(-1))}`));
+}

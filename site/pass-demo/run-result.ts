@@ -1,0 +1,44 @@
+// The result of the ferry shop demo, as plain data that a web worker sends to
+// the page.
+import type { Millis } from '../../engine/index.ts';
+import type { Deed } from '../../grader/shop/index.ts';
+import type { ContainerKind, ContainerState } from '../art/container-tiles.ts';
+import type { Film } from '../run-history/format.ts';
+
+export interface ContainerShown {
+  /** The container's Pod, such as 'pod/tickets-c'. */
+  readonly pod: string;
+  readonly name: string;
+  readonly kind: ContainerKind;
+  /** The container's states, each with the time at which it began. */
+  readonly changes: (readonly [t: Millis, state: ContainerState])[];
+}
+
+export interface DemoAction {
+  readonly deed: Deed;
+  readonly at: Millis;
+  /** The time between the triggering event and this action. */
+  readonly after: Millis;
+  /** The affected object, such as 'pod/tickets-c' or 'node/node-2'. */
+  readonly object: string;
+  readonly isYours: boolean;
+}
+
+export interface ShopRun {
+  /** The component's display name, such as 'kubelet'. */
+  readonly name: string;
+  /** A caption about what the component did, with placeholders filled from the
+   *  run. */
+  readonly says: string;
+  /** The slot that the learner's component runs in, such as
+   *  'kubelet/node-2'. */
+  readonly yours: string;
+  /** The simulated time at which the animation starts. */
+  readonly from: Millis;
+  readonly film: Film;
+  readonly done: readonly DemoAction[];
+  /** Empty unless the learner's component is a kubelet. */
+  readonly containers: readonly ContainerShown[];
+  /** The URL fragment that opens the end of the run on /cluster/. */
+  readonly hash: string;
+}

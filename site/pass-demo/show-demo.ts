@@ -1,0 +1,152 @@
+// After a learner passes an exercise, replaces the workbench with a full-width
+// demo of their component running the ferry shop.
+import { html } from '../../engine/entry/drawing.ts';
+import type { Html } from '../../engine/entry/drawing.ts';
+import type { Verdict } from '../../grader/verdict/verdict.ts';
+import { FilmReader } from '../run-history/reader.ts';
+import { inline } from '../client/inline.ts';
+import { link } from '../client/link.ts';
+import { isLoadFailure } from '../client/load-failure.ts';
+import artStyles from '../styles/illustrations.css?url';
+import ownStyles from '../styles/pass-demo.css?url';
+import type { Bench } from '../workbench/context.ts';
+import { glyph } from '../workbench/glyph.ts';
+import { allWork } from '../workbench/store.ts';
+import { choosePanel } from '../workbench/tabs.ts';
+import { countText, hasWork } from '../workbench/verdict-view.ts';
+import { crewView } from './progress-row.ts';
+import { playIn } from './animation.ts';
+import type { ShopRun } from './run-result.ts';
+import { headlineOf, sentenceOf } from './captions.ts';
+
+export interface PassDemo {
+  readonly bench: Bench;
+  readonly verdict: Verdict;
+  readonly play: () => Promise<ShopRun>;
+  /** True if the learner requested the demo, false if it follows a pass
+   *  automatically. */
+  readonly isAsked: boolean;
+  /** Returns true if the code that passed is still the current code. */
+  readonly isCurrent: () => boolean;
+}
+
+/** Loads a stylesheet. Resolves when it has loaded or failed. */
+function styled(href: string): Promise<unknown> {
+  const known = document.head.querySelector(`link[href="${href}"]`);
+  if (known !== null) return Promise.resolve();
+  const sheet = document.createElement('link');
+  sheet.rel = 'stylesheet';
+  sheet.href = href;
+  document.head.append(sheet);
+  return new Promise((done) => {
+    sheet.onload = done;
+    sheet.onerror = done;
+  });
+}
+
+/** Preloads the serif font, or the text would be rendered with a fallback. */
+async function lettered(): Promise<void> {
+  await Promise.all(['', 'italic '].map((style) => (
+    document.fonts.load(`${style}1em Literata`))))
+    .catch(() => {
+      // A fallback serif font is acceptable.
+    });
+}
+
+async function crewOf({ data: { crew, slug } }: Bench): Promise<Html> {
+  const passed = [...await allWork()]
+    .filter(([, { hasPassed }]) => hasPassed === true);
+  return crewView(crew, new Set(passed.map(([name]) => name)).add(slug), slug);
+}
+
+function viewOf({ bench: { data }, verdict }: PassDemo, run: ShopRun): Html {
+  const { points, pointsMax } = verdict;
+  const { title, next = { title: 'the whole course', href: link('/course/') } }
+    = data;
+  return html`<div class="wide"><p class="passed">${glyph('pass')}
+    <strong>${title}</strong> <span>${points} of ${pointsMax} points, ${
+    countText(verdict)}</span></p><h1 id="on-duty" tabindex="-1"
+    aria-describedby="on-duty-says">${headlineOf(run)}</h1><p class="says"
+    id="on-duty-says">${inline(
+      sentenceOf(run, new FilmReader(run.film)))}</p></div>
+    <div class="scene"></div><div class="wide below"><div class="crew"></div>
+    <div class="ways"><a class="button primary large" href="${next.href
+    }">Next: ${next.title}</a><a class="button large" href="${
+    link('/cluster/')}${run.hash}">Run it in your own cluster</a><p><button
+    class="link back" type="button">Back to your code</button> <button
+    class="link share-moment" type="button">Share this moment</button></p><p
+    class="shared" role="status"></p></div></div>`;
+}
+
+/** Runs and shows the demo, reporting errors in the workbench. An automatic
+ *  demo is skipped if the learner has typed or clicked in the meantime. */
+export async function goOnDuty(triumph: PassDemo): Promise<void> {
+  const { bench, play, isAsked, isCurrent } = triumph;
+  if (!hasWork(bench.data)) return;
+  let isBusy = false;
+  const busy = (): void => { isBusy = !isAsked; };
+  for (const type of ['keydown', 'pointerdown']) {
+    bench.root.addEventListener(type, busy, { once: true });
+  }
+  try {
+    const [run, crew] = await Promise.all([
+      play(), crewOf(bench), lettered(),
+      styled(artStyles), styled(ownStyles),
+    ]);
+    if (isCurrent() && !isBusy) open(triumph, run, crew);
+  } catch (error) {
+    // Load failures already have their own banner.
+    if (isLoadFailure(error)) return;
+    const words = error instanceof Error ? error.message : String(error);
+    bench.notice(`Your file passes, and is not on duty in the ferry shop: ${
+      words}.`);
+  }
+}
+
+function open(triumph: PassDemo, run: ShopRun, crew: Html): void {
+  const { bench: { root, editor } } = triumph;
+  const before = document.activeElement;
+  const region = document.createElement('section');
+  region.className = 'triumph';
+  region.setAttribute('aria-labelledby', 'on-duty');
+  region.innerHTML = viewOf(triumph, run).text;
+  region.querySelector('.crew')!.innerHTML = crew.text;
+  root.classList.add('off-duty');
+  root.before(region);
+  const end = playIn(region.querySelector<HTMLElement>('.scene')!, run);
+  const leave = (toCode: boolean): void => {
+    end();
+    removeEventListener('keydown', hearKey);
+    region.remove();
+    root.classList.remove('off-duty');
+    if (toCode) choosePanel(root, 'code');
+    if (toCode || before?.matches('.editor') || !(before instanceof HTMLElement)
+    ) editor.view.focus();
+    else before.focus();
+    // The button that had the focus may have been removed or disabled.
+    if (document.activeElement === document.body) editor.view.focus();
+  };
+  const hearKey = (event: KeyboardEvent): void => {
+    const isElsewhere = document.querySelector('dialog[open]') !== null;
+    if (event.key === 'Escape' && !isElsewhere) leave(false);
+  };
+  addEventListener('keydown', hearKey);
+  region.querySelector('.back')!.addEventListener('click', () => leave(true));
+  region.querySelector('.share-moment')!.addEventListener('click', () => {
+    void share(region, run);
+  });
+  region.querySelector('h1')!.focus();
+}
+
+/** Copies a link to the end of the demo. It contains no code, so recipients see
+ *  their own solution or the reference one. */
+async function share(region: HTMLElement, run: ShopRun): Promise<void> {
+  const says = region.querySelector('.shared')!;
+  const address = `${location.origin}${link('/cluster/')}${run.hash}`;
+  try {
+    await navigator.clipboard.writeText(address);
+    says.textContent = 'Copied. The link opens this shop, without your code.';
+  } catch {
+    says.textContent = 'This browser does not let the page copy.';
+  }
+}

@@ -1,0 +1,32 @@
+// Works out where a returning reader should continue and how far they have
+// come.
+import type { StepStates } from './step-states.ts';
+
+/** A lesson or exercise, as its ID, title and URL. */
+export type StepLink = readonly [step: string, title: string, href: string];
+
+/** Returns the first unfinished step at or after `place`, the step opened last.
+ *  If there is none, wraps around to the first skipped step. */
+export function goingOn(
+  steps: readonly StepLink[], states: StepStates, place: string | undefined,
+): StepLink | undefined {
+  const at = Math.max(0, steps.findIndex(([step]) => step === place));
+  return [...steps.slice(at), ...steps.slice(0, at)].find(([step]) => {
+    const state = states.get(step);
+    return state === undefined || state === 'started';
+  });
+}
+
+/** Summarizes progress, such as '2 of 6 lessons read, 1 of 5 exercises
+ *  passed'. */
+export function howFar(
+  steps: readonly StepLink[], states: StepStates,
+): string {
+  const count = (kind: string, done: string): string => {
+    const all = steps.filter(([step]) => step.startsWith(kind));
+    const passed = all.filter(([step]) => states.get(step) === done);
+    const name = all.length === 1 ? kind : `${kind}s`;
+    return `${passed.length} of ${all.length} ${name} ${done}`;
+  };
+  return `${count('lesson', 'read')}, ${count('exercise', 'passed')}`;
+}

@@ -1,0 +1,92 @@
+// Display names for the components in a figure.
+import type { Absent } from './figure-data.ts';
+
+/** Returns a component's short name, such as 'scheduler' for
+ *  'kube-scheduler'. */
+export function roleOf(actor: string): string {
+  const [role = actor] = actor.replace(/^controllers\//, '').split('/');
+  return RESIDENTS.includes(role) ? role : role.replace(/^kube-/, '');
+}
+
+/** The components that run on a node besides the kubelet. Instances are named
+ *  ROLE/NODE. */
+export const RESIDENTS: readonly string[] = [
+  'kube-proxy', 'dns', 'ingress-controller', 'network-policy',
+];
+
+/** Returns the node of a component in RESIDENTS, or undefined for any other. */
+export function homeOf(actor: string): string | undefined {
+  const [role = '', node] = actor.split('/');
+  return RESIDENTS.includes(role) ? node : undefined;
+}
+
+/** Display names of the replicated control plane components, in drawing
+ *  order. */
+export const SEATS: Readonly<Record<string, string>> = {
+  etcd: 'etcd', 'kube-apiserver': 'API server', 'kube-scheduler': 'scheduler',
+  'kube-controller-manager': 'manager',
+};
+
+/** The actor name of the cloud provider's API. */
+export const PROVIDER = 'cloud';
+export const CLOUD_MANAGER = 'cloud-controller-manager';
+const CLOUD_LOOP
+  = /^(cloud-node(-lifecycle)?|node-route|service-lb)-controller/;
+
+/** Returns the name under which an actor is drawn. All cloud controllers appear
+ *  as the cloud-controller-manager. */
+export function deskOf(actor: string): string {
+  return CLOUD_LOOP.test(actor) ? CLOUD_MANAGER : actor;
+}
+
+/** Display names for components whose role does not read well in a sentence. */
+const TITLES: Readonly<Record<string, string>> = {
+  dns: 'name server', 'network-policy': 'policy agent',
+};
+
+/** Finds the machine of a kubelet or of its runtime; undefined for others. */
+export function machineOf(actor: string): string | undefined {
+  const found = /^(?:kubelet|container-runtime|shim)\/(.+)$/.exec(actor);
+  return found?.[1];
+}
+
+/** Tells whether an actor runs the learner's code. `yours` is one component,
+ *  such as 'dns/node-1', or a slot such as 'dns', which covers all machines. */
+export function runsYours(actor: string, yours?: string): boolean {
+  return actor === yours || actor.split('/')[0] === yours;
+}
+
+/** Names an actor in prose, such as 'the kubelet of node-1' or 'your
+ *  scheduler'. */
+export function called(actor: string, yours?: string): string {
+  const machine = machineOf(actor);
+  const role = machine === undefined ? roleOf(actor) : 'kubelet';
+  if (runsYours(actor, yours)) return `your ${role}`;
+  if (machine !== undefined) return `the kubelet of ${machine}`;
+  const home = homeOf(actor);
+  if (home !== undefined) return `the ${TITLES[role] ?? role} of ${home}`;
+  const [, slot = '', place] = /^(.+)\/(cp-\d)$/.exec(actor) ?? [];
+  if (place !== undefined) return `the ${SEATS[slot] ?? role} of ${place}`;
+  return role === 'kubectl' || role === 'etcd' ? role : `the ${role}`;
+}
+
+/** Formats a Pod count, such as '1 Pod' or '3 Pods'. */
+export function podsText(count: number): string {
+  return `${count} Pod${count === 1 ? '' : 's'}`;
+}
+
+/** Labels for the reasons that a component is not working. */
+export const AWAY: Readonly<Record<Absent['why'], string>> = {
+  crashed: 'has crashed', paused: 'stands still', 'cut off': 'is cut off',
+  'has no leader': 'has no leader',
+};
+
+/** The most characters of a message to quote in a caption. The event table has
+ *  the full text. */
+const QUOTE_MAX = 70;
+
+export function quoted(text: string): string {
+  const [line = ''] = text.split('\n');
+  return line.length <= QUOTE_MAX ? line
+    : `${line.slice(0, line.lastIndexOf(' ', QUOTE_MAX))} …`;
+}

@@ -1,0 +1,53 @@
+// Labels the slider segments of a run in which a control plane replica fails,
+// by how many replicas are left or which one holds the Lease.
+import type { FigureData, ReplicaState } from './figure-data.ts';
+import { SEATS } from './component-names.ts';
+
+type Told = Pick<FigureData, 'steps' | 'changes'>;
+
+/** Returns the first component to lose a replica. If a machine failure hits
+ *  several at once, the order of SEATS decides. */
+function slotHit({ changes }: Told): string | undefined {
+  const away = changes.flatMap(([step, , thing]) => (
+    thing?.kind === 'seat' && thing.isAway ? [{ step, ...thing }] : []));
+  return Object.keys(SEATS).find((name) => away.some(({ step, slot }) => (
+    slot === name && step === away[0]!.step)));
+}
+
+function leaderWords(seats: readonly ReplicaState[]): string {
+  const believers = seats.filter(({ isLeading }) => isLeading);
+  const [one, ...more] = believers.filter(({ isAway }) => !isAway);
+  if (one === undefined) {
+    return believers.length === 0 ? 'nobody leads' : 'leader is silent';
+  }
+  return more.length === 0 ? `${one.machine} leads` : `${more.length + 1} lead`;
+}
+
+function countWords(
+  slot: string, seats: readonly ReplicaState[], hasLost: boolean,
+): string {
+  const left = seats.filter(({ isAway }) => !isAway).length;
+  if (left === seats.length) return hasLost ? 'all are back' : 'all is well';
+  const count = `${left} of ${seats.length}`;
+  return slot === 'etcd' && 2 * left <= seats.length
+    ? `${count}: no quorum` : `${count} left`;
+}
+
+/** Returns a label for each step, or undefined if no replica ever fails. */
+export function planeLife(told: Told): readonly string[] | undefined {
+  const slot = slotHit(told);
+  if (slot === undefined) return undefined;
+  const seats = new Map<string, ReplicaState>();
+  let next = 0;
+  let hasLost = false;
+  return told.steps.map((_, step) => {
+    for (; told.changes[next] && told.changes[next]![0] <= step; next += 1) {
+      const [, name, thing] = told.changes[next]!;
+      if (thing?.kind === 'seat' && thing.slot === slot) seats.set(name, thing);
+    }
+    const all = [...seats.values()];
+    hasLost ||= all.some(({ isAway }) => isAway);
+    return slot === 'etcd' || slot === 'kube-apiserver'
+      ? countWords(slot, all, hasLost) : leaderWords(all);
+  });
+}

@@ -1,0 +1,26 @@
+// Captions for PodDisruptionBudget updates caused by an eviction.
+import type { EntryOf } from '../../../engine/index.ts';
+import type { Captions } from './figure-data.ts';
+
+interface Budget {
+  readonly status?: { readonly disruptionsAllowed?: number };
+}
+
+/** Returns the caption for a budget update made on behalf of kubectl's
+ *  eviction. Returns undefined for other resources and for the controller's own
+ *  updates. */
+export function budgetTelling(
+  { resource, before, after, by, key }: EntryOf<'stored'>,
+): Captions | undefined {
+  if (!resource.startsWith('poddisruptionbudgets') || !after
+    || by !== 'kubectl' || before === undefined) return undefined;
+  const left = (after as Budget).status?.disruptionsAllowed ?? 0;
+  const name = key.slice(key.indexOf('/') + 1);
+  return {
+    travel: 'writes', sheet: `${name}: ${left} more`,
+    says: `One Pod of *${name}* may leave, and ${
+      left === 0 ? 'no other' : `${left} more`} for now.`,
+    because: 'The API server writes that down before it lets the Pod go.',
+    doing: 'asks for an eviction',
+  };
+}

@@ -1,0 +1,170 @@
+// The data format of the step-by-step cluster figure. It is plain JSON, so it
+// can come from the build, a web worker or a grading result. The figure shows
+// components at the top, the API server's objects as cards in the middle, and
+// what actually runs on each machine at the bottom. from-journal.ts builds it
+// from a journal, and state-at-step.ts computes the state at a step.
+import type { Millis } from '../../../engine/index.ts';
+import type { ContainerKind, ContainerState }
+  from '../../art/container-tiles.ts';
+import type { Strips } from '../request-tracing/traffic-strips.ts';
+
+/** One field of an object's card, as a label and a value. */
+export type CardField = readonly [label: string, value: string];
+
+/** A card that shows one object as stored in the API server. */
+export interface Card {
+  readonly kind: 'card';
+  /** The object's resource, such as 'pods' or 'deployments.apps'. */
+  readonly resource: string;
+  readonly fields: readonly CardField[];
+  /** The node that a Pod is bound to, or a Node object's own name. */
+  readonly node?: string;
+  /** Set for a Pod that has not been scheduled. */
+  readonly isWaiting?: true;
+  /** Set if the object is unhealthy, such as a failed Pod or an unready
+   *  Node. */
+  readonly isTrouble?: true;
+}
+
+/** The actual state of a machine, which the figure draws as a room. */
+export interface Room {
+  readonly kind: 'room';
+  readonly zone?: string;
+  /** When the machine lost power. Absent while it is on. */
+  readonly darkSince?: Millis;
+  /** Set if the cloud provider has stopped or deleted the VM. */
+  readonly fate?: 'stopped' | 'gone';
+  /** Set while the machine is cut off by a network partition. */
+  readonly isCutOff?: true;
+  readonly kubelet: 'works' | 'crashed' | 'paused';
+}
+
+export interface Container {
+  readonly name: string;
+  readonly kind: ContainerKind;
+  readonly state: ContainerState;
+  /** The start and end of the current image pull or restart backoff. The end
+   *  may be after the run's end. */
+  readonly from?: Millis;
+  readonly until?: Millis;
+  /** The delays between each failure and the next start, in milliseconds. The
+   *  current one is last. */
+  readonly waits?: readonly Millis[];
+}
+
+/** A Pod as it actually runs on a machine, regardless of its API object. */
+export interface MachinePod {
+  readonly kind: 'pod';
+  readonly node: string;
+  /** The Pod's name, such as 'web', or 'ferry/web' outside the default
+   *  namespace. */
+  readonly name: string;
+  readonly containers: readonly Container[];
+  /** Set if the Pod's API object has been deleted or replaced by a new one. */
+  readonly isOrphan?: true;
+}
+
+/** Marks a component other than a kubelet as not working. */
+export interface Absent {
+  readonly kind: 'absent';
+  readonly why: 'crashed' | 'paused' | 'cut off' | 'has no leader';
+}
+
+/** A replica of a control plane component, stored under a name such as
+ *  'seat/etcd/cp-1'. */
+export interface ReplicaState {
+  readonly kind: 'seat';
+  readonly slot: string;
+  readonly machine: string;
+  /** The replica's status text, such as 'follows' or 'is down'. */
+  readonly says: string;
+  /** Set while the replica believes that it is the leader. */
+  readonly isLeading?: true;
+  /** Set while the replica is down, paused or cut off. */
+  readonly isAway?: true;
+  readonly isTrouble?: true;
+  readonly log?: readonly [term: number, lastIndex: number, commit: number];
+}
+
+/** A cloud load balancer for a Service. */
+export interface Balancer {
+  readonly service: string;
+  readonly address: string;
+  /** The nodes that failed the load balancer's health checks. */
+  readonly avoids: readonly string[];
+}
+
+/** The cloud provider, stored under the name 'cloud'. */
+export interface Provider {
+  readonly kind: 'provider';
+  readonly name: string;
+  readonly balancers: readonly Balancer[];
+}
+
+export type FigureItem =
+  Card | Room | MachinePod | Absent | ReplicaState | Provider;
+
+/** The kind of arrow drawn for a step. 'alone' has none. 'asks' and
+ *  'unanswered' point to the cloud provider, and the others to or from the API
+ *  server. */
+export type ArrowKind =
+  | 'writes' | 'hears' | 'refused' | 'times out' | 'lost' | 'alone' | 'fault'
+  | 'asks' | 'unanswered';
+
+/** One step of the figure, which shows the state right after one event. */
+export interface Step {
+  /** The index of the event's journal entry. */
+  readonly index: number;
+  readonly t: Millis;
+  /** A one-sentence caption. Names are enclosed in asterisks. */
+  readonly says: string;
+  /** A second caption line that gives the reason or says what comes next. */
+  readonly because?: string;
+  readonly travel: ArrowKind;
+  /** The component involved, such as 'kube-scheduler' or 'kubelet/node-1'. */
+  readonly who: string;
+  /** The label on the message, such as 'shop goes to node-1'. */
+  readonly sheet?: string;
+  /** The label next to the component, such as 'has chosen a node'. */
+  readonly doing: string;
+  /** Set if the step is a single request whose route can be traced. */
+  readonly isRequest?: true;
+}
+
+/** A step's captions and the kind of its arrow. */
+export type Captions =
+  Pick<Step, 'says' | 'because' | 'sheet' | 'doing' | 'travel'>;
+
+/** Sets an item's state from a step on, or removes the item if the state is
+ *  null. Cards are named after their objects, as in 'pod/web'. Other names look
+ *  like 'room/node-1', 'on/node-1/UID' and 'absent/kube-scheduler'. */
+export type Change =
+  readonly [step: number, name: string, thing: FigureItem | null];
+
+/** Records an item's new state, or its removal if `thing` is null. */
+export type Put = (name: string, thing: FigureItem | null) => void;
+
+/** A user request: when it was sent and finished, the node that it went to (''
+ *  for none), and 1 if it succeeded. With a count, it represents that many
+ *  similar requests within one second. */
+export type UserRequest = readonly [
+  sent: Millis, over: Millis, node: string, isAnswered: 0 | 1, count?: number,
+];
+
+/** A segment of the slider, as its first step and its label. */
+export type Segment = readonly [step: number, name: string];
+
+export interface FigureData {
+  /** The components drawn above the API server, in order. */
+  readonly people: readonly string[];
+  /** The name of the learner's component. */
+  readonly yours?: string;
+  readonly steps: readonly Step[];
+  /** The changes, sorted by step. The initial state has step 0. */
+  readonly changes: readonly Change[];
+  readonly stretches: readonly Segment[];
+  /** User requests, sorted by send time. Absent if the run has no traffic. */
+  readonly asks?: readonly UserRequest[];
+  /** Each client's request history so far. Only set for live runs. */
+  readonly strips?: Strips;
+}

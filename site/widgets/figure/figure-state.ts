@@ -1,0 +1,114 @@
+// Tracks a figure's state while a journal is read: object cards, machines, and
+// which components are down.
+import { objectName } from '../../../engine/index.ts';
+import type { EntryOf, JournalEntry, v1 } from '../../../engine/index.ts';
+import { cardOf, CONFIG_MAPS, SLICES, staysOnCounter } from './object-cards.ts';
+import { Cloud } from './cloud-state.ts';
+import { Faults } from './fault-state.ts';
+import type { Put, FigureItem } from './figure-data.ts';
+import { Machines } from './machine-state.ts';
+import type { EndTimes } from './machine-state.ts';
+import { Plane } from './control-plane-state.ts';
+
+export interface FigureStateOptions {
+  readonly ahead: EndTimes;
+  /** Name prefixes of the objects that get a card, so 'pod/web' also matches
+   *  pod/web-x2x. The default is every object that the cluster does not create
+   *  itself. */
+  readonly objects?: readonly string[];
+}
+
+const OWN = /^(service|endpointslice)\/kubernetes\b|\/kube-|^\w+\/kube-/;
+
+export class FigureState {
+  readonly #put: Put;
+  readonly #objects: readonly string[] | undefined;
+  readonly #last = new Map<string, string>();
+  readonly machines: Machines;
+  readonly #faults: Faults;
+  readonly #plane: Plane;
+  readonly #cloud: Cloud;
+  /** The components that are down, such as 'kube-scheduler' or
+   *  'kubelet/node-1'. */
+  readonly away = new Set<string>();
+
+  constructor(put: Put, { ahead, objects }: FigureStateOptions) {
+    this.#put = put;
+    this.#objects = objects;
+    const changed: Put = (name, thing) => this.#changed(name, thing);
+    this.machines = new Machines(changed, ahead);
+    this.#faults = new Faults(changed, this.machines);
+    this.#plane = new Plane(changed);
+    this.#cloud = new Cloud(changed, this.machines);
+  }
+
+  /** Applies a journal entry. `isTold` is true if the entry is a step of the
+   *  figure. Returns the name of a card that is shown for this step only, if
+   *  any. */
+  read(entry: JournalEntry, isTold: boolean): string | undefined {
+    // Hide CoreDNS Pods on the machines, unless the figure selects its objects.
+    const isOwn = this.#objects === undefined && entry.kind === 'saw'
+      && entry.key.startsWith('kube-system/coredns-');
+    if (!isOwn) this.machines.read(entry);
+    if (entry.kind === 'fault') this.#faults.read(entry);
+    this.#plane.read(entry);
+    this.#cloud.read(entry);
+    return entry.kind === 'stored' ? this.#stored(entry, isTold) : undefined;
+  }
+
+  /** Records an item's state if it has changed. */
+  #changed(name: string, thing: FigureItem | null): void {
+    this.#notice(name, thing);
+    const text = JSON.stringify(thing);
+    if (this.#last.get(name) === text) return;
+    if (thing === null) this.#last.delete(name);
+    else this.#last.set(name, text);
+    this.#put(name, thing);
+  }
+
+  #notice(name: string, thing: FigureItem | null): void {
+    const [kind, ...rest] = name.split('/');
+    const who = rest.join('/');
+    const isAway = kind === 'absent' ? thing !== null
+      : thing?.kind === 'room' && (thing.kubelet !== 'works'
+        || thing.isCutOff === true);
+    if (kind !== 'absent' && kind !== 'room') return;
+    const component = kind === 'room' ? `kubelet/${who}` : who;
+    if (isAway) this.away.add(component);
+    else this.away.delete(component);
+  }
+
+  /** True if the target of the most recent fault was paused before it. */
+  get wasFrozen(): boolean {
+    return this.#faults.wasFrozen;
+  }
+
+  /** Returns true for a write to a Service that has or had a cloud load
+   *  balancer. Such Services keep their card. */
+  #hasBalancer({ resource, key, after }: EntryOf<'stored'>): boolean {
+    if (resource !== 'services' || !this.#cloud.provider) return false;
+    return (after as v1.Service | undefined)?.spec.type === 'LoadBalancer'
+      || this.#last.has(objectName(resource, key));
+  }
+
+  #stored(entry: EntryOf<'stored'>, isTold: boolean): string | undefined {
+    const { resource, key, after } = entry;
+    const name = objectName(resource, key);
+    const objects = this.#objects;
+    const isChosen = objects?.some((wish) => name.startsWith(wish)) === true;
+    const stays = staysOnCounter(resource) || this.#hasBalancer(entry)
+      || (resource === CONFIG_MAPS && isChosen);
+    if (!stays) {
+      if (!isTold || after === undefined) return undefined;
+      this.#put(name, cardOf(resource, after));
+      return name;
+    }
+    const isShown = objects === undefined ? !OWN.test(name)
+      : isTold || resource === 'nodes' || isChosen;
+    if (!isShown) return undefined;
+    const isGone = after === undefined || (resource === SLICES
+      && after.metadata.deletionTimestamp !== undefined);
+    this.#changed(name, isGone ? null : cardOf(resource, after));
+    return undefined;
+  }
+}

@@ -1,0 +1,138 @@
+// Builds the data for a step-by-step figure from a run's journal. This file
+// imports the engine, so only the build and web workers may use it.
+import { withoutMachine } from '../../../engine/index.ts';
+import type {
+  JournalEntry, LaneEvent, Millis,
+} from '../../../engine/index.ts';
+import { foreseen } from './journal-lookahead.ts';
+import { asksIn } from './user-requests.ts';
+import type { Change, FigureData, Step, FigureItem } from './figure-data.ts';
+import { FigureState } from './figure-state.ts';
+import { deskOf, homeOf, machineOf, PROVIDER } from './component-names.ts';
+import { stretchesOf } from './slider-segments.ts';
+import { tellingOf } from './captions.ts';
+
+export interface FigureOptions {
+  /** The timeline events that become the figure's steps. */
+  readonly events: readonly LaneEvent[];
+  readonly yours?: string;
+  /** The order in which to show components. A prefix matches several. */
+  readonly actors?: readonly string[];
+  /** Name prefixes of the objects that get a card on the API server. */
+  readonly objects?: readonly string[];
+}
+
+interface Around {
+  readonly yours: string | undefined;
+  readonly away: ReadonlySet<string>;
+  readonly wasFrozen: boolean;
+}
+
+const COUNTER = new Set([
+  'kube-apiserver', 'etcd', 'world', 'registry', 'traffic', PROVIDER,
+  'load-balancer',
+]);
+
+/** Returns true for components that are drawn above the API server, such as
+ *  controllers, as opposed to those on a node. */
+export function isAbove(name: string): boolean {
+  return (machineOf(name) ?? homeOf(name)) === undefined && !COUNTER.has(name);
+}
+
+/** Converts a journal entry to a step with its caption. `away` holds the
+ *  components that are down at that time. */
+export function stepOf(
+  entry: JournalEntry, { yours, ...rest }: Around,
+): Step {
+  const who = entry.kind === 'stored' || entry.kind === 'rules' ? entry.by
+    : entry.kind === 'fault' ? entry.target : entry.actor;
+  return {
+    index: entry.index, t: entry.at / 1_000 as Millis,
+    who: who === yours ? withoutMachine(who) : deskOf(withoutMachine(who)),
+    ...(entry.kind === 'routed' && { isRequest: true }),
+    ...tellingOf(entry, { ...rest, ...(yours !== undefined && { yours }) }),
+  };
+}
+
+/** Trims the changes to the first `count` steps, keeping only each item's last
+ *  state before the first step. */
+function shown(all: readonly Change[], count: number): readonly Change[] {
+  const first = new Map<string, Change>();
+  const rest: Change[] = [];
+  // An etcd member's log changes with every write, so keep one state per step.
+  const seats = new Map<string, Change>();
+  for (const change of all) {
+    const [step, name, thing] = change;
+    if (step >= count) continue;
+    if (step > 0 && thing?.kind === 'seat') seats.set(`${step}${name}`, change);
+    else if (step > 0) rest.push(change);
+    else if (thing === null) first.delete(name);
+    else first.set(name, change);
+  }
+  const later = [...rest, ...seats.values()].sort((a, b) => a[0] - b[0]);
+  return [...first.values(), ...later];
+}
+
+/** Returns the components to draw above the API server: the learner's, and
+ *  those that act or fail during the run. */
+function peopleIn(
+  steps: readonly Step[], changes: readonly Change[],
+  { actors = [], yours }: FigureOptions,
+): readonly string[] {
+  const away = changes.flatMap(([, name, thing]) => (
+    thing?.kind === 'absent' ? [name.slice('absent/'.length)] : []));
+  const acting = steps.filter(({ travel }) => travel !== 'fault')
+    .map(({ who }) => who);
+  const all = new Set([
+    ...yours === undefined ? [] : [yours], ...acting, ...away,
+  ].filter(isAbove));
+  const order = (name: string): number => {
+    const index = actors.findIndex((wish) => (
+      name === deskOf(wish) || name.startsWith(`${wish}/`)));
+    return index === -1 ? actors.length : index;
+  };
+  return [...all].sort((a, b) => order(a) - order(b));
+}
+
+/** Builds a figure from journal entries, which must be in order and begin at
+ *  the start of the run. */
+export function figureOf(
+  entries: readonly JournalEntry[], options: FigureOptions,
+): FigureData {
+  const { events, yours, objects } = options;
+  const numbers = new Map(events.map(({ index }, step) => [index, step]));
+  const ahead = foreseen(entries);
+  const all: Change[] = [];
+  const steps: Step[] = [];
+  const put = (name: string, thing: FigureItem | null): void => {
+    all.push([steps.length, name, thing]);
+  };
+  const ground = new FigureState(put, {
+    ahead, ...(objects === undefined ? {} : { objects }),
+  });
+  const end = events.at(-1)?.index ?? -1;
+  let pulled = 0;
+  for (const entry of entries) {
+    if (entry.index > end) break;
+    const at = entry.at / 1_000;
+    for (; ahead.pulls[pulled] && ahead.pulls[pulled]!.from <= at;
+      pulled += 1) {
+      const { node, pod, container, from } = ahead.pulls[pulled]!;
+      ground.machines.pulls(node, pod, container, from);
+    }
+    const isStep = numbers.has(entry.index);
+    const passing = ground.read(entry, isStep);
+    if (!isStep) continue;
+    const { away, wasFrozen } = ground;
+    steps.push(stepOf(entry, { away, wasFrozen, yours }));
+    if (passing !== undefined) put(passing, null);
+  }
+  const changes = shown(all, steps.length);
+  const asks = asksIn(entries, steps.map(({ t }) => t));
+  return {
+    people: peopleIn(steps, changes, options), steps, changes,
+    stretches: stretchesOf({ steps, changes }),
+    ...(yours === undefined ? {} : { yours }),
+    ...(asks.length === 0 ? {} : { asks }),
+  };
+}

@@ -1,0 +1,233 @@
+// Computes a figure's layout for wide and narrow screens. It depends on the run
+// and the acting component, so that elements do not jump between steps.
+import type { FigureData, Room } from './figure-data.ts';
+import { homeOf, machineOf } from './component-names.ts';
+import { absentOn } from './node-agents-view.ts';
+import { isInTrouble, roomsOf } from './state-at-step.ts';
+import type { Named, Scene } from './state-at-step.ts';
+import { hasVisitors } from './user-requests-view.ts';
+
+export interface Rect {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** How a machine is drawn: 'whole' with its kubelet and Pods, 'strip' as one
+ *  line on narrow screens, or 'cell' as one of a grid. */
+export type RoomSize = 'whole' | 'strip' | 'cell';
+
+export interface PlacedRoom {
+  readonly name: string;
+  readonly room: Room;
+  readonly spot: Rect;
+  readonly size: RoomSize;
+}
+
+/** A zone's label, drawn above its machines. */
+export interface Zone {
+  readonly name: string;
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface Layout {
+  readonly width: number;
+  readonly height: number;
+  readonly isNarrow: boolean;
+  /** The y coordinate of the components' desks above the API server. */
+  readonly base: number;
+  /** The x coordinate of each component's center, by name. */
+  readonly people: ReadonlyMap<string, number>;
+  /** The number of idle components that do not fit. */
+  readonly others: number;
+  readonly counter: Rect;
+  readonly rooms: readonly PlacedRoom[];
+  readonly zones: readonly Zone[];
+}
+
+export const WIDE = 968;
+export const NARROW = 366;
+const GAP = 14;
+const ROOM_HEIGHT = 188;
+const NARROW_ROOM = 190;
+/** The height of the band in which user requests are drawn, in pixels. */
+export const FLOOR = 40;
+const STRIP = 34;
+const STRIPS_MAX = 3;
+
+/** Picks at most `max` components, preferring the acting one, the learner's and
+ *  failed ones. */
+function shownPeople(
+  { people, yours }: FigureData, { step, things }: Scene, max: number,
+): readonly string[] {
+  if (people.length <= max) return people;
+  const rank = (name: string): number => (
+    name === step.who ? 0 : name === yours ? 1
+      : things.has(`absent/${name}`) ? 2 : 3);
+  const chosen = [...people].sort((a, b) => rank(a) - rank(b)).slice(0, max);
+  return people.filter((name) => chosen.includes(name));
+}
+
+/** The components' x coordinates, indexed by how many are shown. */
+const DESKS: readonly (readonly number[])[] = [
+  [], [214], [214, 520], [60, 380, 700], [24, 262, 500, 738],
+];
+
+/** Picks the machine to draw in full when not all fit: the one where the step
+ *  happens, or else one with a problem, or else the first. */
+export function focusOf(scene: Scene): string | undefined {
+  const rooms = roomsOf(scene);
+  const { who } = scene.step;
+  const machine = machineOf(who) ?? homeOf(who) ?? who;
+  return (rooms.find(([name]) => name === machine)
+    ?? rooms.find(([, room]) => isInTrouble(room))
+    ?? rooms.find(([name]) => absentOn(scene, name).length > 0)
+    ?? rooms[0])?.[0];
+}
+
+interface Placed {
+  readonly rooms: readonly PlacedRoom[];
+  readonly zones: readonly Zone[];
+}
+
+const ZONE_NAME = 18;
+
+/** Lays out machines in groups by zone, each below its label. */
+function byZone(rooms: readonly Named<Room>[], spot: Rect): Placed {
+  const zones = new Map<string, Named<Room>[]>();
+  for (const each of rooms) {
+    const zone = each[1].zone ?? '';
+    zones.set(zone, [...zones.get(zone) ?? [], each]);
+  }
+  if (zones.size < 2) return { rooms: cells(rooms, spot), zones: [] };
+  const gap = 10;
+  const width = (spot.width - gap * (zones.size - 1)) / rooms.length;
+  let { x } = spot;
+  const parts = [...zones].sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, members]) => {
+      const part = {
+        x, y: spot.y + ZONE_NAME, width: width * members.length,
+        height: spot.height - ZONE_NAME,
+      };
+      x += part.width + gap;
+      return {
+        name: { name, x: part.x, y: spot.y + 11 }, rooms: cells(members, part),
+      };
+    });
+  return {
+    rooms: parts.flatMap((part) => part.rooms),
+    zones: parts.map(({ name }) => name),
+  };
+}
+
+function cells(
+  rooms: readonly Named<Room>[], { x, y, width, height }: Rect,
+): readonly PlacedRoom[] {
+  const columns = Math.ceil(Math.sqrt(rooms.length * width / height / 1.4));
+  const rows = Math.ceil(rooms.length / columns);
+  const gap = rooms.length > 30 ? 4 : 8;
+  const [w, h] = [
+    (width - gap * (columns - 1)) / columns, (height - gap * (rows - 1)) / rows,
+  ];
+  return rooms.map(([name, room], index) => ({
+    name, room, size: 'cell', spot: {
+      x: x + index % columns * (w + gap),
+      y: y + Math.floor(index / columns) * (h + gap), width: w, height: h,
+    },
+  }));
+}
+
+function wideRooms(scene: Scene, y: number): Placed {
+  const rooms = roomsOf(scene);
+  const height = ROOM_HEIGHT + (hasVisitors(scene) ? FLOOR : 0);
+  if (rooms.length > 3) {
+    const width = (WIDE - GAP) / 2;
+    const focus = focusOf(scene);
+    const whole = rooms.filter(([name]) => name === focus)
+      .map(([name, room]): PlacedRoom => (
+        { name, room, size: 'whole', spot: { x: 0, y, width, height } }));
+    const others = byZone(rooms.filter(([name]) => name !== focus), {
+      x: width + GAP, y, width, height,
+    });
+    return { ...others, rooms: [...whole, ...others.rooms] };
+  }
+  const count = Math.max(2, rooms.length);
+  const width = (WIDE - GAP * (count - 1)) / count;
+  const left = rooms.length === 1 ? (WIDE - width) / 2 : 0;
+  const placed = rooms.map(([name, room], index): PlacedRoom => ({
+    name, room, size: 'whole',
+    spot: { x: left + index * (width + GAP), y, width, height },
+  }));
+  return { rooms: placed, zones: [] };
+}
+
+/** Returns true if a figure is only about control plane replicas: nothing acts
+ *  or fails on a worker node, and the figure is not interactive. */
+function isAboutPlane({ data, things, press }: Scene): boolean {
+  const isInRoom = (who: string): boolean => (
+    (machineOf(who) ?? homeOf(who)) !== undefined);
+  return press === undefined && things.has('seat/etcd/cp-1')
+    && !data.steps.some(({ who }) => isInRoom(who))
+    && !data.changes.some(([, , thing]) => (
+      thing?.kind === 'room' && isInTrouble(thing)));
+}
+
+function narrowRooms(scene: Scene, y: number): Placed {
+  const rooms = roomsOf(scene);
+  if (rooms.length <= STRIPS_MAX && isAboutPlane(scene)) {
+    // No arrows point to the machines, so put them in one row below the API
+    // server.
+    const width = (NARROW + 8) / rooms.length - 8;
+    const row = rooms.map(([name, room], index): PlacedRoom => ({
+      name, room, size: 'cell',
+      spot: { x: index * (width + 8), y: y - 36, width, height: 42 },
+    }));
+    return { rooms: row, zones: [] };
+  }
+  const focus = focusOf(scene);
+  const rest = rooms.filter(([name]) => name !== focus);
+  const height = NARROW_ROOM + (hasVisitors(scene) ? FLOOR : 0);
+  const below = y + height + 8;
+  const whole = rooms.filter(([name]) => name === focus)
+    .map(([name, room]): PlacedRoom => ({
+      name, room, size: 'whole',
+      spot: { x: 0, y, width: NARROW, height },
+    }));
+  if (rest.length > STRIPS_MAX) {
+    const others = byZone(rest, {
+      x: 0, y: below, width: NARROW, height: STRIP * STRIPS_MAX,
+    });
+    return { ...others, rooms: [...whole, ...others.rooms] };
+  }
+  const strips = rest.map(([name, room], index): PlacedRoom => ({
+    name, room, size: 'strip', spot: {
+      x: 0, y: below + index * (STRIP + 8), width: NARROW, height: STRIP,
+    },
+  }));
+  return { rooms: [...whole, ...strips], zones: [] };
+}
+
+export function placesOf(scene: Scene, isNarrow = false): Layout {
+  const { data } = scene;
+  const shown = shownPeople(data, scene, isNarrow ? 2 : 4);
+  const desks = isNarrow ? [28, 206] : DESKS[shown.length]!;
+  // Interactive nameplates need more height than plain labels.
+  const narrowTop = scene.press === undefined ? 86 : 96;
+  const top = data.people.length === 0 ? 6 : isNarrow ? narrowTop : 104;
+  const height = isNarrow ? 100 : 68;
+  const below = top + height + 46;
+  const { rooms, zones } = isNarrow
+    ? narrowRooms(scene, below) : wideRooms(scene, below);
+  const bottom = Math.max(below, ...rooms.map(({ spot }) => (
+    spot.y + spot.height)));
+  return {
+    width: isNarrow ? NARROW : WIDE, height: bottom + 2, isNarrow,
+    base: top - 44,
+    people: new Map(shown.map((name, index) => [name, desks[index]!])),
+    others: data.people.length - shown.length,
+    counter: { x: 0, y: top, width: isNarrow ? NARROW : WIDE, height },
+    rooms, zones,
+  };
+}

@@ -1,0 +1,162 @@
+// Labels the segments of a figure's slider. The labels follow the run's main
+// subject: a cloud event, a node or component failure, control plane replicas,
+// or the lifecycle of the first Pod.
+import { PENDING } from './object-cards.ts';
+import type { Card, Change, MachinePod, Step, Segment } from './figure-data.ts';
+import { PROVIDER } from './component-names.ts';
+import { planeLife } from './control-plane-segments.ts';
+
+const STRETCHES_MAX = 5;
+
+interface Told {
+  readonly steps: readonly Step[];
+  readonly changes: readonly Change[];
+}
+
+/** Returns the label for a Pod's lifecycle stage. `isOver` is true if the Pod
+ *  has existed at some point. */
+function lifeOf(
+  card: Card | undefined, pod: MachinePod | undefined, isOver: boolean,
+): string {
+  const isEnding = card?.fields.some(([, value]) => value === 'has to end');
+  if (isEnding) return 'ending';
+  if (card === undefined) {
+    return pod !== undefined ? 'runs on' : isOver ? 'gone' : 'not there yet';
+  }
+  if (card.isWaiting) return 'written';
+  const containers = pod?.containers ?? [];
+  if (containers.some(({ waits }) => waits)) return 'starts again';
+  const rest = containers.filter(({ kind }) => kind !== 'init');
+  if (rest.length > 0 && rest.every(({ state }) => state === 'ready')) {
+    return 'running';
+  }
+  return containers.some(({ state }) => state !== 'todo')
+    ? 'starting' : 'placed';
+}
+
+/** Returns the first Pod that changes during the run, or else the first that
+ *  exists. */
+function heroOf({ changes }: Told): string | undefined {
+  const isPod = ([, name, thing]: Change): boolean => (
+    name.startsWith('pod/') && thing !== null);
+  return (changes.find((change) => change[0] > 0 && isPod(change))
+    ?? changes.find(isPod))?.[1];
+}
+
+function podLife(told: Told, hero: string): readonly string[] {
+  let card: Card | undefined;
+  let hasBeen = false;
+  const pods = new Map<string, MachinePod>();
+  let next = 0;
+  return told.steps.map((_, step) => {
+    for (; told.changes[next] && told.changes[next]![0] <= step; next += 1) {
+      const [, name, thing] = told.changes[next]!;
+      if (name === hero) card = thing === null ? undefined : thing as Card;
+      else if (thing === null) pods.delete(name);
+      else if (thing.kind === 'pod' && `pod/${thing.name}` === hero) {
+        pods.set(name, thing);
+      }
+    }
+    const mine = [...pods.values()];
+    hasBeen ||= card !== undefined;
+    return lifeOf(card, card === undefined ? mine.at(-1)
+      : mine.findLast(({ node }) => node === card?.node), hasBeen);
+  });
+}
+
+/** Labels each step 'connected', 'cut off' or 'back', if a component gets
+ *  partitioned. */
+function absenceOf({ steps, changes }: Told): readonly string[] | undefined {
+  const cut = changes.find(([, name, thing]) => (
+    /^absent\/[^/]+$/.test(name)
+      && thing?.kind === 'absent' && thing.why === 'cut off'));
+  if (cut === undefined) return undefined;
+  const [from, who] = cut;
+  const [back = Infinity] = changes.find(([step, name, thing]) => (
+    step > from && name === who && thing === null)) ?? [];
+  return steps.map((_, step) => (
+    step < from ? 'connected' : step < back ? 'cut off' : 'back'));
+}
+
+/** Labels each step of a node failure: 'all is well', 'nobody knows', 'it is
+ *  known' or 'well again'. */
+function silenceOf({ steps, changes }: Told): readonly string[] | undefined {
+  const fault = steps.findIndex(({ travel }) => travel === 'fault');
+  if (fault === -1) return undefined;
+  const missed = changes.find(([step, name, thing]) => (
+    step >= fault && name.startsWith('node/')
+      && thing?.kind === 'card' && thing.isTrouble))?.[0];
+  if (missed === undefined) return absenceOf({ steps, changes });
+  const unwell = new Set<string>();
+  let next = 0;
+  return steps.map((_, step) => {
+    for (; changes[next] && changes[next]![0] <= step; next += 1) {
+      const [, name, thing] = changes[next]!;
+      if (!name.startsWith('node/')) continue;
+      if (thing?.kind === 'card' && thing.isTrouble) unwell.add(name);
+      else unwell.delete(name);
+    }
+    if (step < fault) return 'all is well';
+    if (step < missed) return 'nobody knows';
+    return unwell.size > 0 ? 'it is known' : 'well again';
+  });
+}
+
+/** Labels each step by the first ConfigMap's lifecycle, for runs without
+ *  Pods. */
+function configMapLife(
+  { steps, changes }: Told,
+): readonly string[] | undefined {
+  const hero = changes.find(([, name]) => name.startsWith('configmap/'))?.[1];
+  if (hero === undefined) return undefined;
+  return steps.map((_, step) => {
+    const past = changes.filter(([at, name]) => at <= step && name === hero)
+      .map(([, , thing]) => thing !== null);
+    if (past.length === 0) return 'not there yet';
+    if (!past.at(-1)) return 'gone';
+    return past.includes(false) ? 'written anew' : 'written';
+  });
+}
+
+/** Labels each step of a VM's deletion, or else of the wait for a load
+ *  balancer's address. */
+function cloudLife({ steps, changes }: Told): readonly string[] | undefined {
+  if (!changes.some(([, name]) => name === PROVIDER)) return undefined;
+  const later = changes.filter(([step]) => step > 0);
+  const [sold, room] = changes.find(([, , thing]) => (
+    thing?.kind === 'room' && thing.fate === 'gone')) ?? [];
+  const node = room?.replace('room/', 'node/');
+  const first = (
+    fits: (change: Change) => boolean, from = sold ?? 0,
+  ): number | undefined => (
+    later.find((change) => change[0] >= from && fits(change))?.[0]);
+  const struck = first(([, name, thing]) => name === node && thing === null);
+  const address = (isPending: boolean): number | undefined => first(
+    ([, name, thing]) => name.startsWith('service/') && thing?.kind === 'card'
+      && (thing.fields.at(-1)![1] === PENDING) === isPending);
+  const marks: readonly (readonly [number | undefined, string])[]
+    = sold === undefined ? [
+      [0, 'not there yet'], [address(true), 'pending'],
+      [address(false), 'has an address'],
+    ] : [
+      [0, 'all is well'], [sold, 'nobody knows'],
+      [first(([, name, thing]) => name === node && thing?.kind === 'card'
+        && thing.isTrouble === true), 'missed'],
+      [struck, 'Node deleted'],
+      [first(([, name, thing]) => name.startsWith('pod/')
+        && thing?.kind === 'card' && thing.isWaiting === true), 'replaced'],
+    ];
+  if (marks[1]![0] === undefined) return undefined;
+  return steps.map((_, step) => (
+    marks.findLast(([from = Infinity]) => from <= step)![1]));
+}
+
+export function stretchesOf(told: Told): readonly Segment[] {
+  const hero = heroOf(told);
+  const names = cloudLife(told) ?? silenceOf(told) ?? planeLife(told)
+    ?? (hero === undefined ? configMapLife(told) : podLife(told, hero))
+    ?? told.steps.map(() => 'quiet');
+  const all = names.flatMap((name, step): Segment[] => (
+    name === names[step - 1] ? [] : [[step, name]]));
+  return all.slice(0, STRETCHES_MAX);
+}

@@ -1,0 +1,69 @@
+// Captions for writes to workloads such as Deployments: changes to the replica
+// count or image, and stalled rollouts.
+import { conditionOf, groupResource, WORKLOADS }
+  from '../../../engine/index.ts';
+import type { ApiObject, EntryOf } from '../../../engine/index.ts';
+import { capital } from '../../client/capitalize.ts';
+import type { Captions } from './figure-data.ts';
+import { podsText } from './component-names.ts';
+
+const KINDS = new Set(WORKLOADS.map(groupResource));
+
+interface Like extends ApiObject {
+  readonly spec?: {
+    readonly replicas?: number;
+    readonly template?: {
+      readonly spec?: {
+        readonly containers?: readonly { readonly image?: string }[];
+      };
+    };
+  };
+  readonly status?: {
+    readonly conditions?: readonly {
+      readonly type: string; readonly status: string;
+    }[];
+  };
+}
+
+function imagesOf({ spec }: Like): readonly string[] {
+  return (spec?.template?.spec?.containers ?? [])
+    .map(({ image = '' }) => image);
+}
+
+/** Returns the caption for a new replica count, a new image or a stalled
+ *  rollout. Returns undefined for any other write. */
+export function workloadTelling(
+  { resource, before, after, key }: EntryOf<'stored'>, who: string,
+): Captions | undefined {
+  if (!KINDS.has(resource) || after === undefined) return undefined;
+  const [old, now] = [before as Like | undefined, after as Like];
+  const name = key.slice(key.indexOf('/') + 1);
+  const { replicas } = now.spec ?? {};
+  if (replicas !== undefined && replicas !== old?.spec?.replicas) {
+    return {
+      travel: 'writes', sheet: `${name}: ${podsText(replicas)}`,
+      says: `*${name}* shall have ${podsText(replicas)}${
+        old === undefined ? '' : `, not ${old.spec?.replicas ?? 1}`}.`,
+      because: `${capital(who)} asks for it. Others make it so.`,
+      doing: `asks for ${podsText(replicas)}`,
+    };
+  }
+  const image = old && imagesOf(now).find((each, index) => (
+    each !== imagesOf(old)[index]));
+  if (image !== undefined) {
+    return {
+      travel: 'writes', sheet: `${name}: ${image}`,
+      says: `*${name}* shall run another image: ${image}.`,
+      because: `${capital(who)} asks for it. The old Pods run on meanwhile.`,
+      doing: 'asks for another image',
+    };
+  }
+  const [was, is] = [old ?? {}, now].map((each) => (
+    conditionOf(each as Like, 'Progressing')?.status));
+  return was !== 'False' && is === 'False' ? {
+    travel: 'writes', sheet: `${name}: nothing moves`,
+    says: `Nothing has moved for *${name}* for too long.`,
+    because: `${capital(who)} writes that down, and goes on as before.`,
+    doing: 'says that nothing moves',
+  } : undefined;
+}

@@ -1,0 +1,80 @@
+// Builds each client's request history (strip) from a journal. Requests are
+// placed at their send time.
+import type { JournalEntry, Millis } from '../../../engine/index.ts';
+import { columnOf } from './traffic-strips.ts';
+import type { Mark, Strip, Strips } from './traffic-strips.ts';
+
+/** With up to this many requests, each gets its own mark. */
+const SINGLES_MAX = 120;
+const STRIPS_MAX = 4;
+/** The initial time span of a live run's strips. */
+const SPAN_MS = 60_000;
+
+type Span = Pick<Strips, 'from' | 'to'>;
+
+/** Merges the marks in each column, but never across a time in `stops`, so that
+ *  counts are exact at those times. */
+function joined(
+  marks: readonly Mark[], span: Span, stops: readonly Millis[],
+): Mark[] {
+  const sorted = marks.toSorted((a, b) => a[0] - b[0]);
+  const count = marks.reduce((sum, mark) => sum + mark[1] + mark[2], 0);
+  if (count <= SINGLES_MAX) return sorted;
+  const cells = new Map<string, Mark>();
+  let passed = 0;
+  for (const [sent, answered, lost] of sorted) {
+    while ((stops[passed] ?? Infinity) <= sent) passed += 1;
+    const cell = `${columnOf(span, sent)} ${passed}`;
+    const [, wasAnswered = 0, wasLost = 0] = cells.get(cell) ?? [];
+    cells.set(cell, [sent, wasAnswered + answered, wasLost + lost]);
+  }
+  return [...cells.values()];
+}
+
+export class StripReader {
+  readonly #marks = new Map<string, Mark[]>();
+  /** Times at which the first and the last request were sent. */
+  #first = Infinity;
+  #last = 0;
+
+  read(entry: JournalEntry): void {
+    if (entry.kind !== 'routed') return;
+    const { client, sentAt, outcome } = entry;
+    const sent = sentAt / 1_000;
+    if (!this.#marks.has(client)) this.#marks.set(client, []);
+    this.#marks.get(client)!
+      .push(outcome === 'ok' ? [sent, 1, 0] : [sent, 0, 1]);
+    this.#first = Math.min(this.#first, sent);
+    this.#last = Math.max(this.#last, sent);
+  }
+
+  /** Returns the strips for a time span, or undefined if there were no
+   *  requests. `stops` must be sorted. */
+  within(span: Span, stops: readonly Millis[] = []): Strips | undefined {
+    if (this.#marks.size === 0) return undefined;
+    const all = [...this.#marks].map(([name, marks]): Strip => {
+      // Keep only the merged marks, so that later calls do not get slower.
+      const kept = joined(marks, span, stops);
+      this.#marks.set(name, [...kept]);
+      return { name, marks: kept };
+    });
+    const { from, to } = span;
+    if (all.length <= STRIPS_MAX) return { from, to, clients: all };
+    const rest = all.splice(STRIPS_MAX - 1);
+    return {
+      from, to, clients: [...all, {
+        name: `${rest.length} others`, isRest: true,
+        marks: joined(rest.flatMap(({ marks }) => marks), span, stops),
+      }],
+    };
+  }
+
+  /** Returns the strips of a live run. The span doubles when it is full, so
+   *  marks rarely move and columns merge in pairs. */
+  soFar(): Strips | undefined {
+    const from = Math.floor(this.#first / 1_000) * 1_000;
+    let span = SPAN_MS;
+    while (from + span <= this.#last) span *= 2;
+    return this.within({ from, to: from + span });
+  }
+}

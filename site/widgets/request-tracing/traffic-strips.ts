@@ -1,0 +1,46 @@
+// Each client's requests over time, as JSON whose size does not grow with their
+// number. traffic-strip-reader.ts builds it, and traffic-strip-view.ts draws
+// it.
+import type { Millis } from '../../../engine/index.ts';
+
+/** One or more requests in a column: the last send time, and the numbers of
+ *  successes and failures. */
+export type Mark = readonly [sent: Millis, answered: number, lost: number];
+
+export interface Strip {
+  /** The client's name, or a summary such as '3 others'. */
+  readonly name: string;
+  /** Set for the strip that combines the clients that did not fit. */
+  readonly isRest?: true;
+  /** The requests, sorted by send time. */
+  readonly marks: readonly Mark[];
+}
+
+export interface Strips {
+  /** `from` and `to` are the times at the strips' left and right edges. */
+  readonly from: Millis;
+  readonly to: Millis;
+  readonly clients: readonly Strip[];
+}
+
+/** The number of columns in a strip that has too many requests to draw
+ *  individually. */
+export const COLUMNS = 100;
+
+export function columnOf(
+  { from, to }: Pick<Strips, 'from' | 'to'>, sent: Millis,
+): number {
+  const column = Math.floor((sent - from) / Math.max(1, to - from) * COLUMNS);
+  return Math.max(0, Math.min(COLUMNS - 1, column));
+}
+
+/** Counts the requests sent before `now`: 'passengers: 13 of 44 lost'. */
+export function tallyOf({ name, marks }: Strip, now: Millis): string {
+  let [all, lost] = [0, 0];
+  for (const mark of marks) {
+    if (mark[0] >= now) break;
+    all += mark[1] + mark[2];
+    lost += mark[2];
+  }
+  return `${name}: ${all === 0 ? 'no request yet' : `${lost} of ${all} lost`}`;
+}

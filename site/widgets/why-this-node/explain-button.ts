@@ -1,0 +1,32 @@
+// Manages the "Why node-2?" button for a scheduling decision. Its table is
+// rendered when it is opened.
+import type { WhyMatrix } from './score-table-view.ts';
+
+/** Updates the button and its table. Returns false if this step has no decision
+ *  to explain. */
+export function offerWhy(
+  frame: HTMLElement, matrix: WhyMatrix | undefined, isOpen: boolean,
+): boolean {
+  const button = frame.querySelector<HTMLButtonElement>('[data-pane=why]');
+  if (button === null) return false;
+  // CSS hides the disabled button but keeps its space, so the layout does not
+  // shift.
+  button.disabled = matrix === undefined;
+  if (matrix === undefined) return false;
+  const question = questionOf(matrix);
+  button.dataset['name'] = question;
+  if (isOpen) void draw(frame, matrix);
+  else button.textContent = question;
+  return true;
+}
+
+export function questionOf({ chosen }: Pick<WhyMatrix, 'chosen'>): string {
+  return `Why ${chosen ?? 'none'}?`;
+}
+
+async function draw(frame: HTMLElement, matrix: WhyMatrix): Promise<void> {
+  const { answerView, matrixTable } = await import('./score-table-view.ts');
+  const view = frame.querySelector('[data-view=why]')!;
+  view.innerHTML = `<div class="answer-text">${answerView(matrix).text}</div>${
+    matrixTable(matrix).text}`;
+}

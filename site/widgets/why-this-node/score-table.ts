@@ -1,0 +1,85 @@
+// Builds the table of filter and score results for a scheduling decision from a
+// run's journal. This file imports the engine, so only the build and web
+// workers may use it.
+import { explainDecisions, explainPod } from '../../../engine/index.ts';
+import type {
+  ExplainedNode, JournalEntry, LaneEvent, PodExplanation, WhichAttempt,
+} from '../../../engine/index.ts';
+import type { Cell, WhyMatrix } from './score-table-view.ts';
+
+/** Returns the table for one scheduling attempt. Throws if there was none, or
+ *  if the scheduler used different rules from those that the table would
+ *  show. */
+export function whyMatrix(
+  entries: readonly JournalEntry[], pod: string, attempt: WhichAttempt,
+  config?: string,
+): WhyMatrix {
+  const explanation = explainPod(entries, pod, { attempt, config });
+  if (explanation.attempts === 0 || explanation.hasOtherRules) {
+    throw new Error(explanation.why.join(' '));
+  }
+  return matrixOf(explanation);
+}
+
+/** Returns only the filter results of the first attempt. The scheduler's
+ *  message is cut after its first sentence. */
+export function filterMatrix(
+  entries: readonly JournalEntry[], pod: string,
+): WhyMatrix {
+  const matrix = whyMatrix(entries, pod, 'first');
+  const said = /^.*? available: .*?\.(?= |$)/.exec(matrix.said)?.[0] ?? '';
+  return { ...matrix, scores: [], said };
+}
+
+export function matrixOf(explanation: PodExplanation): WhyMatrix {
+  const { pod, nodes, nodeName, message, why, ways } = explanation;
+  const longest = nodes.reduce<ExplainedNode['filters']>((most, { filters }) =>
+    (filters.length > most.length ? filters : most), []);
+  const scores = nodes.find((node) => node.scores.length > 0)?.scores ?? [];
+  const ofScore = (node: ExplainedNode, at: number): Cell => {
+    const score = node.scores[at];
+    return score === undefined ? null : [score.normalized, score.raw];
+  };
+  return {
+    pod: pod.slice(pod.indexOf('/') + 1),
+    nodes: nodes.map((node) => ({
+      name: node.nodeName, room: node.room,
+      ...(node.whyNot === undefined ? {} : { whyNot: node.whyNot }),
+    })),
+    filters: longest.map(({ plugin }, at) => ({
+      plugin, cells: nodes.map(({ filters }) => (
+        filters[at] === undefined ? null : filters[at].reasons.join(', '))),
+    })),
+    scores: scores.map(({ plugin, weight }, at) => ({
+      plugin, weight, cells: nodes.map((node) => ofScore(node, at)),
+    })),
+    ...(nodeName === undefined ? {} : { chosen: nodeName }),
+    said: message, why, ways: ways.map(({ text }) => text),
+  };
+}
+
+/** Returns the table for the journal entry at `index`, if it is a scheduling
+ *  decision. */
+export function decisionAt(
+  entries: readonly JournalEntry[], index: number, config?: string,
+): WhyMatrix | undefined {
+  const explanation = explainDecisions(entries, [index], { config }).get(index);
+  return explanation === undefined || explanation.hasOtherRules
+    ? undefined : matrixOf(explanation);
+}
+
+/** Returns the tables for a figure's scheduling decisions, keyed by step. Omits
+ *  decisions by a scheduler with different rules. */
+export function decisionsIn(
+  entries: readonly JournalEntry[], events: readonly LaneEvent[],
+  config?: string,
+): Readonly<Record<number, WhyMatrix>> | undefined {
+  const places = events.map(({ index }) => index);
+  const told = explainDecisions(entries, places, { config });
+  const tables = events.flatMap(({ index }, step) => {
+    const explanation = told.get(index);
+    return explanation === undefined || explanation.hasOtherRules ? []
+      : [[step, matrixOf(explanation)] as const];
+  });
+  return tables.length === 0 ? undefined : Object.fromEntries(tables);
+}

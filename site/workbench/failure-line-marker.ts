@@ -1,0 +1,69 @@
+// Highlights the line of the learner's code that caused a failure, for as long
+// as the editor holds the code that was graded.
+import { timeText } from '../../engine/entry/drawing.ts';
+import type { CheckResult, Verdict } from '../../grader/verdict/verdict.ts';
+import type { Bench } from './context.ts';
+import type { Lens } from './lens.ts';
+import { choosePanel } from './tabs.ts';
+
+export class LineMarker {
+  readonly #bench: Bench;
+  #lens: Lens | undefined;
+  /** The ID of the check that the highlight belongs to. */
+  #check: string | undefined;
+
+  constructor(bench: Bench) {
+    this.#bench = bench;
+  }
+
+  /** The check that the learner selected most recently. */
+  get check(): string | undefined {
+    return this.#check;
+  }
+
+  none(): void {
+    this.#check = undefined;
+    this.#point(undefined);
+  }
+
+  atError({ message }: NonNullable<Verdict['error']>, line: number): void {
+    this.#point({ line, text: message });
+  }
+
+  atCheck({ id, lens, isAnswer = false }: CheckResult): void {
+    this.#check = id;
+    if (lens === undefined) {
+      this.#point(undefined);
+      return;
+    }
+    const { line, at, values, result } = lens;
+    const held = values.map(({ name, value }) => `${name} = ${value}`);
+    if (result !== undefined) held.push(`returned ${result}`);
+    this.#point({
+      line, values: held, why: () => this.#showWhy(id),
+      text: `${isAnswer ? 'When it was asked' : `At ${timeText(at)}`}${
+        held.length > 0 ? ':' : ' it came here.'}`,
+    });
+  }
+
+  /** Shows the highlight, or hides it if the code has changed since grading.
+   *  Must be called after every change. */
+  show(isStale: boolean): void {
+    this.#bench.editor.lens(isStale ? undefined : this.#lens);
+  }
+
+  #point(lens: Lens | undefined): void {
+    this.#lens = lens;
+    const button = this.#bench.part('.edit-button');
+    button.textContent = lens === undefined ? 'Edit' : `Edit line ${lens.line}`;
+    button.dataset['line'] = String(lens?.line ?? '');
+  }
+
+  #showWhy(check: string): void {
+    const { root, part } = this.#bench;
+    choosePanel(root, 'result');
+    const title = part(`[aria-controls="check-${check}"]`);
+    if (title.getAttribute('aria-expanded') === 'false') title.click();
+    title.focus();
+  }
+}

@@ -1,0 +1,28 @@
+// Replaces the learner's code with the starter, the reference solution, or the
+// starter combined with their code from the previous stage.
+import { undoing } from './context.ts';
+import type { Bench } from './context.ts';
+import { workOn } from './store.ts';
+
+export function putSolution({ replace, data, notice, editor }: Bench): void {
+  replace(data.solution);
+  notice('Our solution stands in your file.', undoing(editor));
+}
+
+export function putStarter({ replace, data, notice, editor }: Bench): void {
+  replace(data.starter);
+  notice('The starter stands in your file.', undoing(editor));
+}
+
+export async function putStage(bench: Bench): Promise<void> {
+  const { replace, data, notice, editor } = bench;
+  const { slug, title } = data.before!;
+  const { text: own = '' } = await workOn(slug);
+  const { grownFile } = await import('../../grader/exercise/grown-file.ts');
+  const { text, twice } = grownFile(data.starter, own);
+  replace(text);
+  const rename = twice.length === 0 ? ''
+    : ` Both parts declare ${twice.join(', ')}: rename yours.`;
+  notice('The starter stands in your file, with your '
+    + `${title} below.${rename}`, undoing(editor));
+}

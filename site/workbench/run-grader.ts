@@ -1,0 +1,363 @@
+// Grades the code in the editor and shows results as they arrive: the first
+// failed check, a provisional verdict once each scenario has run, and then the
+// final verdict. Also replays failed trials.
+import type { CheckResult, Verdict } from '../../grader/verdict/verdict.ts';
+import { isLoadFailure } from '../client/load-failure.ts';
+import type { Bench } from './context.ts';
+import type { Decisions } from './scheduler-comparison.ts';
+import type { HintPanel } from './hint-panel.ts';
+import type { Judge, JudgeMaker, Known } from './judge.ts';
+import { Stopped } from './judge.ts';
+import { lastVerdict } from './last-verdict.ts';
+import { LineMarker } from './failure-line-marker.ts';
+import { pointOf } from './replay-point.ts';
+import type { Replaying } from './replay-dialog.ts';
+import type { ReplayPoint } from './replay-point.ts';
+import { ResultPanel } from './result-panel.ts';
+import type { Autosave } from './autosave.ts';
+import { choosePanel } from './tabs.ts';
+import type { Values } from './inline-values.ts';
+
+/** The grading phase. 'first' runs each scenario once, and 'behind' runs the
+ *  remaining trials while the learner reads the provisional verdict. */
+type Round = 'none' | 'first' | 'behind';
+
+export class GradingRunner {
+  readonly #bench: Bench;
+  readonly #saving: Autosave;
+  readonly #hints: HintPanel;
+  readonly #panel: ResultPanel;
+  readonly #pointing: LineMarker;
+  #values: Values | undefined;
+  #decisions: Decisions | undefined;
+  #makeJudge: JudgeMaker | undefined;
+  #judge: Promise<Judge> | undefined;
+  #verdict: Verdict | undefined;
+  /** Checks that are known to fail while there is no verdict yet. */
+  #failing: readonly CheckResult[] = [];
+  #judged = '';
+  #round: Round = 'none';
+  /** The current run's number, used to ignore results from earlier runs. */
+  #run = 0;
+
+  constructor(bench: Bench, saving: Autosave, hints: HintPanel) {
+    this.#bench = bench;
+    this.#saving = saving;
+    this.#hints = hints;
+    this.#panel = new ResultPanel(bench);
+    this.#pointing = new LineMarker(bench);
+  }
+
+  /** The last verdict that was shown. */
+  get verdict(): Verdict | undefined {
+    return this.#verdict;
+  }
+
+  /** The code that is being graded, or was graded last. */
+  get judged(): string {
+    return this.#judged;
+  }
+
+  judgedBy(make: JudgeMaker | undefined): void {
+    this.#makeJudge = make;
+  }
+
+  /** Starts the grader's workers early, so that the first run does not wait for
+   *  them. */
+  async warm(): Promise<void> {
+    try {
+      (await this.#judgeForIt()).warm();
+    } catch {
+      // The next run reports the error.
+    }
+  }
+
+  /** Grades the code in the editor. */
+  async run(): Promise<void> {
+    if (this.#round === 'first' || this.#makeJudge === undefined) return;
+    await this.stop();
+    this.#decisions?.stop('Stopped, so that the checks can run.');
+    const { data, editor: { text } } = this.#bench;
+    const run = this.#run += 1;
+    const before = { verdict: this.#verdict, text: this.#judged };
+    this.#verdict = undefined;
+    this.#failing = [];
+    this.#judged = text;
+    this.#enter('first');
+    this.changed(text);
+    this.#bench.notice('');
+    try {
+      await this.#panel.load();
+      this.#panel.begin();
+      const judge = await this.#judgeForIt();
+      const verdict = await judge.run({ [data.file]: text }, (known) => {
+        if (run === this.#run) this.#hear(known, text);
+      });
+      if (run === this.#run) {
+        const isFirst = this.#saving.work.hasPassed !== true;
+        await this.show(verdict, text);
+        if (verdict.status === 'pass') void this.#passed(text, isFirst);
+      }
+    } catch (error) {
+      if (run === this.#run) await this.#failed(error, before);
+    } finally {
+      if (run === this.#run) this.#enter('none');
+    }
+  }
+
+  /** Shows the follow-ups to a pass. The ferry shop demo goes first, because
+   *  the learner is waiting for it and it shares a worker with the
+   *  comparison. */
+  async #passed(text: string, isFirst: boolean): Promise<void> {
+    const run = this.#run;
+    if (isFirst) await this.goOnDuty(false);
+    if (run === this.#run) await this.playBoth();
+    const decisions = await this.#loadDecisions();
+    if (run === this.#run) await decisions?.passed(text);
+  }
+
+  /** Runs the learner's passing code side by side with the built-in component,
+   *  if the exercise has a scenario for that. */
+  async playBoth(): Promise<void> {
+    if (!this.#bench.root.querySelector('.both')) return;
+    const [text, run] = [this.#judged, this.#run];
+    const source = { [this.#bench.data.file]: text };
+    // Ignore a load failure, which already has its own banner.
+    const loaded = await import('./side-by-side.ts').catch(() => undefined);
+    await loaded?.showSideBySide(this.#bench,
+      async () => (await this.#judgeForIt()).sideBySide(source),
+      () => run === this.#run);
+  }
+
+  /** Shows or hides the side-by-side section, and clears its previous
+   *  content. */
+  #offerBoth(isOffered: boolean): void {
+    const both = this.#bench.root.querySelector<HTMLElement>('.both');
+    if (both === null) return;
+    both.hidden = !isOffered;
+    for (const part of both.querySelectorAll('.both-says, .both-body')) {
+      part.replaceChildren();
+    }
+  }
+
+  /** Starts or stops the comparison with a real scheduler. */
+  async toggleDecisions(): Promise<void> {
+    await (await this.#loadDecisions())?.toggle();
+  }
+
+  /** Lazily loads the scheduler comparison. Returns undefined if the exercise
+   *  has none or if loading fails, which shows its own banner. */
+  async #loadDecisions(): Promise<Decisions | undefined> {
+    if (!this.#bench.root.querySelector('.decisions')) return undefined;
+    const loaded = await import('./scheduler-comparison.ts')
+      .catch(() => undefined);
+    return this.#decisions ??= loaded
+      && new loaded.Decisions(this.#bench, () => this.#judgeForIt());
+  }
+
+  #hear(known: Known, text: string): void {
+    if (known.kind === 'progress') this.#panel.progress(known.progress);
+    else if (known.kind === 'provisional') {
+      void this.#showProvisional(known.verdict, text);
+    } else if (this.#round === 'first') this.#hearFailed(known.check);
+    else if (this.#verdict !== undefined && known.check.lens !== undefined) {
+      void this.#showProvisional(explained(this.#verdict, known.check), text);
+    }
+  }
+
+  #hearFailed(check: CheckResult): void {
+    this.#failing = [
+      ...this.#failing.filter(({ id }) => id !== check.id), check,
+    ];
+    this.#panel.failed(this.#failing);
+    this.point();
+  }
+
+  /** Highlights the line that caused a failed check: the given one, or else the
+   *  one that the learner has selected. */
+  point(check?: string): void {
+    const known = [check, this.#pointing.check, this.#panel.first];
+    const failed = known.map((id) => id && this.resultOf(id))
+      .find((result) => result && result.status === 'fail');
+    if (failed) this.#pointing.atCheck(failed);
+    else this.#pointing.none();
+    this.changed(this.#bench.editor.text);
+  }
+
+  /** Shows a provisional verdict. A failure is final, so it is saved; a pass is
+   *  not. */
+  async #showProvisional(verdict: Verdict, text: string): Promise<void> {
+    this.#enter('behind');
+    await this.draw(verdict, text, true);
+    if (verdict.status === 'fail') {
+      await this.#saving.judged(verdict, text, false);
+    }
+    if (this.#bench.editor.text !== text) await this.stop();
+  }
+
+  /** Stops the grading run in progress, if any. */
+  async stop(): Promise<void> {
+    if (this.#round === 'none') return;
+    (await this.#judge)?.stop();
+  }
+
+  /** Shows and saves the verdict for `text`, which defaults to the editor's
+   *  content. */
+  async show(
+    verdict: Verdict, text = this.#bench.editor.text,
+  ): Promise<void> {
+    await this.draw(verdict, text);
+    await this.#saving.judged(verdict, text);
+  }
+
+  /** Restores the verdict that was saved before the page was reloaded. */
+  async recall(): Promise<void> {
+    const judged = await lastVerdict(this.#bench.data.slug);
+    if (judged === undefined || this.#round !== 'none') return;
+    try {
+      await this.draw(judged.verdict, judged.text);
+    } catch {
+      // The verdict is from an older version of the course, with unknown
+      // checks.
+      this.#verdict = undefined;
+      this.#panel.idle();
+    }
+  }
+
+  /** Shows the verdict for `text` without saving it. */
+  async draw(
+    verdict: Verdict, text: string, isProvisional = false,
+  ): Promise<void> {
+    const { editor, part } = this.#bench;
+    const { lineOf, stateGlyph } = await this.#panel.load();
+    this.#verdict = verdict;
+    this.#judged = text;
+    this.#panel.verdict(verdict, isProvisional);
+    part('.panel-tabs [data-panel=result] .panel-state').innerHTML
+      = stateGlyph(verdict).text;
+    this.#hints.show(verdict);
+    this.#offerBoth(verdict.status === 'pass' && !isProvisional);
+    const { error } = verdict;
+    const line = error?.where && lineOf(error.where);
+    if (error && line) this.#pointing.atError(error, line);
+    else this.point();
+    this.changed(editor.text);
+  }
+
+  /** Handles an edit: marks the verdict as stale and stops any background
+   *  grading. */
+  changed(text: string): void {
+    const isAbout = this.#verdict !== undefined || this.#round !== 'none';
+    const isStale = isAbout && text !== this.#judged;
+    this.#bench.part('.result').toggleAttribute('data-stale', isStale);
+    this.#pointing.show(isStale);
+    this.#decisions?.changed(text);
+    if (isStale && this.#round === 'behind') void this.stop();
+  }
+
+  /** Returns a check's latest known result. */
+  resultOf(check: string): CheckResult | undefined {
+    const known = this.#verdict?.checks.find(({ id }) => id === check);
+    // If a failed gate left the check ungraded, use the failure reported
+    // earlier.
+    return known?.replay ? known
+      : this.#failing.find(({ id }) => id === check) ?? known;
+  }
+
+  /** Replays a check's failed trial in the player. With `isPlayed` it runs to
+   *  the first wrong step; otherwise it opens paused before it. */
+  async replayCheck(check: string, isPlayed: boolean): Promise<void> {
+    const failed = this.resultOf(check);
+    const point = failed && pointOf(failed);
+    if (point) await this.replay(point, this.#judged, { failed, isPlayed });
+  }
+
+  /** Toggles the display of variable values for the cursor's line. They come
+   *  from the selected check's failed run, if there is one. */
+  async toggleValues(): Promise<void> {
+    const { data: { file }, editor } = this.#bench;
+    const { Values } = await import('./inline-values.ts');
+    this.#values ??= new Values(this.#bench, async (wanted) =>
+      (await this.#judgeForIt()).values({ [file]: editor.text }, wanted));
+    const { check } = this.#pointing;
+    const replay = check === undefined ? undefined
+      : this.resultOf(check)?.replay;
+    await this.#values.toggle(replay ?? {});
+  }
+
+  /** Replays one trial of the given code in the player. */
+  async replay(
+    point: ReplayPoint, text: string, more: Partial<Replaying> = {},
+  ): Promise<void> {
+    const { replayIn } = await import('./replay-dialog.ts');
+    await replayIn({
+      dialog: this.#bench.part<HTMLDialogElement>('.replay'),
+      point,
+      ...more,
+      play: async () => (await this.#judgeForIt())
+        .replay({ [this.#bench.data.file]: text }, point),
+    });
+  }
+
+  /** Shows the demo in which the learner's passing code runs the ferry shop. */
+  async goOnDuty(isAsked: boolean): Promise<void> {
+    const { data: { file }, editor } = this.#bench;
+    const [verdict, text, run] = [this.#verdict, this.#judged, this.#run];
+    if (verdict === undefined) return;
+    const { goOnDuty } = await import('../pass-demo/show-demo.ts');
+    await goOnDuty({
+      bench: this.#bench, verdict, isAsked,
+      play: async () => (await this.#judgeForIt()).shop({ [file]: text }),
+      isCurrent: () => run === this.#run && (isAsked || editor.text === text),
+    });
+  }
+
+  #judgeForIt(): Promise<Judge> {
+    const { data: { slug }, language } = this.#bench;
+    this.#judge ??= Promise.resolve(this.#makeJudge!(slug, language));
+    // Forget a failed attempt, so that the next run retries.
+    this.#judge.catch(() => {
+      this.#judge = undefined;
+    });
+    return this.#judge;
+  }
+
+  /** Handles a run that failed or was stopped, restoring the previous result if
+   *  there is no provisional one. */
+  async #failed(
+    error: unknown,
+    before: { readonly verdict: Verdict | undefined; readonly text: string },
+  ): Promise<void> {
+    if (this.#round === 'behind') this.#panel.stopped();
+    else if (before.verdict !== undefined) {
+      // This run's early failures do not apply to the previous verdict.
+      this.#failing = [];
+      this.#panel.forget();
+      await this.draw(before.verdict, before.text);
+    } else this.#panel.idle();
+    if (error instanceof Stopped || isLoadFailure(error)) return;
+    const words = error instanceof Error ? error.message : String(error);
+    this.#bench.notice(`The grader could not start: ${words}`);
+  }
+
+  #enter(round: Round): void {
+    const { root } = this.#bench;
+    this.#round = round;
+    for (const button of root.querySelectorAll('.run-button')) {
+      button.toggleAttribute('disabled', round === 'first');
+    }
+    if (round !== 'first') return;
+    this.#pointing.none();
+    this.#offerBoth(false);
+    choosePanel(root, 'result');
+  }
+}
+
+/** Returns the verdict with the responsible source line added to a failed
+ *  check. */
+function explained(verdict: Verdict, { id, lens }: CheckResult): Verdict {
+  const checks = verdict.checks.map((check) => (
+    check.id !== id || check.status !== 'fail' ? check
+      : { ...check, ...lens && { lens } }));
+  return { ...verdict, checks };
+}

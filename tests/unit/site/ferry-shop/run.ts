@@ -1,0 +1,28 @@
+// Plays the ferry shop for the tests of its pictures and sentences.
+import { readFileSync } from 'node:fs';
+import { filmOf } from '../../../../site/run-history/from-journal.ts';
+import { FilmReader } from '../../../../site/run-history/reader.ts';
+import { ScriptRunner } from '../../../../site/cluster/script-runner.ts';
+import { readStory } from '../../../../site/cluster/session-script.ts';
+import { parseYaml } from '../../../../grader/base/yaml.ts';
+
+const SHOP = new URL('../../../../site/ferry-shop/shop.txt', import.meta.url);
+
+/** Plays the shop for so many seconds, with a deed at each second given. */
+export async function shopRun(
+  deeds: Readonly<Record<number, string>>, until: number,
+): Promise<FilmReader> {
+  const story = readStory(readFileSync(SHOP, 'utf8'));
+  const more = Object.entries(deeds).map(([at, text]) => (
+    { at: Number(at) * 1_000, text, input: '' }));
+  const playing = await ScriptRunner.begin({
+    ...story, deeds: [...story.deeds, ...more],
+  }, {
+    parseYaml,
+    readFile(name) {
+      throw new Error(`the shop has no file ${name}`);
+    },
+  });
+  await playing.playTo(until * 1_000);
+  return new FilmReader(filmOf(playing.cluster.entries(), { to: playing.now }));
+}

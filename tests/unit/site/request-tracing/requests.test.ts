@@ -1,0 +1,161 @@
+// Strips count each request once, and a press finds its way and its reason.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import type { JournalEntry, TraceStep } from '../../../../engine/index.ts';
+import { stopsOf } from '../../../../engine/entry/drawing.ts';
+import { ScriptRunner } from '../../../../site/cluster/script-runner.ts';
+import { QUESTIONS } from '../../../../site/cluster/what-if-questions.ts';
+import { JournalView } from '../../../../site/cluster/snapshot.ts';
+import { readStory } from '../../../../site/cluster/session-script.ts';
+import { lessonEntries, playLesson }
+  from '../../../../site/client/lesson-run.ts';
+import { requestsView } from '../../../../site/widgets/player/traffic-view.ts';
+import { answerView, followedView }
+  from '../../../../site/widgets/request-tracing/trace-view.ts';
+import { RequestLog }
+  from '../../../../site/widgets/request-tracing/request-log.ts';
+import { routeOf } from '../../../../site/widgets/request-tracing/route.ts';
+import { StripReader }
+  from '../../../../site/widgets/request-tracing/traffic-strip-reader.ts';
+import { COLUMNS, tallyOf }
+  from '../../../../site/widgets/request-tracing/traffic-strips.ts';
+import { HOST } from '../cluster/host.ts';
+import { CARE, OLD_RULES, rollingUpdate, SHOP } from './scenarios.ts';
+
+const LANES = ['kubectl', 'endpointslice-controller'];
+
+function counted(entries: readonly JournalEntry[], from: number, to: number) {
+  const sent = entries.filter((entry) => entry.kind === 'routed')
+    .filter(({ sentAt }) => sentAt >= from * 1_000 && sentAt < to * 1_000);
+  const lost = sent.filter(({ outcome }) => outcome !== 'ok');
+  return `passengers: ${lost.length} of ${sent.length} lost`;
+}
+
+test('a rolling update shows its price at each step, exactly', async () => {
+  const run = {
+    title: '', scenario: rollingUpdate('', 100), lanes: LANES, from: 19,
+  };
+  const data = await playLesson(run);
+  const entries = await lessonEntries(run);
+  const stops = stopsOf(data);
+  for (const [step, { at }] of stops.entries()) {
+    const until = step === stops.length - 1 ? Infinity : at;
+    const shown = />(passengers: .*?)</.exec(requestsView(data, step, at).text);
+    assert.equal(shown![1], counted(entries, 19_000, until));
+  }
+  assert.match(counted(entries, 19_000, Infinity), /: \d{3} of \d{4} lost/);
+  // Pages hold far fewer numbers than there were requests.
+  const [strip] = data.traffic!.strips.clients;
+  assert.ok(strip!.marks.length <= COLUMNS + stops.length);
+  assert.ok(data.figure.asks!.length < 100);
+});
+
+test('with a readiness probe and preStop it costs no request', async () => {
+  const { traffic } = await playLesson({
+    title: '', scenario: rollingUpdate(CARE, 10), lanes: LANES,
+  });
+  assert.match(tallyOf(traffic!.strips.clients[0]!, Infinity),
+    /^passengers: 0 of 2\d\d lost$/);
+});
+
+test('strips of a run that goes on stay small, and lose no count', () => {
+  const reader = new StripReader();
+  for (let second = 0; second < 6_000; second += 1) {
+    reader.read({
+      kind: 'routed', client: `c${second % 6}`, sentAt: second * 1_000_000,
+      outcome: second % 5 === 0 ? 'timeout' : 'ok',
+    } as JournalEntry);
+    if (second % 70 === 0) reader.soFar();
+  }
+  const { clients } = reader.soFar()!;
+  assert.deepEqual(clients.map((strip) => tallyOf(strip, Infinity)), [
+    'c0: 200 of 1000 lost', 'c1: 200 of 1000 lost', 'c2: 200 of 1000 lost',
+    '3 others: 600 of 3000 lost',
+  ]);
+  assert.ok(clients.every(({ marks }) => marks.length <= COLUMNS));
+});
+
+test('next leads through all lost requests, with their reasons', async () => {
+  const entries = await lessonEntries({ title: '', scenario: OLD_RULES });
+  const log = new RequestLog(10_000);
+  log.read(entries);
+  const all = (): boolean => true;
+  let followed = log.follow({ near: 0, isLost: true }, all);
+  assert.match(followedView(followed!).text, /kube-proxy crashed at 5\.0\d+s/);
+  let count = 1;
+  for (; followed!.beside.laterLost !== undefined; count += 1) {
+    followed = log.follow({ index: followed!.beside.laterLost }, all);
+    assert.notEqual(followed!.trace.outcome, 'ok');
+  }
+  assert.equal(count, entries.filter((entry) => (
+    entry.kind === 'routed' && entry.outcome !== 'ok')).length);
+  const crew = log.follow({ near: 30_000, client: 'crew', isLost: true }, all)!;
+  assert.match(answerView(crew).text, /<b>crew<\/b>.*last of its 2 tries/s);
+});
+
+test('one press answers why two of three are answered', async () => {
+  const text = readFileSync('site/cluster/questions/two-of-three.txt', 'utf8');
+  const at = QUESTIONS['two-of-three']!;
+  const playing = await ScriptRunner.begin(readStory(text), HOST);
+  await playing.playTo(at + 10_000);
+  const sight = new JournalView(playing.cluster, { people: [] });
+  sight.goTo(at);
+  assert.equal(tallyOf(sight.figure().strips!.clients[0]!, at),
+    'passengers: 15 of 44 lost');
+  const followed = sight.follow({ near: at, isLost: true }, at)!;
+  assert.deepEqual(followed.lost, { number: 15, count: 15, alike: 15 });
+  assert.match(answerView(followed).text, /mailer on node-\d refuses it/);
+  const way = followedView(followed).text;
+  assert.match(way, /selects every Pod with app=shop/);
+  assert.equal(/Shares: (.*?)\.</.exec(way)![1]!.match(/1 in 3/g)!.length, 3);
+});
+
+test('a trace on /cluster/ leaves time at a whole millisecond', async () => {
+  const text = readFileSync('site/cluster/questions/two-of-three.txt', 'utf8');
+  const playing = await ScriptRunner.begin(readStory(text), HOST);
+  await playing.playTo(12_000);
+  await playing.enter('trace outside shop', '');
+  assert.match(playing.done.at(-1)!.output, /meets the rule/);
+  assert.ok(Number.isInteger(playing.now), `at ${playing.now}`);
+});
+
+test('a single request is a step, and shares add up to all', async () => {
+  const run = {
+    title: '', lanes: ['a'], scenario: `${SHOP}
+kubectl scale deployment web --replicas=7
+
+run for 9s
+
+trace pod/a http://web`,
+  };
+  const { steps: [step], people } = (await playLesson(run)).figure;
+  assert.deepEqual([step!.says, step!.isRequest, people],
+    ['A request of *a* to *web* is answered.', true, []]);
+  const log = new RequestLog();
+  log.read(await lessonEntries(run, { seed: '1' }));
+  const { trace } = log.follow({ index: step!.index }, () => true)!;
+  const { stations, taken } = routeOf('a', trace.steps, {
+    stages: 9, abreast: 3,
+  }).at(-1)!;
+  assert.deepEqual(stations.map(({ share }) => Math.round(share! * 700)),
+    [100, 100, 500]);
+  assert.ok(stations.includes(taken!));
+  assert.equal(step!.because, `It went to the Pod ${taken!.name}.`);
+});
+
+test('steps of unknown kinds are drawn by node and Pod, as text', () => {
+  const steps = ['a', 'b', 'c', 'd', 'e', '<f>'].map((name, at) => ({
+    hop: 'unheard of', says: `At ${name}.`, node: `node-${at % 2}`,
+    pod: `default/${name}`, lines: ['-j <DROP>'],
+  })) as unknown as TraceStep[];
+  const route = routeOf('a', steps, { stages: 5, abreast: 3 });
+  assert.deepEqual(route.map(({ taken }) => `${taken!.name} ${taken!.numbers}`),
+    ['a 1', '2 steps 2,3', 'd 4', 'e 5', '<f> 6']);
+  const { text } = followedView({
+    client: 'a', sent: 0, clock: 0, beside: {},
+    trace: { title: '', outcome: 'timeout', steps },
+  });
+  assert.match(text, /<code>-j &lt;DROP&gt;<\/code>/);
+  assert.doesNotMatch(text, /<f>|NaN|undefined/);
+});

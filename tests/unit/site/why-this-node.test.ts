@@ -1,0 +1,75 @@
+// Tests the table of a scheduler's decision, in lessons and in the figure.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { createCluster, lanesOf } from '../../../engine/index.ts';
+import type { JournalEntry } from '../../../engine/index.ts';
+import {
+  answerView, matrixTable, pointsOf,
+} from '../../../site/widgets/why-this-node/score-table-view.ts';
+import { decisionsIn, whyMatrix }
+  from '../../../site/widgets/why-this-node/score-table.ts';
+import { totalsWith, winnerText }
+  from '../../../site/widgets/score-weights/totals.ts';
+
+function played(): readonly JournalEntry[] {
+  const cluster = createCluster({
+    seed: 1, nodes: [
+      { name: 'node-1', cpu: '2', memory: '2Gi' },
+      { name: 'node-2', cpu: '8' },
+      { name: 'node-3', taints: [{ key: 'gpu', effect: 'NoSchedule' }] },
+    ],
+  });
+  cluster.kubectl(['run', 'web', '--image=nginx']);
+  cluster.run('5s');
+  cluster.kubectl(['create', '-f', '-'], JSON.stringify({
+    apiVersion: 'v1', kind: 'Pod', metadata: { name: 'big' },
+    spec: { containers: [{
+      name: 'big', image: 'nginx', resources: { requests: { cpu: '9' } },
+    }] },
+  }));
+  cluster.run('5s');
+  return [...cluster.entries()];
+}
+
+const entries = played();
+
+test('offers an explanation at the steps that tell of a decision', () => {
+  const { events } = lanesOf(entries, { title: '', seed: '1', to: 10_000 });
+  const why = decisionsIn(entries, events)!;
+  const told = Object.entries(why).map(([step, { pod, chosen }]) =>
+    [events[Number(step)]!.object, pod, chosen ?? 'none'].join(' '));
+  assert.ok(told.includes('pod/web web node-2'), told.join(', '));
+  assert.ok(told.includes('pod/big big none'), told.join(', '));
+  assert.ok(events.length > 3 * told.length);
+});
+
+test('is a table with a header for each row and column', () => {
+  const { text } = matrixTable(whyMatrix(entries, 'web', 'last'));
+  assert.match(text, /<caption class="hidden">Filters and scores for web/);
+  assert.equal(text.match(/<th scope="col"/g)?.length, 4);
+  const rows = text.match(/<tr>.*?<\/tr>/gs)!;
+  for (const row of rows.slice(1)) assert.match(row, /<th\s+scope="row"/);
+  // Words tell which node was chosen, and not colour alone.
+  assert.match(text, /node-2<\/span><span class="tag">chosen/);
+  assert.match(text, /<b>rejects<\/b> node\(s\) had untolerated taint\(s\)/);
+  assert.doesNotMatch(text, /type="range"/);
+});
+
+test('other weights lead to other totals, and maybe to another node', () => {
+  const matrix = whyMatrix(entries, 'web', 'last');
+  const points = pointsOf(matrix);
+  assert.deepEqual(points.nodes, ['node-1', 'node-2']);
+  assert.equal(winnerText(totalsWith(points), 'web'), 'node-2 gets web.');
+  const none = totalsWith(points, points.plugins.map(() => 0));
+  assert.equal(winnerText(none, 'web'),
+    'node-1 and node-2 are equal, and either may get web.');
+  const sliders = matrixTable(matrix, true).text.match(/type="range"/g);
+  assert.equal(sliders?.length, points.plugins.length);
+});
+
+test('a Pod that waits has its reasons and its ways out beside it', () => {
+  const { text } = answerView(whyMatrix(entries, 'big', 'last'));
+  assert.match(text, /None of the 3 nodes may take big\./);
+  assert.match(text, /big would fit on node-2 if it asked for/);
+  assert.throws(() => whyMatrix(entries, 'none', 'last'), /no Pod none/);
+});
