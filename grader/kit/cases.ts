@@ -14,12 +14,15 @@ import { perRun } from './journal-queries.ts';
 import { outcomeOf } from './rule-results.ts';
 import type { RuleResults } from './rule-results.ts';
 
-/** What is wrong with one output. `asked` defaults to the case's index, which
- *  lets the verdict point at the line that produced the output. */
+/** What is wrong with one output. A suite may add fields for its `review`,
+ *  which are left out of the verdict. */
 export interface CaseFault<Rule extends string = string>
-  extends Omit<Failure, 'at'> {
+  extends Omit<Failure, 'at' | 'asked'> {
   /** The id of the check that fails. */
   readonly rule: Rule;
+  /** The case whose line of code the verdict points at. The default is this
+   *  case. Set it to undefined to point at no line. */
+  readonly asked?: number | undefined;
 }
 
 export interface FailedCase<Input, Fault> {
@@ -206,9 +209,20 @@ function gradeOutputs<Learner, Input, Fault extends CaseFault>(
   }
   const failures = new Map<Fault['rule'], Failure>();
   for (const { index, fault } of review(failed, { outputs, proven })) {
-    const { rule, ...failure } = fault;
-    if (failures.has(rule)) continue;
-    failures.set(rule, { entries: [], asked: index, ...failure, at });
+    if (failures.has(fault.rule)) continue;
+    failures.set(fault.rule, failureOf(fault, index, at));
   }
   return { failures, proven };
+}
+
+function failureOf(fault: CaseFault, index: number, at: Millis): Failure {
+  const { expected, happened, look, entries = [] } = fault;
+  const { asked, about, like, part, step, isOrder, world } =
+    { asked: index, ...fault };
+  const hints = Object
+    .entries({ asked, about, like, part, step, isOrder, world })
+    .filter(([, value]) => value !== undefined);
+  return {
+    expected, happened, look, at, entries, ...Object.fromEntries(hints),
+  };
 }

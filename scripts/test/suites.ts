@@ -85,7 +85,7 @@ const SPECIAL: readonly Suite[] = [
   },
   {
     title: 'slow tests of the site', tier: 'keyed',
-    tests: testsIn('unit/site', 'cluster/anew', 'pass-demo/shop-run'),
+    tests: testsIn('unit/site', 'cluster/new-cluster', 'pass-demo/shop-run'),
     reads: ['exercises', 'grader'],
   },
   {

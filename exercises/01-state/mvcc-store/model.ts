@@ -48,7 +48,7 @@ export function failureOf(
 ): Omit<Failure, 'at'> {
   return {
     expected, happened, look: LOOKS[rule], entries: [],
-    asked: undefined as never,
+    asked: undefined,
   };
 }
 

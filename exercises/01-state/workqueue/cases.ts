@@ -44,7 +44,7 @@ interface Found extends CaseFault<RuleId> {
 
 type Batch = readonly TestCase[];
 
-export const suite = cases<Learner, Batch, Found | CaseFault<RuleId>>({
+export const suite = cases<Learner, Batch, Found>({
   inputs: batches,
   runAll,
   outputLimit: 100_000,
@@ -53,11 +53,7 @@ export const suite = cases<Learner, Batch, Found | CaseFault<RuleId>>({
     return batch.flatMap((testCase, i) =>
       faultIn(testCase, results[i] ?? NO_RESULT, index * BATCH + i) ?? []);
   },
-  review: (failed, { proven }) =>
-    reported(failed as readonly Failed[], proven).map((each) => {
-      const { rule, expected, happened, look, asked } = each.fault;
-      return { ...each, fault: { rule, expected, happened, look, asked } };
-    }),
+  review: (failed, { proven }) => reported(failed, proven),
 });
 
 type Failed = FailedCase<Batch, Found>;

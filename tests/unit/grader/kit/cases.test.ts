@@ -43,6 +43,15 @@ test('an output that never arrived fails its case', () => {
   assert.equal(failures.get('positive').happened, 'nothing');
 });
 
+test('a failure has no private fields, and may blame no case', () => {
+  const fault = { expected: 'a', happened: 'b', look: 'c' };
+  const { failures } = cases({
+    ...DOUBLING, run,
+    check: () => ({ ...fault, rule: 'any', asked: undefined, size: 3 }),
+  }).grade([]);
+  assert.deepEqual(failures.get('any'), { ...fault, at: 0, entries: [] });
+});
+
 test('review can reorder and drop failures', () => {
   const { failures } = cases({
     ...DOUBLING, run,
