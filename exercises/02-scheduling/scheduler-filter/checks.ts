@@ -2,17 +2,15 @@
 
 import { allocatable, conditionOf, fitsNode, keyOf } from '#engine';
 import type { Millis, v1 } from '#engine';
-import { dueBy, fail, pass, postponed, seconds } from '#kit';
+import { deadlineFor, fail, pass, seconds } from '#kit';
 import type { Check, Failure, Run } from '#kit';
-import { isAsked } from '../../../grader/kit/case-transport.ts';
-import { isProven, wrongAnswer } from './answers.ts';
+import { suite } from './cases.ts';
 import {
-  amountText, binds, bookedBy, isOff, podsOn, stretches, takesPortOf, unsaidOf,
+  amountText, binds, NEWS_MS, podsOn, stretches, unsaidOf,
 } from './journal.ts';
 import type { Bind, Stretch } from './journal.ts';
+import { bookedBy, isOff, takesPortOf } from './model.ts';
 
-/** Between a change of a node and your hearing of it. */
-const NEWS_MS: Millis = 100;
 const PATIENCE_MS: Millis = 2_000;
 
 const noOvercommit: Check = {
@@ -145,7 +143,7 @@ function hasChosen(run: Run): boolean {
   return new Set(nodes).size > 1;
 }
 
-function listed(names: readonly string[]): string {
+export function listed(names: readonly string[]): string {
   return names.length === 1 ? names[0]! : `one of ${names.join(', ')}`;
 }
 
@@ -162,9 +160,7 @@ function earliest(
 ): Late | undefined {
   let first: Late | undefined;
   for (const stretch of all) {
-    const { latest: due } = postponed(
-      run, dueBy(run, stretch.from, PATIENCE_MS),
-      { since: stretch.from, ms: PATIENCE_MS, requests: [] });
+    const due = deadlineFor(run, stretch.from, PATIENCE_MS, []);
     const late = { ...stretch, due };
     if (late.to <= late.due || !isWrong(late)) continue;
     if (first === undefined || late.from < first.from) first = late;
@@ -208,7 +204,7 @@ function boundInstead(run: Run): Failure | undefined {
   for (const bind of binds(run)) {
     const { at, pod, nodeName, entry } = bind;
     if (entry.by !== run.actor) continue;
-    const unsaid = unsaidOf(run, bind, NEWS_MS);
+    const unsaid = unsaidOf(run, bind);
     if (unsaid === undefined) continue;
     return {
       expected: `"${unsaid}" of ${keyOf(pod)}`,
@@ -229,20 +225,6 @@ function saidOf(pod: v1.Pod | undefined): string | undefined {
   return `${sentence}.`;
 }
 
-/** In a run without Pods it is about what the filter was asked. There it shows
- *  what the filter refuses, and what it allows. */
-function withAnswers(check: Check): Check {
-  return {
-    ...check,
-    run(run) {
-      if (!isAsked(run)) return check.run(run);
-      const failure = wrongAnswer(run, check.id);
-      return failure === undefined
-        ? pass(isProven(run, check.id)) : fail(failure);
-    },
-  };
-}
-
 export const checks: readonly Check[] = [
   noOvercommit, keepsOffTaints, keepsSelectors, bindsWhenPossible, saysWhy,
-].map(withAnswers);
+].map(suite.extend);

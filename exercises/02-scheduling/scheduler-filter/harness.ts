@@ -5,13 +5,11 @@
 // Real thing: pkg/scheduler. Simpler: Pods that need what no filter of the
 // exercise looks at are left alone.
 
-import { nodes } from '#engine';
 import type { Component, ComponentContext, v1 } from '#engine';
 import { schedulerWithDecisions } from '#kit';
 import type { GivenDecisions } from '#kit';
-import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
+import { suite } from './cases.ts';
 import type { Learner } from './contract.ts';
-import { questions, wordsOf } from './questions.ts';
 
 export function harness(learner: Learner): Component {
   return schedulerOf(learner);
@@ -28,15 +26,7 @@ export function schedulerOf(
     leaves: leavingAlone(ctx),
   }));
   return (ctx) => {
-    askWhenWanted(ctx, ctx.informer(nodes), questions, (question) => {
-      try {
-        return learner.filter(question.pod, question.on);
-      } catch (error) {
-        // Errors have their line, but only here it is known what was asked.
-        ctx.log(`asked about ${wordsOf(question)}`);
-        throw error;
-      }
-    });
+    suite.serve(learner, ctx);
     scheduler(ctx);
   };
 }

@@ -2,26 +2,20 @@
 // there, and, for every moment, who waits and what a scheduler that makes no
 // mistake would say.
 
-import {
-  allocatable, findUntolerated, fitsNode, hostPorts, isFinished, keyOf,
-  podRequests, portsClash, tolerates,
-} from '#engine';
-import type { Amounts, Key, Millis, v1 } from '#engine';
-import type { Run } from '#kit';
-import { REASON } from './contract.ts';
-import type { NodeInfo } from './contract.ts';
+import { isFinished, keyOf } from '#engine';
+import type { Key, Millis, v1 } from '#engine';
+import { requestsIn, storedIn } from '#kit';
+import type { Run, StoredEntry } from '#kit';
+import { reasonsAgainst } from './model.ts';
 
-type Stored = ReturnType<typeof storedIn>[number];
+/** The longest time that a change takes to reach the scheduler's informers. */
+export const NEWS_MS: Millis = 100;
 
 export interface Bind {
   readonly at: Millis;
   readonly pod: v1.Pod;
   readonly nodeName: string;
-  readonly entry: Stored;
-}
-
-function storedIn(run: Run, resource: string) {
-  return run.of('stored').filter((entry) => entry.resource === resource);
+  readonly entry: StoredEntry;
 }
 
 /** Every Pod's way to its node, in order. */
@@ -44,66 +38,10 @@ export function podsOn(run: Run, nodeName: string, at: Millis) {
     pod.spec.nodeName === nodeName && !isFinished(pod));
 }
 
-/** Resource -> what the Pods have booked, pods among them; thousandths. */
-export function bookedBy(pods: readonly v1.Pod[]): Amounts {
-  const sums: Record<string, number> = { pods: pods.length * 1000 };
-  for (const pod of pods) {
-    const requests = podRequests(pod);
-    for (const name in requests) {
-      sums[name] = (sums[name] ?? 0) + requests[name]!;
-    }
-  }
-  return sums;
-}
-
 /** 1500 of cpu is '1.5 cpu', memory is in MiB. */
 export function amountText(resource: string, milli: number): string {
   if (resource !== 'memory') return `${milli / 1000} ${resource}`;
   return `${Math.round(milli / 1000 / 1024 / 1024)} MiB of memory`;
-}
-
-export function isOff(pod: v1.Pod, node: v1.Node): boolean {
-  const { tolerations = [] } = pod.spec;
-  const effects = ['NoSchedule', 'NoExecute'];
-  return isCordoned(pod, node)
-    || findUntolerated(node.spec.taints, tolerations, effects) !== undefined;
-}
-
-const CORDON: v1.Taint =
-  { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
-
-function isCordoned({ spec: { tolerations } }: v1.Pod, node: v1.Node) {
-  return node.spec.unschedulable === true
-    && tolerations?.some((each) => tolerates(each, CORDON)) !== true;
-}
-
-/** What the first filter says that the Pod does not pass: one reason, or each
- *  resource that is missing. None: the node may take it. */
-export function reasonsAgainst(
-  pod: v1.Pod,
-  { node, pods }: NodeInfo,
-): readonly string[] {
-  if (isCordoned(pod, node)) return [REASON.cordoned];
-  if (isOff(pod, node)) return [REASON.tainted];
-  if (!fitsNode(pod, node)) return [REASON.mismatch];
-  const there = pods.filter((other) => !isFinished(other));
-  if (takesPortOf(pod, there)) return [REASON.portTaken];
-  const has = allocatable(node);
-  const booked = bookedBy(there);
-  const wants: Amounts = { pods: 1000, ...podRequests(pod) };
-  const missing = Object.keys(wants).filter((name) => wants[name]! > 0
-    && (booked[name] ?? 0) + wants[name]! > (has[name] ?? 0));
-  return missing.includes('pods')
-    ? [REASON.tooManyPods] : missing.map(REASON.insufficient);
-}
-
-/** Whether it asks for a host port that one of the others has. */
-export function takesPortOf(
-  pod: v1.Pod, others: readonly v1.Pod[],
-): boolean {
-  const taken = others.flatMap(hostPorts);
-  return hostPorts(pod).some((port) =>
-    taken.some((other) => portsClash(port, other)));
 }
 
 /** A waiting Pod at some moment, and what should be said of it. */
@@ -158,13 +96,14 @@ function* waits(
   for (const node of run.objectsAt<v1.Node>('nodes', 0)) {
     nodes.set(node.metadata.name, node);
   }
+  // Until a bind without an answer is given up, its Pod is booked.
+  const lost = bindRequestsIn(run).filter(({ entry }) => entry.code === 0);
   const changes = [
-    ...run.of('stored').flatMap(({ at, resource, key, after }) => {
-      if (resource !== 'pods' && resource !== 'nodes') return [];
+    ...storedIn(run, 'pods', 'nodes').map(({ at, resource, key, after }) => {
       const objects: Map<Key, unknown> = resource === 'pods' ? pods : nodes;
-      return [{ at, objects, key, value: after as unknown }];
+      return { at, objects, key, value: after as unknown };
     }),
-    ...lostBinds(run).flatMap(({ sentAt, at, key, nodeName }) => [
+    ...lost.flatMap(({ entry: { sentAt, at, key }, nodeName }) => [
       { at: sentAt, objects: chosen, key, value: nodeName },
       { at, objects: chosen, key, value: undefined },
     ]),
@@ -177,15 +116,13 @@ function* waits(
   }
 }
 
-/** Until a bind without an answer is given up, its Pod is booked. */
-function lostBinds(run: Run) {
-  return run.of('request').flatMap(({ actor, request, code, ...entry }) => {
-    const { subresource, body } = request;
-    const isLost = actor === run.actor && subresource === 'binding'
-      && code === 0;
-    const { target } = (body ?? {}) as Partial<v1.Binding>;
-    return isLost && target !== undefined
-      ? [{ ...entry, nodeName: target.name }] : [];
+/** The scheduler's bind requests, successful or not, with their target node. */
+export function bindRequestsIn(run: Run) {
+  return requestsIn(run).flatMap((entry) => {
+    const { subresource, body } = entry.request;
+    const nodeName = ((body ?? {}) as Partial<v1.Binding>).target?.name;
+    return subresource === 'binding' && nodeName !== undefined
+      ? [{ entry, nodeName }] : [];
   });
 }
 
@@ -228,12 +165,10 @@ function look(nodes: readonly v1.Node[], pods: readonly v1.Pod[]) {
 
 /** Tells what should have been said of a Pod instead of binding it. Undefined
  *  if a node could take it, then or by what was known of the nodes before. */
-export function unsaidOf(
-  run: Run, { at, pod }: Bind, newsMs: Millis,
-): string | undefined {
+export function unsaidOf(run: Run, { at, pod }: Bind): string | undefined {
   const others = run.objectsAt<v1.Pod>('pods', at)
     .filter((each) => keyOf(each) !== keyOf(pod));
-  const [now, before] = [at, at - newsMs].map((time) =>
+  const [now, before] = [at, at - NEWS_MS].map((time) =>
     look(run.objectsAt<v1.Node>('nodes', time), others)(pod));
   const isPossible = now!.feasible.length + before!.feasible.length > 0;
   return isPossible ? undefined : now!.sentence;

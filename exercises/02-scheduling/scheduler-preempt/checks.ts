@@ -2,13 +2,12 @@
 // of answers without a cluster, and of those that the scheduler got.
 
 import { fail, pass } from '#kit';
-import type { Check, Failure, Run } from '#kit';
-import { isAsked } from '../../../grader/kit/case-transport.ts';
-import { answered } from './answers.ts';
+import type { Check, Run } from '#kit';
+import { suite } from './cases.ts';
 import { decisionsIn, isWaiting, worldsOf } from './journal.ts';
 import type { Decision } from './journal.ts';
-import { faultIn } from './rules.ts';
-import type { Fault, RuleId } from './rules.ts';
+import { faultIn } from './model.ts';
+import type { Fault, RuleId } from './model.ts';
 
 const SENTENCES: Readonly<Record<RuleId, string>> = {
   'only-lower':
@@ -21,19 +20,18 @@ const SENTENCES: Readonly<Record<RuleId, string>> = {
     'For a Pod with the preemptionPolicy Never nobody has to leave.',
 };
 
-export const checks: readonly Check[] = Object.entries(SENTENCES)
-  .map(([id, sentence]) => ({ id, sentence, run: (run) => judge(run, id) }));
+export const checks = Object.entries(SENTENCES).map(([id, sentence]): Check =>
+  suite.extend({ id, sentence, run: (run) => evaluate(run, id) }));
 
-function judge(run: Run, id: string) {
-  if (isAsked(run, 'victims')) {
-    const { failures, proven } = answered(run);
-    const failure = failures.get(id as RuleId);
-    return failure === undefined ? pass(proven.has(id as RuleId))
-      : fail(failure);
-  }
+function evaluate(run: Run, id: string) {
   for (const decision of decisionsIn(run)) {
     const fault = faultOf(run, decision);
-    if (fault?.rule === id) return fail(failureOf(decision, fault));
+    if (fault?.rule !== id) continue;
+    const { at, pod, entry } = decision;
+    const { expected, happened, look } = fault;
+    return fail({
+      expected: `${expected} for ${pod}`, happened, at, look, entries: [entry],
+    });
   }
   return pass(id === 'boards-after-them' && hasBoarded(run));
 }
@@ -48,14 +46,6 @@ function faultOf(run: Run, decision: Decision): Fault | undefined {
     first ??= fault;
   }
   return first;
-}
-
-function failureOf(
-  { at, pod, entry }: Decision, { expected, happened, look }: Fault,
-): Failure {
-  return {
-    expected: `${expected} for ${pod}`, happened, at, look, entries: [entry],
-  };
 }
 
 /** Tells whether a Pod got a node after others had to leave for it. */

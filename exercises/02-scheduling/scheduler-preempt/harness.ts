@@ -5,34 +5,24 @@
 // answers are on the timeline.
 // Real thing: pkg/scheduler/framework/preemption.
 
-import { keyOf, nodes } from '#engine';
-import type { Component, ComponentContext, policyv1, v1 } from '#engine';
+import { keyOf } from '#engine';
+import type { Component, ComponentContext, v1 } from '#engine';
 import type { GivenDecisions } from '#kit';
-import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import { schedulerOf } from '../scheduler-filter/harness.ts';
 import { harness as schedulerQueue } from '../scheduler-queue/harness.ts';
 import { totalsBy } from '../scheduler-score/harness.ts';
-import { answerInWords } from './answer-in-words.ts';
-import type { Learner, NodeInfo, Preemption } from './contract.ts';
-import { questions, textOf, wordsOf } from './questions.ts';
+import { suite } from './cases.ts';
+import type { Budgets, Learner, NodeInfo, Preemption } from './contract.ts';
+import { answerInWords } from './journal.ts';
 
-const OWN = 'scheduler-preempt';
+const EARLIER = ['scheduler-filter', 'scheduler-score', 'scheduler-queue'];
 
 export function harness(learner: Learner): Component {
   return (ctx) => {
-    const { exercise = OWN } = ctx.flags;
-    // Stages before are judged again, as the one before this one does it.
-    if (exercise !== OWN) return schedulerQueue(learner)(ctx);
-    askWhenWanted(ctx, ctx.informer(nodes), questions, (question) => {
-      const { pod, on, budgets } = question;
-      try {
-        return textOf(learner.choose(pod, on, budgets));
-      } catch (error) {
-        // Errors have their line, but only here it is known what was asked.
-        ctx.log(`asked about ${wordsOf(question)}`);
-        throw error;
-      }
-    }, 'victims');
+    // The previous stage's harness runs the scenarios of all earlier stages.
+    const isEarlier = EARLIER.includes(ctx.flags['exercise'] ?? '');
+    if (isEarlier) return schedulerQueue(learner)(ctx);
+    suite.serve(learner, ctx);
     schedulerOf(learner, decisionsOf(ctx, learner))(ctx);
   };
 }
@@ -59,8 +49,7 @@ function decisionsOf(
 
 /** Stops who names no node, or somebody who is not on it. */
 function checkedChoice(
-  learner: Learner, pod: v1.Pod, on: readonly NodeInfo[],
-  budgets: readonly policyv1.PodDisruptionBudget[],
+  learner: Learner, pod: v1.Pod, on: readonly NodeInfo[], budgets: Budgets,
 ): Preemption | undefined {
   const there = new Map(on.map(({ node, pods }) =>
     [node.metadata.name, new Set(pods.map(({ metadata }) => metadata.uid))]));

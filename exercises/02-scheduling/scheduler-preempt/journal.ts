@@ -2,45 +2,48 @@
 // asked.
 
 import { isFinished, isTerminating, keyOf } from '#engine';
-import type { Key, Millis, policyv1, v1 } from '#engine';
-import type { Run } from '#kit';
+import type { Key, Millis, NodeName, policyv1, v1 } from '#engine';
+import { perRun, storedIn } from '#kit';
+import type { EntryOf, Run } from '#kit';
+import { bindRequestsIn, NEWS_MS } from '../scheduler-filter/journal.ts';
 import type { Preemption } from './contract.ts';
-import { priorityOf } from './rules.ts';
-import type { Asked } from './rules.ts';
-import { readAnswer } from './answer-in-words.ts';
-import type { Loss } from './answer-in-words.ts';
+import { priorityOf } from './model.ts';
+import type { Asked } from './model.ts';
 
-type Says = ReturnType<typeof saysIn>[number];
+const BUDGETS = 'poddisruptionbudgets.policy';
 
-function saysIn(run: Run) {
-  return run.of('says').filter(({ actor }) => actor === run.actor);
+/** Names who has to leave which node, by keys. */
+export interface Loss {
+  readonly nodeName: NodeName;
+  readonly victims: readonly Key[];
 }
+
+/** 'for default/storm, node-1 loses default/a and default/b' */
+export function answerInWords(pod: Key, loss: Loss | undefined): string {
+  if (loss === undefined) return `for ${pod}, nobody has to leave`;
+  const { nodeName, victims } = loss;
+  const names = victims.length === 0 ? 'nobody' : victims.join(' and ');
+  return `for ${pod}, ${nodeName} loses ${names}`;
+}
+
+const SENTENCE = /^for (\S+), (?:nobody has to leave|(\S+) loses (.+))$/;
 
 export interface Decision {
   readonly at: Millis;
-  readonly entry: Says;
+  readonly entry: EntryOf<'says'>;
   readonly pod: Key;
   /** Undefined: nobody has to leave. */
   readonly loss: Loss | undefined;
 }
 
-const known = new WeakMap<Run, readonly Decision[]>();
-
-export function decisionsIn(run: Run): readonly Decision[] {
-  let decisions = known.get(run);
-  if (decisions === undefined) {
-    decisions = saysIn(run).flatMap((entry) => {
-      const said = readAnswer(entry.text);
-      return said === undefined ? []
-        : [{ ...said, at: entry.at / 1000, entry }];
-    });
-    known.set(run, decisions);
-  }
-  return decisions;
-}
-
-/** Time within which the scheduler has heard of a change. */
-const NEWS_MS: Millis = 100;
+export const decisionsIn = perRun((run): readonly Decision[] =>
+  run.of('says').flatMap((entry) => {
+    const [, pod, nodeName, names] = SENTENCE.exec(entry.text) ?? [];
+    if (entry.actor !== run.actor || pod === undefined) return [];
+    const loss = nodeName === undefined ? undefined
+      : { nodeName, victims: names === 'nobody' ? [] : names!.split(' and ') };
+    return [{ at: entry.at / 1000, entry, pod, loss }];
+  }));
 
 /** Worlds that the scheduler may have had before it: what was stored right then
  *  or a moment ago. Each comes with the answer in it, unless somebody in the
@@ -65,13 +68,11 @@ export function* worldsOf(
 
 /** Gives that time, and those of the last changes before it. */
 function timesBefore(run: Run, at: Millis): readonly Millis[] {
-  const changes = run.of('stored')
-    .filter(({ resource }) => RESOURCES.has(resource))
+  const changes = storedIn(run, 'pods', 'nodes', BUDGETS)
     .map((entry) => entry.at / 1000)
     .filter((time) => time < at && time > at - NEWS_MS);
   return [at, ...changes.reverse().map((time) => time - 0.001)];
 }
-const RESOURCES = new Set(['pods', 'nodes', 'poddisruptionbudgets.policy']);
 
 function askedAt(
   run: Run, key: Key, time: Millis, at: Millis,
@@ -92,24 +93,15 @@ function askedAt(
     on: run.objectsAt<v1.Node>('nodes', time).map((node) => ({
       node, pods: others.filter((each) => placeOf(each) === node.metadata.name),
     })),
-    budgets: run.objectsAt<policyv1.PodDisruptionBudget>(
-      'poddisruptionbudgets.policy', time),
+    budgets: run.objectsAt<policyv1.PodDisruptionBudget>(BUDGETS, time),
   };
 }
 
 /** Pods with a node that is not written yet: it will be, a moment later. */
 function chosenAt(run: Run, at: Millis): ReadonlyMap<Key, string> {
-  const chosen = new Map<Key, string>();
-  for (const { actor, request, key, ...rest } of run.of('request')) {
-    const { subresource, body } = request;
-    const { target } = (body ?? {}) as Partial<v1.Binding>;
-    const isUnderWay = actor === run.actor && subresource === 'binding'
-      && rest.sentAt / 1000 <= at && rest.at / 1000 >= at;
-    if (isUnderWay && target?.name !== undefined && key !== undefined) {
-      chosen.set(key, target.name);
-    }
-  }
-  return chosen;
+  return new Map(bindRequestsIn(run)
+    .filter(({ entry }) => entry.sentAt / 1000 <= at && entry.at / 1000 >= at)
+    .map(({ entry, nodeName }) => [entry.key, nodeName]));
 }
 
 /** Pods for which others are leaving a node. */

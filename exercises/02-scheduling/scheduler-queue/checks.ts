@@ -2,16 +2,16 @@
 
 import { allocatable, isTerminating, keyOf } from '#engine';
 import type { Millis, v1 } from '#engine';
-import { dueBy, fail, pass, postponed, seconds } from '#kit';
-import type { Check, Failure, Run } from '#kit';
+import { dueBy, fail, pass, postponed, seconds, storedIn } from '#kit';
+import type { Check, Failure, RequestEntry, Run } from '#kit';
+import { listed } from '../scheduler-filter/checks.ts';
+import { amountText } from '../scheduler-filter/journal.ts';
+import { bookedBy, takesPortOf } from '../scheduler-filter/model.ts';
 import {
-  amountText, bookedBy, takesPortOf,
-} from '../scheduler-filter/journal.ts';
-import {
-  backoffAfter, isKnown, isSame, momentsIn, nextAttempt, notesIn, sentIn,
-  strangeness, stretchesIn,
+  backoffAfter, bornAt, isKnown, isSame, momentsIn, nextAttempt, notesIn,
+  sentIn, strangeness, stretchesIn,
 } from './journal.ts';
-import type { Moment, Request, Sent, Stretch } from './journal.ts';
+import type { Moment, Sent, Stretch } from './journal.ts';
 
 /** Time for a decision, a write, and hearing of one. */
 const PATIENCE_MS: Millis = 2_000;
@@ -40,7 +40,7 @@ const ownPodsOnly: Check = {
   },
 };
 
-function writeText({ request: { verb, subresource } }: Request): string {
+function writeText({ request: { verb, subresource } }: RequestEntry): string {
   if (subresource === 'binding') return 'bind';
   return subresource === undefined ? verb : `${verb} of its ${subresource}`;
 }
@@ -49,8 +49,8 @@ function writeText({ request: { verb, subresource } }: Request): string {
 function strangeSince(
   run: Run, key: string, at: Millis,
 ): string | undefined {
-  const states = run.of('stored').filter((entry) =>
-    entry.resource === 'pods' && entry.key === key && entry.at / 1000 <= at);
+  const states = storedIn(run, 'pods').filter((entry) =>
+    entry.key === key && entry.at / 1000 <= at);
   const known = states.findLastIndex((entry) =>
     isKnown(run, entry.at / 1000, at));
   // Binding a Pod twice because of a slow watch does no harm.
@@ -109,11 +109,6 @@ function freeSince(run: Run, pod: v1.Pod, at: Millis): Millis {
     isSame(each.pod, pod) && each.from <= at)?.from ?? at;
 }
 
-function bornAt(run: Run, pod: v1.Pod): Millis {
-  return run.of('stored').find(({ after }) =>
-    after?.metadata.uid === pod.metadata.uid)!.at / 1000;
-}
-
 /** Tells whether the other one should have been first, and got no node. */
 function isPassedOver(run: Run, { pod, from }: Sent, other: v1.Pod): boolean {
   const [mine = 0, theirs = 0] = [pod!.spec.priority, other.spec.priority];
@@ -122,9 +117,8 @@ function isPassedOver(run: Run, { pod, from }: Sent, other: v1.Pod): boolean {
   const isOlder = bornAt(run, other) <= born - 1_000
     && !run.begins.some((begin) => begin > born && begin <= from);
   if (theirs < mine || (theirs === mine && !isOlder)) return false;
-  return !sentIn(run).some((sent) => sent.pod !== undefined
-    && isSame(sent.pod, other) && sent.from >= from
-    && sent.from <= from + PATIENCE_MS);
+  return !sentIn(run).some((sent) => isSame(sent.pod, other)
+    && sent.from >= from && sent.from <= from + PATIENCE_MS);
 }
 
 const noOvercommitInFlight: Check = {
@@ -213,7 +207,7 @@ const survivesBindFailure: Check = {
 
 function refusedBefore(run: Run, { pod, from }: Stretch): Sent | undefined {
   return sentIn(run).findLast((sent) => sent.isRefused && sent.to <= from
-    && sent.pod !== undefined && isSame(sent.pod, pod));
+    && isSame(sent.pod, pod));
 }
 
 function hasFailed(run: Run, stretch: Stretch): boolean {
@@ -235,10 +229,6 @@ function firstLate(
     happened: 'still waiting', at: latest,
     look: whyLate(run, first.stretch), about: [pod.metadata.name],
   };
-}
-
-function listed(names: readonly string[]): string {
-  return names.length === 1 ? names[0]! : `one of ${names.join(', ')}`;
 }
 
 function latestFor(run: Run, { pod, from }: Stretch): Millis {
@@ -279,9 +269,8 @@ function whyLate(run: Run, stretch: Stretch): string {
   }
   const open = [...notesIn(run), ...sentIn(run).map(({ entry }) => entry)]
     .find(({ sentAt, at }) => sentAt / 1000 <= from && at / 1000 > from);
-  const change = run.of('stored').findLast(({ at, resource, by }) =>
-    at / 1000 <= from && (resource === 'pods' || resource === 'nodes')
-    && by !== run.actor);
+  const change = storedIn(run, 'pods', 'nodes').findLast(({ at, by }) =>
+    at / 1000 <= from && by !== run.actor);
   if (open !== undefined) {
     return `what you did at ${seconds(from)}: a ${writeText(open)} for ${
       open.key} was under way`;
@@ -303,7 +292,7 @@ const backsOff: Check = {
   sentence: 'A Pod whose requests fail is tried again more and more rarely: '
     + `at most ${ATTEMPTS_MAX} times in 30 s.`,
   run(run) {
-    const byPod = new Map<string, Request[]>();
+    const byPod = new Map<string, RequestEntry[]>();
     for (const entry of run.of('request')) {
       const isNote = notesIn(run).includes(entry)
         || sentIn(run).some((sent) => sent.entry === entry);
@@ -355,9 +344,8 @@ function failedInARow(run: Run, { pod, key, from }: Sent): readonly Sent[] {
       .map(({ sentAt }) => sentAt / 1000),
   ].filter((at) => at <= from));
   return sentIn(run).filter((sent) => sent.isRefused && sent.from >= since
-    && sent.from < from && sent.to <= from && sent.pod !== undefined
-    && isSame(sent.pod, pod)
-    && sent.pod.metadata.generation === pod.metadata.generation);
+    && sent.from < from && sent.to <= from && isSame(sent.pod, pod)
+    && sent.pod?.metadata.generation === pod.metadata.generation);
 }
 
 export const checks: readonly Check[] = [

@@ -3,21 +3,14 @@
 
 import { isFinished, isTerminating, keyOf } from '#engine';
 import type { Key, Millis, NodeName, v1 } from '#engine';
-import { dueBy } from '#kit';
-import type { Run } from '#kit';
-import { reasonsAgainst } from '../scheduler-filter/journal.ts';
+import { dueBy, perRun, requestsIn, storedIn } from '#kit';
+import type { RequestEntry, Run } from '#kit';
+import { bindRequestsIn, NEWS_MS } from '../scheduler-filter/journal.ts';
+import { reasonsAgainst } from '../scheduler-filter/model.ts';
 
-/** Time that news of the cluster may take to a scheduler. */
-const NEWS_MS: Millis = 100;
 /** Upstream's back-off: 1, 2, 4, 8, 10, 10 … seconds. */
 const BACKOFF = { firstMs: 1_000, mostMs: 10_000 };
 const SCHEDULER = 'default-scheduler';
-
-export type Request = ReturnType<typeof requestsIn>[number];
-
-function requestsIn(run: Run) {
-  return run.of('request').filter(({ actor }) => actor === run.actor);
-}
 
 /** Tells of a bind that the learner's scheduler asked for. */
 export interface Sent {
@@ -29,31 +22,25 @@ export interface Sent {
   /** Time of the answer, or when nobody waited for it any more. */
   readonly to: Millis;
   readonly isRefused: boolean;
-  readonly entry: Request;
+  readonly entry: RequestEntry;
 }
 
-export function sentIn(run: Run): readonly Sent[] {
-  return once(run, 'sent', () => requestsIn(run).flatMap((entry): Sent[] => {
-    const { request: { subresource, body }, key, code, sentAt, at } = entry;
-    const { target } = (body ?? {}) as Partial<v1.Binding>;
-    const nodeName = target?.name;
-    if (subresource !== 'binding' || nodeName === undefined) return [];
+export const sentIn = perRun((run): readonly Sent[] =>
+  bindRequestsIn(run).map(({ entry, nodeName }) => {
+    const { key, code, sentAt, at } = entry;
     const from = sentAt / 1000;
     const end = run.begins.find((begin) => begin > from) ?? Infinity;
-    return [{
+    return {
       key, pod: run.objectAt<v1.Pod>('pods', key, from), entry,
       nodeName, from, to: Math.min(at / 1000, end),
       isRefused: code < 200 || code > 299,
-    }];
+    };
   }).sort((one, other) => one.from - other.from));
-}
 
 /** Writes of the learner's scheduler that are about Pods and no binds. */
-export function notesIn(run: Run): readonly Request[] {
-  return requestsIn(run).filter(({ request }) => request.resource === 'pods'
-    && !['get', 'list', 'watch'].includes(request.verb)
-    && request.subresource !== 'binding');
-}
+export const notesIn = perRun((run): readonly RequestEntry[] =>
+  requestsIn(run, 'pods').filter(({ request: { verb, subresource } }) =>
+    !['get', 'list', 'watch'].includes(verb) && subresource !== 'binding'));
 
 /** Says why a Pod is none of the scheduler's business; undefined: it is. */
 export function strangeness(pod: v1.Pod): string | undefined {
@@ -100,35 +87,28 @@ interface State {
   readonly chosen: Map<string, NodeName>;
 }
 
-export function momentsIn(run: Run): readonly Moment[] {
-  return once(run, 'moments', () => {
-    const state: State = {
-      pods: new Map(), nodes: new Map(), chosen: new Map(),
-    };
-    for (const node of run.objectsAt<v1.Node>('nodes', 0)) {
-      state.nodes.set(node.metadata.name, node);
-    }
-    const changes = [...storedIn(run), ...flightsIn(run)]
-      .sort((one, other) => one.at - other.at);
-    return changes.flatMap(({ at, apply }, i): Moment[] => {
-      apply(state);
-      return changes[i + 1]?.at === at ? [] : [momentOf(at, state)];
-    });
+export const momentsIn = perRun((run): readonly Moment[] => {
+  const state: State = { pods: new Map(), nodes: new Map(), chosen: new Map() };
+  for (const node of run.objectsAt<v1.Node>('nodes', 0)) {
+    state.nodes.set(node.metadata.name, node);
+  }
+  const changes = [...storedChangesIn(run), ...flightsIn(run)]
+    .sort((one, other) => one.at - other.at);
+  return changes.flatMap(({ at, apply }, i): Moment[] => {
+    apply(state);
+    return changes[i + 1]?.at === at ? [] : [momentOf(at, state)];
   });
-}
+});
 
-function storedIn(run: Run): Change[] {
-  return run.of('stored').flatMap(({ at, resource, key, after }) => {
-    if (resource !== 'pods' && resource !== 'nodes') return [];
-    return [{
-      at: at / 1000,
-      apply(state: State) {
-        const all: Map<Key, unknown> = state[resource];
-        if (after === undefined) all.delete(key);
-        else all.set(key, after);
-      },
-    }];
-  });
+function storedChangesIn(run: Run): Change[] {
+  return storedIn(run, 'pods', 'nodes').map(({ at, resource, key, after }) => ({
+    at: at / 1000,
+    apply({ pods, nodes }) {
+      const all: Map<Key, unknown> = resource === 'pods' ? pods : nodes;
+      if (after === undefined) all.delete(key);
+      else all.set(key, after);
+    },
+  }));
 }
 
 function flightsIn(run: Run): Change[] {
@@ -173,11 +153,7 @@ export interface Stretch extends Waiting {
   readonly to: Millis;
 }
 
-export function stretchesIn(run: Run): readonly Stretch[] {
-  return once(run, 'stretches', () => findStretches(run));
-}
-
-function findStretches(run: Run): readonly Stretch[] {
+export const stretchesIn = perRun((run): readonly Stretch[] => {
   const open = new Map<string, Omit<Stretch, 'to'>>();
   const found: Stretch[] = [];
   for (const { at, waiting } of momentsIn(run)) {
@@ -196,14 +172,14 @@ function findStretches(run: Run): readonly Stretch[] {
     ...[...open.values()].map((each) => ({ ...each, to: run.endedAt }))]
     .flatMap((stretch) => cut(run, stretch))
     .sort((one, other) => one.from - other.from);
-}
+});
 
 /** Ends a stretch when the Pod is sent off, and begins another one if that was
  *  refused in no time. */
 function cut(run: Run, stretch: Stretch): readonly Stretch[] {
   const { pod, from, to } = stretch;
   const first = sentIn(run).find((sent) => sent.from > from && sent.from < to
-    && sent.pod !== undefined && isSame(sent.pod, pod));
+    && isSame(sent.pod, pod));
   if (first === undefined) return [stretch];
   return [{ ...stretch, to: first.from },
     ...cut(run, { ...stretch, from: first.to })];
@@ -235,8 +211,7 @@ export function nextAttempt(run: Run, pod: v1.Pod, at: Millis): Millis {
     ...momentsIn(run).map((moment) => ({ time: moment.at, isSure: false })),
     ...refusals.map(({ to }) => ({ time: to, isSure: true })),
   ].sort((one, other) => one.time - other.time);
-  const born = run.of('stored').find(({ after }) =>
-    after?.metadata.uid === uid)!.at / 1000;
+  const born = bornAt(run, pod);
   for (const { time, isSure } of times) {
     if (time > at) break;
     if (time < born || (time === at && !isSure)) continue;
@@ -247,18 +222,13 @@ export function nextAttempt(run: Run, pod: v1.Pod, at: Millis): Millis {
   return at < attempt ? attempt : Math.max(at, attempt + backoff);
 }
 
-/** Tells whether two are the same Pod, and not only of the same name. */
-export function isSame(one: v1.Pod, other: v1.Pod): boolean {
-  return keyOf(one) === keyOf(other) && one.metadata.uid === other.metadata.uid;
+export function bornAt(run: Run, pod: v1.Pod): Millis {
+  return run.of('stored').find(({ after }) =>
+    after?.metadata.uid === pod.metadata.uid)!.at / 1000;
 }
 
-// ---- what is found out once ----
-
-const known = new WeakMap<Run, Map<string, unknown>>();
-
-function once<T>(run: Run, name: string, find: () => T): T {
-  const found = known.get(run) ?? new Map<string, unknown>();
-  known.set(run, found);
-  if (!found.has(name)) found.set(name, find());
-  return found.get(name) as T;
+/** Tells whether two are the same Pod, and not only of the same name. */
+export function isSame(one: v1.Pod | undefined, other: v1.Pod): boolean {
+  return one !== undefined && keyOf(one) === keyOf(other)
+    && one.metadata.uid === other.metadata.uid;
 }

@@ -4,8 +4,7 @@ import { keyOf } from '#engine';
 import type { NodeName } from '#engine';
 import { fail, pass } from '#kit';
 import type { Check, Failure, Run } from '#kit';
-import { isAsked } from '../../../grader/kit/case-transport.ts';
-import { hasPreference, wrongAnswer } from './answers.ts';
+import { suite } from './cases.ts';
 import { choices, siblingsIn, totalsIn } from './journal.ts';
 import type { Choice } from './journal.ts';
 
@@ -105,18 +104,6 @@ function firstOf(
   return pass(isProven());
 }
 
-/** Turns to what was answered where a run has no Pods. */
-function withAnswers(check: Check): Check {
-  return {
-    ...check,
-    run(run) {
-      if (!isAsked(run, 'scores')) return check.run(run);
-      const failure = wrongAnswer(run, check.id);
-      return failure === undefined ? pass(hasPreference(run)) : fail(failure);
-    },
-  };
-}
-
 export const checks: readonly Check[] = [
   inRange, workedExample, softNotHard, spreadsReplicas, picksABestNode,
-].map(withAnswers);
+].map(suite.extend);

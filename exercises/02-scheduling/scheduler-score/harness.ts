@@ -5,27 +5,17 @@
 // Real thing: RunScorePlugins in pkg/scheduler/framework/runtime. Different: a
 // number that is none from 0 to 100 counts as 0; there the attempt fails.
 
-import { nodes } from '#engine';
 import type { Component } from '#engine';
 import type { GivenDecisions } from '#kit';
-import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import { schedulerOf } from '../scheduler-filter/harness.ts';
+import { scoresOf, suite } from './cases.ts';
 import type { Learner } from './contract.ts';
-import { answerTo, questions, scoresOf, wordsOf } from './questions.ts';
-import { totalOf } from './totals.ts';
+import { totalOf } from './model.ts';
 
 export function harness(learner: Learner): Component {
   const scheduler = schedulerOf(learner, { score: totalsBy(learner) });
   return (ctx) => {
-    askWhenWanted(ctx, ctx.informer(nodes), questions, (question) => {
-      try {
-        return answerTo(question, learner);
-      } catch (error) {
-        // Errors have their line, but only here it is known what was asked.
-        ctx.log(`asked about ${wordsOf(question)}`);
-        throw error;
-      }
-    }, 'scores');
+    suite.serve(learner, ctx);
     scheduler(ctx);
   };
 }

@@ -3,15 +3,13 @@
 
 import { keyOf } from '#engine';
 import type { Millis, NodeName, v1 } from '#engine';
+import { requestsIn } from '#kit';
 import type { Run } from '#kit';
-import { binds, reasonsAgainst } from '../scheduler-filter/journal.ts';
+import { binds, NEWS_MS } from '../scheduler-filter/journal.ts';
 import type { Bind } from '../scheduler-filter/journal.ts';
+import { reasonsAgainst } from '../scheduler-filter/model.ts';
 import type { NodeInfo } from './contract.ts';
-import { rightScores, siblingsOn } from './right-scores.ts';
-import { totalOf } from './totals.ts';
-
-/** Time from a change in the cluster until the scheduler hears of it. */
-const NEWS_MS: Millis = 100;
+import { rightScores, siblingsOn, totalOf } from './model.ts';
 
 export interface Choice extends Bind {
   /** Nodes that could take the Pod, when it was bound and a moment before. */
@@ -21,8 +19,7 @@ export interface Choice extends Bind {
 /** Finds the component's own binds. One that follows a request without an
  *  answer is left out: what it had booked then, nobody can see. */
 export function choices(run: Run): readonly Choice[] {
-  const lost = run.of('request').filter(({ actor, code }) =>
-    actor === run.actor && code === 0);
+  const lost = requestsIn(run).filter(({ code }) => code === 0);
   const isSure = ({ at }: Bind): boolean => !lost.some((each) =>
     each.sentAt / 1000 <= at && at <= each.at / 1000 + NEWS_MS);
   return binds(run)

@@ -12,11 +12,11 @@ import { isFinished } from '../../../engine/realm.ts';
 import { REASON }
   from '../../../exercises/02-scheduling/scheduler-filter/contract.ts';
 import { reasonsAgainst }
-  from '../../../exercises/02-scheduling/scheduler-filter/journal.ts';
+  from '../../../exercises/02-scheduling/scheduler-filter/model.ts';
 import { questions, wordsOf }
-  from '../../../exercises/02-scheduling/scheduler-filter/questions.ts';
+  from '../../../exercises/02-scheduling/scheduler-filter/inputs.ts';
 import type { Question }
-  from '../../../exercises/02-scheduling/scheduler-filter/questions.ts';
+  from '../../../exercises/02-scheduling/scheduler-filter/inputs.ts';
 
 const filters = new Filters(defaultProfile({
   selectorsOf: () => [], namespaceLabels: () => undefined,

@@ -14,11 +14,11 @@ import { isFinished } from '../../../engine/realm.ts';
 import type { Preemption }
   from '../../../exercises/02-scheduling/scheduler-preempt/contract.ts';
 import { questions, wordsOf }
-  from '../../../exercises/02-scheduling/scheduler-preempt/questions.ts';
+  from '../../../exercises/02-scheduling/scheduler-preempt/inputs.ts';
 import type { Question }
-  from '../../../exercises/02-scheduling/scheduler-preempt/questions.ts';
+  from '../../../exercises/02-scheduling/scheduler-preempt/inputs.ts';
 import { faultIn }
-  from '../../../exercises/02-scheduling/scheduler-preempt/rules.ts';
+  from '../../../exercises/02-scheduling/scheduler-preempt/model.ts';
 
 function chosenByTheEngine(
   { pod, on, budgets }: Question,

@@ -1,58 +1,59 @@
-// Holds what a learner's scores say without a cluster against what the real
-// scheduler would, and gives each wrong answer to the check that it breaks.
+// Test cases for `scores`. Each output is compared with kube-scheduler's
+// scores, and a wrong one fails the checks that it violates.
 
-import type { Failure, Run } from '#kit';
-import { answersIn } from '../../../grader/kit/case-transport.ts';
-import { questions, wordsOf } from './questions.ts';
-import type { Question } from './questions.ts';
-import { judgedScores } from './right-scores.ts';
-import type { Score } from './right-scores.ts';
-import { isScore } from './totals.ts';
-import type { Plugin } from './totals.ts';
+import type { NodeName } from '#engine';
+import { cases, describeMissing } from '#kit';
+import type { Learner, Scores } from './contract.ts';
+import { questions, wordsOf } from './inputs.ts';
+import type { Question } from './inputs.ts';
+import { isScore, judgedScores } from './model.ts';
+import type { Plugin, Score } from './model.ts';
 
 const CHECK: Readonly<Record<Plugin, string>> = {
   NodeResourcesFit: 'worked-example', TaintToleration: 'soft-not-hard',
   NodeAffinity: 'soft-not-hard', PodTopologySpread: 'spreads-replicas',
 };
+const RULES = ['in-range', ...Object.values(CHECK), 'picks-a-best-node'];
 
-/** Run -> check -> the first answer that breaks it. */
-const known = new WeakMap<Run, ReadonlyMap<string, Failure>>();
-
-/** Finds the smallest question with an answer that this check forbids. */
-export function wrongAnswer(run: Run, check: string): Failure | undefined {
-  let found = known.get(run);
-  if (found === undefined) known.set(run, found = judgeAnswers(run));
-  return found.get(check);
-}
-
-/** Tells whether any node was ever better than another: who says nothing of
- *  nodes says nothing wrong. */
-export function hasPreference(run: Run): boolean {
-  return answersIn(run).texts.some((text) =>
-    new Set(text.split(' ')).size > 1);
-}
-
-function judgeAnswers(run: Run): ReadonlyMap<string, Failure> {
-  const { at, texts } = answersIn(run);
-  const failures = new Map<string, Failure>();
-  for (const [asked, question] of [...questions()].entries()) {
-    const said = texts[asked] ?? 'nothing';
-    const right = rightAnswer(question);
-    const hasChanged = question.isAgain && said !== texts[0];
-    const expected = hasChanged ? `${inWords(texts[0]!)} again`
+export const suite = cases<Learner, Question>({
+  name: 'scores',
+  inputs: questions,
+  describe: wordsOf,
+  run(learner, { plugin, pod, feasible }) {
+    // Read the names first, because the learner's code may sort the nodes.
+    const names = feasible.map(({ node }) => node.metadata.name);
+    const given: unknown = learner.scores(pod, feasible);
+    if (!(given instanceof Map)) return describeMissing(given) ?? 'no Map';
+    return names.map((name) =>
+      String(scoresOf(given, name)?.[plugin] ?? 'nothing')).join(' ');
+  },
+  check(input, output, { outputs, broken }) {
+    const right = rightAnswer(input);
+    const hasChanged = input.isAgain && output !== outputs[0];
+    const expected = hasChanged ? `${inWords(outputs[0]!)} again`
       : inWords(right.map((score) => score.right).join(' '));
-    for (const check of hasChanged ? ['in-range']
-      : brokenBy(question, said, right)) {
-      if (failures.has(check)) continue;
-      failures.set(check, {
-        expected: `${question.plugin} ${expected} for ${wordsOf(question)}`,
-        happened: `your scores say ${inWords(said)}`,
-        at, look: lookFor(check, question, said), entries: [], asked,
-        part: wrongPart(question, said, right),
-      });
+    const rules = hasChanged ? ['in-range'] : brokenBy(input, output, right);
+    return rules.filter((rule) => !broken.has(rule)).map((rule) => ({
+      rule,
+      expected: `${input.plugin} ${expected} for ${wordsOf(input)}`,
+      happened: `your scores say ${inWords(output)}`,
+      look: lookFor(rule, input, output), part: wrongPart(input, output, right),
+    }));
+  },
+  review(failed, { outputs, proven }) {
+    // Code that never prefers one node to another proves nothing.
+    if (outputs.some((output) => new Set(output.split(' ')).size > 1)) {
+      for (const rule of RULES) proven.add(rule);
     }
-  }
-  return failures;
+    return failed;
+  },
+});
+
+/** Finds a node's numbers in whatever a learner's function gave back. */
+export function scoresOf(
+  given: unknown, name: NodeName,
+): Partial<Scores> | undefined {
+  return given instanceof Map ? given.get(name) ?? undefined : undefined;
 }
 
 /** Gives the right score of each of the question's nodes. */

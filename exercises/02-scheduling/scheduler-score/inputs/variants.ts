@@ -3,7 +3,7 @@
 
 import type { v1 } from '#engine';
 import { deepFreeze } from '#kit';
-import type { Plugin } from './totals.ts';
+import type { Plugin } from '../model.ts';
 
 export interface PodWay {
   /** Names the Pod in a message, if it is the one that is scored. */

@@ -11,13 +11,13 @@ import { Scores } from '../../../engine/control-plane/scheduler/score.ts';
 import { controllerOf, isFinished } from '../../../engine/realm.ts';
 import type { v1 } from '../../../engine/realm.ts';
 import { rightAnswer }
-  from '../../../exercises/02-scheduling/scheduler-score/answers.ts';
+  from '../../../exercises/02-scheduling/scheduler-score/cases.ts';
 import { questions, wordsOf }
-  from '../../../exercises/02-scheduling/scheduler-score/questions.ts';
+  from '../../../exercises/02-scheduling/scheduler-score/inputs.ts';
 import type { Question }
-  from '../../../exercises/02-scheduling/scheduler-score/questions.ts';
+  from '../../../exercises/02-scheduling/scheduler-score/inputs.ts';
 import { PLUGINS, WEIGHTS }
-  from '../../../exercises/02-scheduling/scheduler-score/totals.ts';
+  from '../../../exercises/02-scheduling/scheduler-score/model.ts';
 
 const { scores: plugins } = defaultProfile({
   selectorsOf: (pod) => (controllerOf(pod) === undefined ? []

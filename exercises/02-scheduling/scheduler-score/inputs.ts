@@ -4,11 +4,11 @@
 
 import { findUntolerated } from '#engine';
 import type { NodeName, v1 } from '#engine';
-import { combinations, describeMissing } from '#kit';
-import type { Learner, NodeInfo, Scores } from './contract.ts';
-import type { Plugin } from './totals.ts';
-import { TOPICS } from './ways.ts';
-import type { NodeWay, PodWay, Topic } from './ways.ts';
+import { combinations } from '#kit';
+import type { NodeInfo } from './contract.ts';
+import type { Plugin } from './model.ts';
+import { TOPICS } from './inputs/variants.ts';
+import type { NodeWay, PodWay, Topic } from './inputs/variants.ts';
 
 export interface Question {
   readonly plugin: Plugin;
@@ -127,23 +127,4 @@ export function wordsOf({ plugin, podWay, nodeWays }: Question): string {
       others === 0 ? 'nodes' : 'others'} ${last}`);
   }
   return `${podWay.words}${where}: ${places.join(', ')}`;
-}
-
-/** Finds a node's numbers in whatever a learner's function gave back. */
-export function scoresOf(
-  given: unknown, name: NodeName,
-): Partial<Scores> | undefined {
-  return given instanceof Map ? given.get(name) ?? undefined : undefined;
-}
-
-/** '62 50 37': what the learner says of each node. */
-export function answerTo(
-  { plugin, pod, feasible }: Question, learner: Learner,
-): string {
-  // Names come first, since some sort the nodes that they are given.
-  const names = feasible.map(({ node }) => node.metadata.name);
-  const given: unknown = learner.scores(pod, feasible);
-  if (!(given instanceof Map)) return describeMissing(given) ?? 'no Map';
-  return names.map((name) =>
-    String(scoresOf(given, name)?.[plugin] ?? 'nothing')).join(' ');
 }

@@ -3,12 +3,10 @@
 // another way.
 
 import { isFinished, parseTime } from '#engine';
-import type { policyv1, v1 } from '#engine';
-import { reasonsAgainst } from '../scheduler-filter/journal.ts';
+import type { v1 } from '#engine';
+import { reasonsAgainst } from '../scheduler-filter/model.ts';
 import { overBudget } from './contract.ts';
-import type { NodeInfo, Preemption } from './contract.ts';
-
-type Budgets = readonly policyv1.PodDisruptionBudget[];
+import type { Budgets, NodeInfo, Preemption } from './contract.ts';
 
 export type RuleId = 'only-lower' | 'boards-after-them' | 'none-too-many'
   | 'least-harm' | 'never-means-never';
@@ -152,7 +150,7 @@ function violationsAmong(
   return overBudget(victims, budgets).size;
 }
 
-export function bestOf({ pod, on, budgets }: Asked): Preemption | undefined {
+function bestOf({ pod, on, budgets }: Asked): Preemption | undefined {
   if (pod.spec.preemptionPolicy === 'Never') return undefined;
   let best: Preemption | undefined;
   let least: number[] = [];

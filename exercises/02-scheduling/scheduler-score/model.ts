@@ -1,5 +1,5 @@
 // Gives the four numbers as kube-scheduler 1.36 does for nodes without zones.
-// tests/unit/grader/score-questions.test.ts holds them against the engine.
+// tests/unit/exercises/scheduler-score.test.ts holds them against the engine.
 
 import {
   allocatable, controllerOf, isActive, isFinished, podRequests, preferredWeight,
@@ -8,8 +8,28 @@ import {
 import type { Amounts, NodeName, v1 } from '#engine';
 import { crowding, UNSAID } from './contract.ts';
 import type { NodeInfo, Scores } from './contract.ts';
-import { PLUGINS } from './totals.ts';
-import type { Plugin } from './totals.ts';
+
+export type Plugin = keyof Scores;
+
+export const WEIGHTS: Scores = {
+  TaintToleration: 3, NodeAffinity: 2, PodTopologySpread: 2,
+  NodeResourcesFit: 1,
+};
+export const PLUGINS = Object.keys(WEIGHTS) as readonly Plugin[];
+
+/** Adds up the weighted numbers. What is no score counts as 0. */
+export function totalOf(given: Partial<Scores> | undefined): number {
+  let total = 0;
+  for (const plugin of PLUGINS) {
+    const score = given?.[plugin];
+    if (isScore(score)) total += score * WEIGHTS[plugin];
+  }
+  return total;
+}
+
+export function isScore(value: unknown): value is number {
+  return Number.isInteger(value) && Number(value) >= 0 && Number(value) <= 100;
+}
 
 export interface Score {
   /** Number before anything is rounded. */

@@ -1,0 +1,135 @@
+// Test cases for `filter`. Each output is compared with the reason that
+// kube-scheduler would give, and a wrong one fails the check that it violates.
+
+import { cases } from '#kit';
+import type { CaseFault, FailedCase } from '#kit';
+import { REASON } from './contract.ts';
+import type { Learner } from './contract.ts';
+import { questions, wordsOf } from './inputs.ts';
+import type { Difference, Question } from './inputs.ts';
+import { reasonsAgainst } from './model.ts';
+
+/** The output of a filter that accepts the node. */
+const YES = String(undefined);
+
+export const suite = cases<Learner, Question>({
+  inputs: questions,
+  describe: wordsOf,
+  run: (learner, { pod, on }) => learner.filter(pod, on),
+  check(input, output, { proven }) {
+    const right = correctOutputs(input);
+    if (right.includes(output)) {
+      proven.add(brokenBy(YES, right));
+      return undefined;
+    }
+    const rule = brokenBy(output, right);
+    return {
+      rule,
+      expected: `${right.map(inWords).join(' or ')} for ${
+        wordsOf(input, [...right, output])}`,
+      happened: `your filter says ${inWords(output)}`,
+      look: lookFor(rule, right, input), isOrder: rule === 'says-why',
+    };
+  },
+  review(failed, { outputs, proven }) {
+    // A filter that accepts every node, or rejects every node, proves nothing.
+    const hasAccepted = proven.has('binds-when-possible');
+    if (hasAccepted && proven.size > 1) proven.add('says-why');
+    else proven.clear();
+    return firstFailures(failed, outputs);
+  },
+});
+
+function correctOutputs({ pod, on }: Question): readonly string[] {
+  const reasons = reasonsAgainst(pod, on);
+  return reasons.length === 0 ? [YES] : reasons;
+}
+
+type Failed = FailedCase<Question, CaseFault>;
+
+/** The first failure of each rule. A filter that overlooks one reason returns
+ *  a later one, even if it tests them in the right order. That is the same
+ *  mistake, so it does not also fail 'says-why'. */
+function firstFailures(
+  failed: readonly Failed[], outputs: readonly string[],
+): Failed[] {
+  const first = new Map<string, Failed>();
+  const wrong = new Set<string>();
+  const overlooked = new Set<string>();
+  for (const { input, index, fault } of failed) {
+    const right = correctOutputs(input);
+    const reason = right[0]!;
+    wrong.add(nameOf(input.differences));
+    if (outputs[index] === YES) overlooked.add(reason);
+    if (first.has(fault.rule)) continue;
+    const isConsequence = isFollowing(input, wrong)
+      || (overlooked.has(reason) && !outputs.includes(reason));
+    if (fault.rule === 'says-why' && isConsequence) continue;
+    const like = likeIn(outputs, right);
+    first.set(fault.rule, { input, index, fault: { ...fault, like } });
+  }
+  return [...first.values()];
+}
+
+function nameOf(differences: readonly Difference[]): string {
+  return differences.map(({ words }) => words).join('; ');
+}
+
+/** Whether the answer was wrong with one difference less already. */
+function isFollowing(
+  { differences }: Question, wrong: ReadonlySet<string>,
+): boolean {
+  return differences.some((left) =>
+    wrong.has(nameOf(differences.filter((each) => each !== left))));
+}
+
+function lookFor(
+  check: string,
+  [right]: readonly string[],
+  { pod: { spec }, differences }: Question,
+): string {
+  if (check === 'binds-when-possible') return 'where you give this reason';
+  if (check === 'says-why') return 'in which order you look';
+  if (right === REASON.cordoned) return 'what shows that a node is cordoned';
+  if (right === REASON.tainted) {
+    return spec.tolerations === undefined ? 'which effects keep a Pod off'
+      : 'which toleration covers which taint';
+  }
+  if (right === REASON.mismatch) {
+    return spec.nodeSelector === undefined
+      ? 'what the Pod requires by its node affinity'
+      : 'each label of its nodeSelector';
+  }
+  if (right === REASON.portTaken) return 'each host port of both Pods';
+  if (right === REASON.tooManyPods) return 'how many Pods the node may have';
+  return differences.some(({ state }) => state !== undefined)
+    ? 'which Pods have booked there'
+    : 'all that the Pod asks for, and what is left of it there';
+}
+
+const INSUFFICIENT = REASON.insufficient('');
+
+/** A question to which the filter gave a reason that is right here. Who lacks
+ *  one resource is told so where all others are. */
+function likeIn(
+  texts: readonly string[], right: readonly string[],
+): number | undefined {
+  if (right.includes(YES)) return undefined;
+  const isShort = right.some((reason) => reason.startsWith(INSUFFICIENT));
+  const found = texts.findIndex((text) => right.includes(text));
+  const like = found >= 0 || !isShort ? found
+    : texts.findIndex((text) => text.startsWith(INSUFFICIENT));
+  return like >= 0 ? like : undefined;
+}
+
+function brokenBy(said: string, [right]: readonly string[]): string {
+  if (right === YES) return 'binds-when-possible';
+  if (said !== YES) return 'says-why';
+  if (right === REASON.mismatch) return 'keeps-selectors';
+  return right === REASON.cordoned || right === REASON.tainted
+    ? 'keeps-off-taints' : 'no-overcommit';
+}
+
+function inWords(answer: string): string {
+  return answer === YES ? 'yes' : `"${answer}"`;
+}

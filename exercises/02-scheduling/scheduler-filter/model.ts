@@ -1,0 +1,66 @@
+// The oracle for the filter: the reasons for which kube-scheduler would reject
+// a node. Later stages use it to decide where a Pod fits.
+
+import {
+  allocatable, findUntolerated, fitsNode, hostPorts, isFinished, podRequests,
+  portsClash, tolerates,
+} from '#engine';
+import type { Amounts, v1 } from '#engine';
+import { REASON } from './contract.ts';
+import type { NodeInfo } from './contract.ts';
+
+/** Resource -> what the Pods have booked, pods among them; thousandths. */
+export function bookedBy(pods: readonly v1.Pod[]): Amounts {
+  const sums: Record<string, number> = { pods: pods.length * 1000 };
+  for (const pod of pods) {
+    const requests = podRequests(pod);
+    for (const name in requests) {
+      sums[name] = (sums[name] ?? 0) + requests[name]!;
+    }
+  }
+  return sums;
+}
+
+export function isOff(pod: v1.Pod, node: v1.Node): boolean {
+  const { tolerations = [] } = pod.spec;
+  const effects = ['NoSchedule', 'NoExecute'];
+  return isCordoned(pod, node)
+    || findUntolerated(node.spec.taints, tolerations, effects) !== undefined;
+}
+
+const CORDON: v1.Taint =
+  { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
+
+function isCordoned({ spec: { tolerations } }: v1.Pod, node: v1.Node) {
+  return node.spec.unschedulable === true
+    && tolerations?.some((each) => tolerates(each, CORDON)) !== true;
+}
+
+/** What the first filter says that the Pod does not pass: one reason, or each
+ *  resource that is missing. None: the node may take it. */
+export function reasonsAgainst(
+  pod: v1.Pod,
+  { node, pods }: NodeInfo,
+): readonly string[] {
+  if (isCordoned(pod, node)) return [REASON.cordoned];
+  if (isOff(pod, node)) return [REASON.tainted];
+  if (!fitsNode(pod, node)) return [REASON.mismatch];
+  const there = pods.filter((other) => !isFinished(other));
+  if (takesPortOf(pod, there)) return [REASON.portTaken];
+  const has = allocatable(node);
+  const booked = bookedBy(there);
+  const wants: Amounts = { pods: 1000, ...podRequests(pod) };
+  const missing = Object.keys(wants).filter((name) => wants[name]! > 0
+    && (booked[name] ?? 0) + wants[name]! > (has[name] ?? 0));
+  return missing.includes('pods')
+    ? [REASON.tooManyPods] : missing.map(REASON.insufficient);
+}
+
+/** Whether it asks for a host port that one of the others has. */
+export function takesPortOf(
+  pod: v1.Pod, others: readonly v1.Pod[],
+): boolean {
+  const taken = others.flatMap(hostPorts);
+  return hostPorts(pod).some((port) =>
+    taken.some((other) => portsClash(port, other)));
+}

@@ -1,0 +1,91 @@
+// Test cases for `choose`. Each output is checked against the rules in
+// model.ts, and a wrong one fails the check that it violates.
+
+import type { v1 } from '#engine';
+import { cases } from '#kit';
+import type { CaseFault } from '#kit';
+import type { Learner, Preemption } from './contract.ts';
+import { questions, wordsOf } from './inputs.ts';
+import type { Question } from './inputs.ts';
+import { faultIn } from './model.ts';
+import type { Fault, RuleId } from './model.ts';
+
+export const suite = cases<Learner, Question, CaseFault<RuleId>>({
+  name: 'victims',
+  inputs: questions,
+  describe: wordsOf,
+  run: (learner, { pod, on, budgets }) =>
+    textOf(learner.choose(pod, on, budgets)),
+  check(input, output, { broken, proven }) {
+    const chosen = chosenIn(input, output);
+    const fault = chosen === 'odd' ? oddly(output) : faultIn(input, chosen);
+    if (fault === undefined) {
+      for (const rule of provenBy(input, chosen)) proven.add(rule);
+      return undefined;
+    }
+    return broken.has(fault.rule) ? undefined : {
+      ...fault, expected: `${fault.expected} for ${wordsOf(input)}`,
+      // The mistake is to examine nodes at all, so blame the line that did.
+      isOrder: fault.rule === 'never-means-never',
+    };
+  },
+  review(failed, { proven }) {
+    // Code that never preempts a Pod proves nothing.
+    if (!proven.has('boards-after-them')) proven.clear();
+    return failed;
+  },
+});
+
+/** 'node-2: a b' for the first two Pods of node-2; 'nobody'. What is no answer
+ *  is told as such. */
+function textOf(chosen: Preemption | undefined): string {
+  if (chosen === undefined) return 'nobody';
+  const { nodeName, victims } = chosen ?? {};
+  if (!Array.isArray(victims)) return `no list of victims on ${nodeName}`;
+  const names = victims.map((victim: v1.Pod) => victim?.metadata?.name ?? '');
+  if (!names.every((name) => name.startsWith(`${nodeName}-`))) {
+    return `somebody who is not on ${nodeName}`;
+  }
+  const letters = names.map((name) => name.slice(-1));
+  return `${nodeName}: ${[...new Set(letters)].sort().join(' ')}`;
+}
+
+/** Reads 'node-2: a b'. */
+function chosenIn(
+  { on }: Question, said: string,
+): Preemption | undefined | 'odd' {
+  if (said === 'nobody') return undefined;
+  const [nodeName = '', letters] = said.split(': ');
+  const info = on.find(({ node }) => node.metadata.name === nodeName);
+  if (info === undefined || letters === undefined) return 'odd';
+  const victims = info.pods
+    .filter(({ metadata: { name } }) => letters.includes(name.slice(-1)));
+  return { nodeName, victims };
+}
+
+/** Says which rules a right answer has to know. */
+function provenBy(
+  { pod, on }: Question, chosen: Preemption | 'odd' | undefined,
+): RuleId[] {
+  if (chosen === 'odd') return [];
+  if (chosen === undefined) {
+    return [pod.spec.preemptionPolicy === 'Never'
+      ? 'never-means-never' : 'only-lower'];
+  }
+  const { pods } = on.find(({ node }) =>
+    node.metadata.name === chosen.nodeName)!;
+  return [
+    'boards-after-them',
+    ...chosen.victims.length < pods.length ? ['none-too-many' as const] : [],
+    ...on.length > 1 ? ['least-harm' as const] : [],
+  ];
+}
+
+function oddly(said: string): Fault {
+  return {
+    rule: 'boards-after-them',
+    expected: 'undefined, or one of the nodes with Pods of its own as victims,',
+    happened: `your choose says ${said}`,
+    look: 'what choose gives back',
+  };
+}
