@@ -42,7 +42,7 @@ function tainted(pod: v1.Pod, node: v1.Node): string | undefined {
   return undefined;
 }
 
-function isTolerated({ spec }: v1.Pod, taint: v1.Taint): boolean {
+export function isTolerated({ spec }: v1.Pod, taint: v1.Taint): boolean {
   return (spec.tolerations ?? []).some((each) => tolerates(each, taint));
 }
 

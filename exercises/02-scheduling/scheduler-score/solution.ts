@@ -5,11 +5,11 @@
 
 import type { NodeName, v1 } from '#engine';
 import {
-  allocatable, controllerOf, hostPorts, isActive, isFinished,
-  matchesNodeSelector, podRequests, portsClash, preferredWeight, tolerates,
+  allocatable, controllerOf, isActive, isFinished, podRequests, preferredWeight,
 } from '#engine';
-import { crowding, REASON, UNSAID } from './contract.ts';
+import { crowding, UNSAID } from './contract.ts';
 import type { NodeInfo, Scores } from './contract.ts';
+import { isTolerated } from '../scheduler-filter/solution.ts';
 
 // ---- stage two: which node is best ----
 
@@ -85,76 +85,4 @@ function asking(pod: v1.Pod): v1.Pod {
 
 // ---- stage one: which nodes may ----
 
-// #region filter
-/** Gives the first reason against it; undefined if there is none. */
-export function filter(pod: v1.Pod, on: NodeInfo): string | undefined {
-  // Finished Pods hold nothing any more.
-  const here = { ...on, pods: on.pods.filter((each) => !isFinished(each)) };
-  return cordoned(pod, on.node)
-    ?? tainted(pod, on.node)
-    ?? unsuitable(pod, on.node)
-    ?? occupied(pod, here)
-    ?? crowded(here)
-    ?? lacking(pod, here);
-}
-// #endregion filter
-
-/** Treats a cordon as a taint like others, for those who tolerate it. */
-function cordoned(pod: v1.Pod, { spec }: v1.Node): string | undefined {
-  const key = 'node.kubernetes.io/unschedulable';
-  const isOff = spec.unschedulable
-    && !isTolerated(pod, { key, effect: 'NoSchedule' });
-  return isOff ? REASON.cordoned : undefined;
-}
-
-function tainted(pod: v1.Pod, node: v1.Node): string | undefined {
-  for (const taint of node.spec.taints ?? []) {
-    // PreferNoSchedule is a wish, and wishes are for scores.
-    const isOff = taint.effect !== 'PreferNoSchedule'
-      && !isTolerated(pod, taint);
-    if (isOff) return REASON.tainted;
-  }
-  return undefined;
-}
-
-function isTolerated({ spec }: v1.Pod, taint: v1.Taint): boolean {
-  return (spec.tolerations ?? []).some((each) => tolerates(each, taint));
-}
-
-function unsuitable(pod: v1.Pod, node: v1.Node): string | undefined {
-  const labels = pod.spec.nodeSelector ?? {};
-  const required = pod.spec.affinity?.nodeAffinity
-    ?.requiredDuringSchedulingIgnoredDuringExecution;
-  const isSuitable = Object.entries(labels)
-    .every(([key, value]) => node.metadata.labels?.[key] === value)
-    && (required === undefined || matchesNodeSelector(required, node));
-  return isSuitable ? undefined : REASON.mismatch;
-}
-
-function occupied(pod: v1.Pod, { pods }: NodeInfo): string | undefined {
-  const taken = pods.flatMap(hostPorts);
-  const isTaken = hostPorts(pod).some((port) =>
-    taken.some((other) => portsClash(port, other)));
-  return isTaken ? REASON.portTaken : undefined;
-}
-
-function crowded({ node, pods }: NodeInfo): string | undefined {
-  const most = allocatable(node)['pods'] ?? 0;
-  return (pods.length + 1) * 1000 > most ? REASON.tooManyPods : undefined;
-}
-
-// #region lacking
-/** Requests are booked from the choice of a node to the Pod's end, whether
- *  it runs or not and whatever it really uses. */
-function lacking(pod: v1.Pod, { node, pods }: NodeInfo): string | undefined {
-  const has = allocatable(node);
-  for (const [resource, asked] of Object.entries(podRequests(pod))) {
-    let booked = 0;
-    for (const other of pods) booked += podRequests(other)[resource] ?? 0;
-    if (asked > 0 && booked + asked > (has[resource] ?? 0)) {
-      return REASON.insufficient(resource);
-    }
-  }
-  return undefined;
-}
-// #endregion lacking
+export * from '../scheduler-filter/solution.ts';

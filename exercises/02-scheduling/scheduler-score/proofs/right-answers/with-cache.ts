@@ -2,11 +2,11 @@
 // and sorts nodes by their siblings in one pass over all Pods.
 
 import {
-  allocatable, controllerOf, findUntolerated, fitsNode, hostPorts, isActive,
-  isFinished, podRequests, portsClash, preferredWeight, tolerates,
+  allocatable, controllerOf, findUntolerated, isActive, isFinished, podRequests,
+  preferredWeight,
 } from '#engine';
-import type { Amounts, HostPort, NodeName, v1 } from '#engine';
-import { crowding, REASON, UNSAID } from '../../contract.ts';
+import type { NodeName, v1 } from '#engine';
+import { crowding, UNSAID } from '../../contract.ts';
 import type { NodeInfo, Scores } from '../../contract.ts';
 
 interface Size { readonly cpu: number; readonly memory: number }
@@ -85,72 +85,4 @@ function countSoft({ spec: { tolerations } }: v1.Pod, node: v1.Node): number {
 
 // ---- stage one ----
 
-// Remembers what each Pod books, and what each node has as long as
-// the node stays as it is.
-
-interface Booking {
-  readonly requests: Amounts;
-  readonly ports: readonly HostPort[];
-}
-
-class Books {
-  readonly #bookings = new Map<string, Booking>();
-  readonly #nodes = new Map<string, { version: string; has: Amounts }>();
-
-  reasonAgainst(pod: v1.Pod, { node, pods }: NodeInfo): string | undefined {
-    const reason = this.#closed(pod, node);
-    if (reason !== undefined) return reason;
-    if (!fitsNode(pod, node)) return REASON.mismatch;
-    const mine = this.#bookingOf(pod);
-    const others = pods.filter((each) => !isFinished(each))
-      .map((each) => this.#bookingOf(each));
-    for (const { ports } of others) {
-      for (const port of ports) {
-        const isTaken = mine.ports.some((each) => portsClash(each, port));
-        if (isTaken) return REASON.portTaken;
-      }
-    }
-    const has = this.#hasOf(node);
-    if (others.length >= (has['pods'] ?? 0) / 1000) return REASON.tooManyPods;
-    for (const [name, asked] of Object.entries(mine.requests)) {
-      const free = others.reduce((left, { requests }) =>
-        left - (requests[name] ?? 0), has[name] ?? 0);
-      if (asked > Math.max(0, free)) return REASON.insufficient(name);
-    }
-    return undefined;
-  }
-
-  #closed({ spec }: v1.Pod, node: v1.Node): string | undefined {
-    const isOpenTo = (taint: v1.Taint): boolean =>
-      taint.effect === 'PreferNoSchedule'
-      || (spec.tolerations ?? []).some((each) => tolerates(each, taint));
-    const cordon: v1.Taint =
-      { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
-    if (node.spec.unschedulable && !isOpenTo(cordon)) return REASON.cordoned;
-    return node.spec.taints?.every(isOpenTo) === false
-      ? REASON.tainted : undefined;
-  }
-
-  /** Counts each Pod once, since its spec does not change. */
-  #bookingOf(pod: v1.Pod): Booking {
-    const { uid } = pod.metadata;
-    const known = this.#bookings.get(uid)
-      ?? { requests: podRequests(pod), ports: hostPorts(pod) };
-    this.#bookings.set(uid, known);
-    return known;
-  }
-
-  #hasOf(node: v1.Node): Amounts {
-    const { uid, resourceVersion: version } = node.metadata;
-    const known = this.#nodes.get(uid);
-    if (known?.version === version) return known.has;
-    const has = allocatable(node);
-    this.#nodes.set(uid, { version, has });
-    return has;
-  }
-}
-
-const books = new Books();
-
-export const filter = (pod: v1.Pod, on: NodeInfo): string | undefined =>
-  books.reasonAgainst(pod, on);
+export * from '../../../scheduler-filter/proofs/right-answers/with-cache.ts';
