@@ -75,7 +75,8 @@ function nameOf(differences: readonly Difference[]): string {
   return differences.map(({ words }) => words).join('; ');
 }
 
-/** Whether the answer was wrong with one difference less already. */
+/** Whether a simpler case, with one of these differences left out, already
+ *  failed. */
 function isFollowing(
   { differences }: Question, wrong: ReadonlySet<string>,
 ): boolean {
@@ -109,8 +110,9 @@ function lookFor(
 
 const INSUFFICIENT = REASON.insufficient('');
 
-/** A question to which the filter gave a reason that is right here. Who lacks
- *  one resource is told so where all others are. */
+/** The index of a case in which the filter did return the expected reason,
+ *  which lets the verdict point at that code. For a missing resource, any
+ *  "Insufficient" reason will do, because the same code reports them all. */
 function likeIn(
   texts: readonly string[], right: readonly string[],
 ): number | undefined {

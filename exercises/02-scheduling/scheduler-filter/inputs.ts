@@ -1,5 +1,6 @@
-// The Pods and nodes that your filter is asked about without a cluster. A plain
-// Pod fits a plain node; the others differ from these in up to three fields.
+// The inputs for testing `filter` without a cluster. The baseline Pod fits the
+// baseline node, and each input changes up to three fields of the two. For each
+// field, a list holds the values that a filter could get wrong.
 
 import type { v1 } from '#engine';
 import { combinations, deepFreeze } from '#kit';
@@ -7,17 +8,17 @@ import { REASON } from './contract.ts';
 import type { NodeInfo } from './contract.ts';
 
 export interface Difference {
-  /** How a message names it. */
+  /** The description of this difference in a failure message. */
   readonly words: string;
   readonly pod?: Partial<v1.PodSpec>;
-  /** Of the Pod's first container. */
+  /** The ports of the Pod's first container. */
   readonly ports?: readonly v1.ContainerPort[];
   readonly node?: Partial<v1.NodeSpec>;
-  /** What Pods may book on the node. */
+  /** Overrides the node's allocatable resources. */
   readonly has?: Amounts;
-  /** The Pods that were sent to the node before. */
+  /** The Pods that are already assigned to the node. */
   readonly there?: readonly v1.PodSpec[];
-  /** What is true of all of them. */
+  /** The state of all Pods that are already assigned to the node. */
   readonly state?: {
     readonly namespace?: string;
     readonly phase?: 'Pending' | 'Running' | 'Succeeded' | 'Failed';
@@ -37,12 +38,12 @@ function cpu(amount: string, more?: Partial<v1.Container>): v1.Container {
   return asking({ cpu: amount }, more);
 }
 
-/** A plain node has 4 cpu, of which 3 are booked. */
+/** The baseline node has 4 cpu, of which 3 are already requested. */
 const TOO_BIG: Difference =
   { words: '2 cpu', pod: { containers: [cpu('2')] } };
 
-/** A plain Pod asks for the 1 cpu that is left. There are 8Gi of memory, too,
- *  and one example.com/gpu. */
+/** The baseline Pod requests the 1 cpu that is left. The node also has 8Gi of
+ *  memory and one example.com/gpu. */
 const REQUESTS: readonly Difference[] = [
   TOO_BIG,
   { words: 'no requests', pod: { containers: [{ name: 'main' }] } },
@@ -145,7 +146,7 @@ const AFFINITIES: readonly Difference[] = [
   },
 ];
 
-/** Who wants to be near others says nothing of nodes. */
+/** Sets `affinity` without `nodeAffinity`, which must not restrict the node. */
 const OTHERS: Difference = {
   words: 'preferred: near other Pods',
   pod: {
@@ -207,7 +208,7 @@ function there(words: string, ...specs: readonly v1.PodSpec[]): Difference {
   return { words: `there: ${words}`, there: specs };
 }
 
-/** Who is on a plain node. */
+/** The Pods on the baseline node. */
 const PLAIN_THERE: readonly v1.PodSpec[] =
   [{ containers: [cpu('3', { ports: [HTTP] })] }];
 
@@ -269,12 +270,13 @@ export interface Question {
   readonly differences: readonly Difference[];
 }
 
-/** Two filters can speak against one Pod, or one field make up for another. */
+/** Differences are combined in pairs, because two filters can reject the same
+ *  Pod, and one field can cancel out another. */
 const MOST = 2;
 
-/** In the same order each time, the smallest first. The second half is about
- *  Pods that are too big whatever else they are: a filter that says yes early,
- *  or gives a later reason first, shows there. */
+/** All inputs in a fixed order, simplest first. In the second half, the Pod is
+ *  also too big for the baseline node. That exposes a filter that accepts a
+ *  node too early or returns its reasons in the wrong order. */
 export function* questions(): Generator<Question> {
   let number = 0;
   const [, ...others] = FIELDS;
@@ -327,8 +329,8 @@ function nodeOf(differences: readonly Difference[], number: number): NodeInfo {
   return { node, pods };
 }
 
-/** Each has a name of its own: what a filter remembers of one object says
- *  nothing of the next. */
+/** Every object has a unique name and UID, so a filter that caches results does
+ *  not mix up test cases. */
 function metadataOf(name: string): v1.Pod['metadata'] {
   return {
     name, namespace: 'default', uid: name, resourceVersion: '1', generation: 1,
@@ -336,8 +338,8 @@ function metadataOf(name: string): v1.Pod['metadata'] {
   };
 }
 
-/** 'a Pod (host port 53) on a node (cordoned)'. What is plain is named only if
- *  one of these answers is about it. */
+/** Describes an input, such as 'a Pod (host port 53) on a node (cordoned)'.
+ *  Baseline values are mentioned only if one of `answers` refers to them. */
 export function wordsOf(
   { differences }: Question, answers: readonly string[] = [],
 ): string {

@@ -9,7 +9,8 @@ import type { Amounts, v1 } from '#engine';
 import { REASON } from './contract.ts';
 import type { NodeInfo } from './contract.ts';
 
-/** Resource -> what the Pods have booked, pods among them; thousandths. */
+/** The Pods' total requests per resource, in thousandths. Their number is
+ *  included as the resource 'pods'. */
 export function bookedBy(pods: readonly v1.Pod[]): Amounts {
   const sums: Record<string, number> = { pods: pods.length * 1000 };
   for (const pod of pods) {
@@ -36,8 +37,8 @@ function isCordoned({ spec: { tolerations } }: v1.Pod, node: v1.Node) {
     && tolerations?.some((each) => tolerates(each, CORDON)) !== true;
 }
 
-/** What the first filter says that the Pod does not pass: one reason, or each
- *  resource that is missing. None: the node may take it. */
+/** The reasons from the first filter that rejects the node: a single reason, or
+ *  one per missing resource. Empty if the Pod fits. */
 export function reasonsAgainst(
   pod: v1.Pod,
   { node, pods }: NodeInfo,
@@ -56,7 +57,7 @@ export function reasonsAgainst(
     ? [REASON.tooManyPods] : missing.map(REASON.insufficient);
 }
 
-/** Whether it asks for a host port that one of the others has. */
+/** Whether the Pod requests a host port that one of the other Pods uses. */
 export function takesPortOf(
   pod: v1.Pod, others: readonly v1.Pod[],
 ): boolean {

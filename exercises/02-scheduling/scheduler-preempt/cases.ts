@@ -36,8 +36,8 @@ export const suite = cases<Learner, Question, CaseFault<RuleId>>({
   },
 });
 
-/** 'node-2: a b' for the first two Pods of node-2; 'nobody'. What is no answer
- *  is told as such. */
+/** Encodes a result: 'node-2: a b' for the first two Pods of node-2, or
+ *  'nobody'. A malformed result is described instead. */
 function textOf(chosen: Preemption | undefined): string {
   if (chosen === undefined) return 'nobody';
   const { nodeName, victims } = chosen ?? {};
@@ -50,7 +50,8 @@ function textOf(chosen: Preemption | undefined): string {
   return `${nodeName}: ${[...new Set(letters)].sort().join(' ')}`;
 }
 
-/** Reads 'node-2: a b'. */
+/** Decodes an output such as 'node-2: a b'. Returns 'odd' if it is
+ *  malformed. */
 function chosenIn(
   { on }: Question, said: string,
 ): Preemption | undefined | 'odd' {
@@ -63,7 +64,7 @@ function chosenIn(
   return { nodeName, victims };
 }
 
-/** Says which rules a right answer has to know. */
+/** The rules that the code had to implement to get this correct result. */
 function provenBy(
   { pod, on }: Question, chosen: Preemption | 'odd' | undefined,
 ): RuleId[] {

@@ -1,5 +1,5 @@
-// Properties of stage four, in the order in which they are told. Each is asked
-// of answers without a cluster, and of those that the scheduler got.
+// The checks of stage four, in the order in which they are reported. Each
+// applies both to the test cases and to the decisions made in a cluster.
 
 import { fail, pass } from '#kit';
 import type { Check, Run } from '#kit';
@@ -36,8 +36,8 @@ function evaluate(run: Run, id: string) {
   return pass(id === 'boards-after-them' && hasBoarded(run));
 }
 
-/** Finds what is wrong with an answer in every world that the scheduler may
- *  have had before it. */
+/** A decision is wrong only if it is wrong in every cluster state that the
+ *  scheduler may have seen. Returns the fault for the newest state. */
 function faultOf(run: Run, decision: Decision): Fault | undefined {
   let first: Fault | undefined;
   for (const [asked, chosen] of worldsOf(run, decision)) {
@@ -48,7 +48,7 @@ function faultOf(run: Run, decision: Decision): Fault | undefined {
   return first;
 }
 
-/** Tells whether a Pod got a node after others had to leave for it. */
+/** Whether a Pod was scheduled after other Pods were preempted for it. */
 function hasBoarded(run: Run): boolean {
   return decisionsIn(run).some(({ pod, loss, at }) => loss !== undefined
     && isWaiting(run.objectAt('pods', pod, at))

@@ -1,6 +1,6 @@
-// Exports of scheduler.ts in this stage: the stages before, and the choice who
-// has to leave. At the end stands the loop of stage three; the harness of this
-// stage has one of its own.
+// The exports of scheduler.ts in this stage: the earlier stages, and the choice
+// of Pods to preempt. The scheduling loop of stage three is at the end of this
+// file, but this stage's harness uses its own.
 
 import { isFinished, keyOf, matches, nodes, parseTime, pods } from '#engine';
 import type {
@@ -15,7 +15,7 @@ export * from '../scheduler-queue/contract.ts';
 
 // ---- stage four ----
 
-/** Names a node, and who has to leave it. */
+/** A node, and the Pods to evict from it. */
 export interface Preemption {
   readonly nodeName: NodeName;
   /** Pods of that node, in any order. */
@@ -23,9 +23,9 @@ export interface Preemption {
 }
 export type Budgets = readonly policyv1.PodDisruptionBudget[];
 
-/** Finds the Pods that budgets would rather keep if all of `pods` left, in the
- *  order of `pods`. Each budget lets the first of its Pods go, as many as it
- *  allows now, and would keep the others. */
+/** Returns the Pods whose eviction would violate a PodDisruptionBudget if all
+ *  of `pods` were evicted, in the order of `pods`. Each budget allows the first
+ *  `disruptionsAllowed` of its Pods to go, and protects the rest. */
 export function overBudget(
   pods: readonly v1.Pod[],
   budgets: Budgets,
@@ -36,8 +36,8 @@ export function overBudget(
   return new Set(pods.filter((pod) => kept.has(pod)));
 }
 
-/** Tells whether a budget counts a Pod. An empty selector covers nobody here,
- *  and a Pod that the budget has let go is not counted again. */
+/** Whether the budget applies to the Pod. Here an empty selector matches no
+ *  Pod, and a Pod in `disruptedPods` is not counted again. */
 function isCovered(
   pod: v1.Pod,
   { metadata, spec: { selector = {} }, status }: policyv1.PodDisruptionBudget,
@@ -51,15 +51,16 @@ function isCovered(
 
 // ---- what the harness finds in your file ----
 
-/** Names what the harness finds in your file. */
+/** What your file must export. */
 export interface Learner {
   readonly filter: Filter;
   readonly scores: Score;
-  /** Called once, when the scheduler starts, with nothing remembered. */
+  /** Called once each time the scheduler starts, with no saved state. */
   run(ctx: ComponentContext): Promise<void>;
-  /** Says who has to leave which node for a Pod that no node can take;
-   *  undefined: nobody. A node's `pods` also include those for whom others are
-   *  leaving, unless they are less important than the Pod in question. */
+  /** Called for a Pod that fits on no node. Returns a node and the Pods to
+   *  evict from it, or undefined to evict none. A node's `pods` also include
+   *  the Pods nominated for it, unless their priority is lower than this
+   *  Pod's. */
   choose(
     pod: v1.Pod, nodes: readonly NodeInfo[], budgets: Budgets,
   ): Preemption | undefined;
@@ -70,7 +71,8 @@ export interface Learner {
 const NOWHERE = '';
 const LOOK = 'look';
 
-/** Runs the loop of stage three, for a file that has none of its own. */
+/** Runs the scheduling loop of stage three, for a file that has none of its
+ *  own. */
 export async function runLoop(
   ctx: ComponentContext, { filter, scores }: Pick<Learner, 'filter' | 'scores'>,
 ): Promise<void> {
@@ -79,7 +81,8 @@ export async function runLoop(
   const podsOn = allPods.indexBy(({ spec }) => spec.nodeName ?? NOWHERE);
   const bell = ctx.queue('scheduling');
   const waits = new Waits(ctx.clock, () => bell.add(LOOK));
-  /** Pods that were sent to a node and are not seen there yet, by uid. */
+  /** Pods that were assigned a node but that the informer does not show there
+   *  yet, by UID. */
   const booked = new Map<string, { pod: v1.Pod; nodeName: NodeName }>();
 
   allNodes.onAdd(() => waits.end());
@@ -88,7 +91,7 @@ export async function runLoop(
   allPods.onAdd(() => bell.add(LOOK));
   allPods.onUpdate((before, pod) => {
     const { uid, generation } = before.metadata;
-    // Watches may tell late that another Pod has the name.
+    // A Pod that was deleted and recreated can arrive as a single update.
     const isOther = uid !== pod.metadata.uid;
     if (isOther || pod.spec.nodeName !== undefined) booked.delete(uid);
     if (isOther || generation !== pod.metadata.generation) waits.forget(uid);
@@ -127,7 +130,7 @@ export async function runLoop(
       await ctx.client.pods.bind(keyOf(pod), nodeName, { uid });
       tellPlaced(ctx, pod, nodeName);
     } catch {
-      booked.delete(uid); // If it was bound all the same, the watch tells.
+      booked.delete(uid); // If the bind did succeed, the watch reports it.
       waits.backOff(pod);
       waits.end();
     }
@@ -148,7 +151,7 @@ function isOurs({ metadata, spec }: v1.Pod, { flags }: ComponentContext) {
     && metadata.deletionTimestamp === undefined;
 }
 
-/** Puts Pods with a higher priority first, and then those that are older. */
+/** Sorts Pods by priority, highest first, and then by age, oldest first. */
 function byUrgency(one: v1.Pod, other: v1.Pod): number {
   const difference = (other.spec.priority ?? 0) - (one.spec.priority ?? 0);
   if (difference !== 0) return difference;
@@ -159,14 +162,15 @@ function byUrgency(one: v1.Pod, other: v1.Pod): number {
 interface Wait {
   readonly until: Millis;
   readonly nextMs: Millis;
-  /** Number of the change that has to come, too. */
+  /** The Pod also waits until the count of cluster changes reaches this. */
   readonly change: number;
 }
 
 const NO_WAIT: Wait = { until: 0, nextMs: 1_000, change: 0 };
 
-/** Remembers who is not tried now: after a failure for 1, 2, 4, 8, 10, 10 …
- *  seconds, and if no node would do until something changes. */
+/** Tracks the Pods that must not be tried now. After a failed request, a Pod
+ *  backs off for 1, 2, 4, 8, 10, 10 … seconds. A Pod that fits on no node waits
+ *  until the cluster changes. */
 class Waits {
   readonly #clock: Clock;
   readonly #ring: () => void;
@@ -178,13 +182,13 @@ class Waits {
     this.#ring = ring;
   }
 
-  /** Parks a Pod that no node can take. */
+  /** Holds back a Pod that fits on no node until the next cluster change. */
   park({ metadata: { uid } }: v1.Pod): void {
     const wait = this.#byUid.get(uid) ?? NO_WAIT;
     this.#byUid.set(uid, { ...wait, change: this.#changes + 1 });
   }
 
-  /** Makes a Pod wait whose request has failed. */
+  /** Delays the next attempt for a Pod whose API request failed. */
   backOff({ metadata: { uid } }: v1.Pod): void {
     const { nextMs } = this.#byUid.get(uid) ?? NO_WAIT;
     this.#byUid.set(uid, {
@@ -199,13 +203,13 @@ class Waits {
     return until > this.#clock.now() || change > this.#changes;
   }
 
-  /** Tells of a change that may help somebody. */
+  /** Records a cluster change, which releases all parked Pods. */
   end(): void {
     this.#changes += 1;
     this.#ring();
   }
 
-  /** Lets a Pod begin anew: it is gone, or asks for something else. */
+  /** Resets a Pod's wait, because the Pod is gone or its spec changed. */
   forget(uid: string): void {
     this.#byUid.delete(uid);
   }

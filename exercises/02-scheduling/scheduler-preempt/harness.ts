@@ -1,8 +1,7 @@
-// Puts your filter, your scores and your choice into the engine's own
-// scheduler. Where no node can take a Pod it asks you who has to leave. It
-// notes on the Pod for which node it waits, and asks the victims to go, with
-// their grace period. When something has changed, it tries the Pod again. Your
-// answers are on the timeline.
+// Plugs your `filter`, `scores` and `choose` into the engine's scheduler. When
+// a Pod fits on no node, the scheduler calls `choose`, records the nominated
+// node on the Pod, and deletes the victims with their grace period. It retries
+// the Pod when the cluster changes. Your decisions are logged to the timeline.
 // Real thing: pkg/scheduler/framework/preemption.
 
 import { keyOf } from '#engine';
@@ -30,7 +29,7 @@ export function harness(learner: Learner): Component {
 function decisionsOf(
   ctx: ComponentContext, learner: Learner,
 ): Pick<GivenDecisions, 'score' | 'choose'> {
-  /** Uid of a Pod that waits -> the last answer about it. */
+  /** The last decision logged for each pending Pod, by UID. */
   const said = new Map<string, string>();
   return {
     score: totalsBy(learner),
@@ -47,7 +46,8 @@ function decisionsOf(
   };
 }
 
-/** Stops who names no node, or somebody who is not on it. */
+/** Calls `choose`, and throws if it returns an unknown node or a victim that is
+ *  not on that node. */
 function checkedChoice(
   learner: Learner, pod: v1.Pod, on: readonly NodeInfo[], budgets: Budgets,
 ): Preemption | undefined {

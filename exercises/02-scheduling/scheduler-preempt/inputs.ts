@@ -1,25 +1,25 @@
-// Pods and full nodes about which your choice is asked without a cluster: one
-// node, all pairs, and some threes.
+// The inputs for testing `choose` without a cluster: a pending Pod and one, two
+// or three full nodes. Every node has 4 cpu, and the Pod fits on none.
 
 import type { policyv1, v1 } from '#engine';
 import { deepFreeze } from '#kit';
 import type { NodeInfo } from './contract.ts';
 
-/** Pod that is on a node already. */
+/** A Pod that is already on a node. */
 export interface There {
   readonly priority: number;
   readonly cpu: number;
-  /** Hours that it has run; by default 3. 0: it has not started yet. */
+  /** How many hours it has run. The default is 3, and 0 means not started. */
   readonly hours?: number;
   readonly phase?: 'Succeeded';
-  /** Tells that the question's budget covers it. */
+  /** Whether the test case's PodDisruptionBudget covers the Pod. */
   readonly isCovered?: true;
   readonly hostPort?: number;
 }
 
 export interface FullNode {
   readonly there: readonly There[];
-  /** Fields of the node that no eviction changes. */
+  /** Restrictions that no eviction can lift, such as a cordon or a taint. */
   readonly spec?: v1.NodeSpec;
   readonly words?: string;
 }
@@ -39,7 +39,7 @@ const TAINT: Partial<FullNode> = {
   words: 'for others',
 };
 
-/** Nodes among which the harm differs in one thing alone. */
+/** Nodes that differ in a single criterion for comparing victims. */
 const PLAIN: readonly FullNode[] = [
   full(pod(10, 4)),
   full(pod(20, 4)),
@@ -56,7 +56,7 @@ const PLAIN: readonly FullNode[] = [
   full(pod(10, 4, { hours: 0 })),
 ];
 
-/** Nodes that say more of what goes on upon one. */
+/** Nodes that test the choice of victims within one node. */
 const OTHERS: readonly FullNode[] = [
   full(pod(200, 4)),
   full(pod(100, 4)),
@@ -97,7 +97,7 @@ const COVERED: readonly FullNode[] = [
   full(pod(10, 4)),
 ];
 
-/** Nodes with somebody who has host port 8080. */
+/** Nodes with a Pod that uses host port 8080. */
 const WITH_PORT: readonly FullNode[] = [
   full(pod(10, 1, { hostPort: 8080 })),
   full(pod(20, 1, { hostPort: 8080 }), pod(10, 1)),
@@ -109,7 +109,7 @@ export interface Question {
   readonly pod: v1.Pod;
   readonly on: readonly NodeInfo[];
   readonly budgets: readonly policyv1.PodDisruptionBudget[];
-  /** Pod and nodes as they were described. */
+  /** The descriptions from which the Pod and the nodes were built. */
   readonly waits: Waits;
   readonly nodes: readonly FullNode[];
 }
@@ -119,15 +119,15 @@ interface Waits {
   readonly cpu: number;
   readonly isModest?: true;
   readonly hostPort?: number;
-  /** Evictions that the budget of the covered Pods allows. */
+  /** The budget's `disruptionsAllowed`. Without it, there is no budget. */
   readonly allowed?: number;
 }
 
 const PRIORITY = 100;
 const HOURS = 3;
 
-/** Gives them in the same order each time, those with fewer nodes first. Their
- *  lists are new, as in a cluster: who sorts one in place harms nobody. */
+/** All inputs in a fixed order, those with fewer nodes first. As in a cluster,
+ *  each gets fresh arrays, so the learner may sort them in place. */
 export function* questions(): Generator<Question> {
   let number = 0;
   for (const [waits, nodes] of asked()) {
@@ -216,8 +216,8 @@ function thereOf(
   }, isCovered ? { app: 'web' } : {});
 }
 
-/** Gives each a uid of its own: what is remembered of one says nothing of the
- *  next, whatever their names are. */
+/** UIDs are unique although names repeat, so code that caches by UID does not
+ *  mix up test cases. */
 function podOf(
   name: string, number: number, spec: v1.PodSpec, status: v1.PodStatus,
   labels: Readonly<Record<string, string>> = {},
@@ -254,12 +254,13 @@ function timeOf(hour: number): string {
   return `2026-12-01T${String(hour).padStart(2, '0')}:00:00Z`;
 }
 
-/** 'a Pod of priority 100 and 2 cpu (node-1: 2 cpu at 10, 2 cpu at 20)' */
+/** Describes an input, such as 'a Pod of priority 100 and 2 cpu (node-1: 2 cpu
+ *  at 10, 2 cpu at 20)'. */
 export function wordsOf({ waits, nodes }: Question): string {
   const { cpu, isModest, hostPort, allowed } = waits;
   const port = hostPort === undefined ? '' : ` with host port ${hostPort}`;
   const policy = isModest ? ' whose preemptionPolicy is Never' : '';
-  // Ages are told where one is another than that of all.
+  // Mention ages only if some Pod does not have the default age.
   const isAboutAge = nodes.some(({ there }) =>
     there.some(({ hours }) => hours !== undefined));
   const all = nodes.map((node, i) => `node-${i + 1}${

@@ -1,5 +1,6 @@
-// Reads out of a run each answer of your choice, and the world in which it was
-// asked.
+// The log line in which the harness records each result of `choose`, and the
+// journal queries that recover those decisions and the cluster state behind
+// them.
 
 import { isFinished, isTerminating, keyOf } from '#engine';
 import type { Key, Millis, NodeName, policyv1, v1 } from '#engine';
@@ -12,13 +13,14 @@ import type { Asked } from './model.ts';
 
 const BUDGETS = 'poddisruptionbudgets.policy';
 
-/** Names who has to leave which node, by keys. */
+/** A node and the keys of the Pods to evict from it. */
 export interface Loss {
   readonly nodeName: NodeName;
   readonly victims: readonly Key[];
 }
 
-/** 'for default/storm, node-1 loses default/a and default/b' */
+/** Formats a decision for the log, such as 'for default/storm, node-1 loses
+ *  default/a and default/b'. `decisionsIn` parses it. */
 export function answerInWords(pod: Key, loss: Loss | undefined): string {
   if (loss === undefined) return `for ${pod}, nobody has to leave`;
   const { nodeName, victims } = loss;
@@ -32,7 +34,7 @@ export interface Decision {
   readonly at: Millis;
   readonly entry: EntryOf<'says'>;
   readonly pod: Key;
-  /** Undefined: nobody has to leave. */
+  /** Undefined if no Pod is to be evicted. */
   readonly loss: Loss | undefined;
 }
 
@@ -45,9 +47,9 @@ export const decisionsIn = perRun((run): readonly Decision[] =>
     return [{ at: entry.at / 1000, entry, pod, loss }];
   }));
 
-/** Worlds that the scheduler may have had before it: what was stored right then
- *  or a moment ago. Each comes with the answer in it, unless somebody in the
- *  answer is not there. */
+/** The cluster states that the scheduler may have seen when it decided, newest
+ *  first, each with the decision in terms of that state's objects. States that
+ *  lack one of the victims are skipped. */
 export function* worldsOf(
   run: Run, { at, pod: key, loss }: Decision,
 ): Generator<readonly [Asked, Preemption | undefined]> {
@@ -66,7 +68,8 @@ export function* worldsOf(
   }
 }
 
-/** Gives that time, and those of the last changes before it. */
+/** Returns `at`, and the instant before each change that may not have reached
+ *  the scheduler by then. */
 function timesBefore(run: Run, at: Millis): readonly Millis[] {
   const changes = storedIn(run, 'pods', 'nodes', BUDGETS)
     .map((entry) => entry.at / 1000)
@@ -97,14 +100,14 @@ function askedAt(
   };
 }
 
-/** Pods with a node that is not written yet: it will be, a moment later. */
+/** The target node of each Pod whose bind is in flight at that time. */
 function chosenAt(run: Run, at: Millis): ReadonlyMap<Key, string> {
   return new Map(bindRequestsIn(run)
     .filter(({ entry }) => entry.sentAt / 1000 <= at && entry.at / 1000 >= at)
     .map(({ entry, nodeName }) => [entry.key, nodeName]));
 }
 
-/** Pods for which others are leaving a node. */
+/** The nominated node of each Pod, according to the decisions before `at`. */
 function expectedAt(run: Run, at: Millis): ReadonlyMap<Key, string> {
   const expected = new Map<Key, string>();
   for (const { at: then, pod, loss } of decisionsIn(run)) {

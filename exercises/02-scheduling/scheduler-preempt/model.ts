@@ -1,6 +1,6 @@
-// Says of a choice whether it is right, and if not, which check it breaks. A
-// choice need not be the real scheduler's own: it may do as little harm in
-// another way.
+// The oracle for `choose`: decides whether a result is correct, and if not,
+// which check it fails. A result may differ from kube-scheduler's as long as it
+// causes no more disruption.
 
 import { isFinished, parseTime } from '#engine';
 import type { v1 } from '#engine';
@@ -18,7 +18,7 @@ export interface Fault {
   readonly look: string;
 }
 
-/** World in which somebody chose. */
+/** The arguments of one call to `choose`. */
 export interface Asked {
   readonly pod: v1.Pod;
   readonly on: readonly NodeInfo[];
@@ -111,7 +111,8 @@ const LOOK: Readonly<Record<typeof RULES[number], string>> = {
   start: 'who has run longer',
 };
 
-/** Gives the first rule by which one does more harm than the other. */
+/** Compares two cost vectors. If `one` is worse, returns the index of the
+ *  criterion that decides. */
 function firstWorse(
   one: readonly number[], other: readonly number[],
 ): number | undefined {
@@ -121,8 +122,9 @@ function firstWorse(
 
 // ---- what the real scheduler would do ----
 
-/** Upstream adds 2^31 to each priority before it sums them up, so that fewer
- *  victims always win. Here their number comes first. */
+/** The cost of a preemption, most important criterion first. Upstream adds 2^31
+ *  to each priority before summing, so that fewer victims always win. Here the
+ *  number of victims comes before the sum instead. */
 function harmOf({ victims }: Preemption, violations: number): number[] {
   const priorities = victims.map(priorityOf);
   const top = Math.max(...priorities);
@@ -132,8 +134,8 @@ function harmOf({ victims }: Preemption, violations: number): number[] {
   return [violations, top, victims.length, sum, -first];
 }
 
-/** Counts as upstream does: of all that could leave, those are marked that the
- *  budgets would rather keep. */
+/** Counts budget violations as upstream does: it marks the protected Pods among
+ *  all of lower priority, and then counts the marked victims. */
 function violationsIn(
   pod: v1.Pod, on: readonly NodeInfo[], budgets: Budgets, one: Preemption,
 ): number {
@@ -142,7 +144,7 @@ function violationsIn(
   return one.victims.filter((each) => kept.has(each)).length;
 }
 
-/** Counts only among those that do leave. */
+/** Counts budget violations among the actual victims only. */
 function violationsAmong(
   _pod: v1.Pod, _on: readonly NodeInfo[], budgets: Budgets,
   { victims }: Preemption,
@@ -197,11 +199,12 @@ function startOf({ status: { startTime } }: v1.Pod): number {
     ? Number.MAX_SAFE_INTEGER : parseTime(startTime);
 }
 
-// ---- words ----
+// ---- messages ----
 
 const COUNTS = ['nobody', 'one Pod', 'two Pods', 'three Pods', 'four Pods'];
 
-/** 'node-2 to lose two Pods of priority 10 and 20' */
+/** Describes an expected result, such as 'node-2 to lose two Pods of priority
+ *  20 and 10'. */
 function lossOf({ nodeName, victims }: Preemption): string {
   return `${nodeName} to lose ${manyInWords(victims)}`;
 }

@@ -1,5 +1,5 @@
-// Preemption: no node fits a Pod, so less important ones have to leave. As few
-// as possible, and where it does the least harm.
+// Preemption: when a Pod fits on no node, evict Pods of lower priority. Evict
+// as few as possible, from the node where that is least disruptive.
 // Real thing: pkg/scheduler/framework/plugins/defaultpreemption, and
 // framework/preemption for the choice among nodes.
 
@@ -12,7 +12,7 @@ import { filter } from './given.ts';
 // ---- stage four: preemption ----
 
 interface Candidate extends Preemption {
-  /** Smaller numbers are better; a later one counts if all before are equal. */
+  /** The cost, where lower is better. Later entries only break ties. */
   readonly harm: readonly number[];
 }
 
@@ -32,7 +32,7 @@ export function choose(
 // #endregion choose
 
 // #region candidate
-/** Sends all away who are less important, then lets those stay who can. */
+/** Removes all lower-priority Pods, then puts back those that still fit. */
 function candidateOn(
   pod: v1.Pod, on: NodeInfo, budgets: Budgets,
 ): Candidate | undefined {
@@ -73,7 +73,7 @@ function priorityOf({ spec }: v1.Pod): number {
   return spec.priority ?? 0;
 }
 
-/** Counts a Pod that has not started as the last of all. */
+/** The start time. A Pod that has not started counts as the newest. */
 function startOf({ status: { startTime } }: v1.Pod): number {
   return startTime === undefined ? Infinity : parseTime(startTime);
 }

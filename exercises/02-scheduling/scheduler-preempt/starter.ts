@@ -1,5 +1,5 @@
-// Preemption: no node fits a Pod, so less important ones have to leave. As few
-// as possible, and where it does the least harm.
+// Preemption: when a Pod fits on no node, evict Pods of lower priority. Evict
+// as few as possible, from the node where that is least disruptive.
 // Real thing: pkg/scheduler/framework/plugins/defaultpreemption, and
 // framework/preemption for the choice among nodes.
 
@@ -11,28 +11,29 @@ import { filter } from './given.ts';
 
 // ---- stage four: preemption ----
 
-/** Called for a Pod that no node can take now. */
+/** Called for a Pod that currently fits on no node. */
 export function choose(
   pod: v1.Pod, nodes: readonly NodeInfo[], budgets: Budgets,
 ): Preemption | undefined {
-  // TODO 4: does this Pod want to send anybody away?
+  // TODO 4: is this Pod allowed to preempt others?
   let best: Preemption | undefined;
   for (const on of nodes) {
     const found = lossOn(pod, on, budgets);
-    // TODO 3: which of the two does less harm?
+    // TODO 3: keep whichever of `best` and `found` is less disruptive.
     best ??= found;
   }
   return best;
 }
 
-/** Says whom this node would lose; undefined: that would not help. */
+/** The Pods to evict from this node, or undefined if evicting would not
+ *  help. */
 function lossOn(
   pod: v1.Pod, on: NodeInfo, budgets: Budgets,
 ): Preemption | undefined {
-  const lower: v1.Pod[] = []; // TODO 1: who is less important than the Pod?
+  const lower: v1.Pod[] = []; // TODO 1: which Pods have a lower priority?
   const stay = on.pods.filter((each) => !lower.includes(each));
   if (filter(pod, { ...on, pods: stay }) !== undefined) return undefined;
-  const victims = lower; // TODO 2: and who of them can stay after all?
+  const victims = lower; // TODO 2: which of them can stay after all?
   void [budgets, overBudget, parseTime];
   return { nodeName: on.node.metadata.name, victims };
 }

@@ -1,4 +1,4 @@
-// Properties of stage three, in the order in which they are told.
+// The checks of stage three, in the order in which they are reported.
 
 import { allocatable, isTerminating, keyOf } from '#engine';
 import type { Millis, v1 } from '#engine';
@@ -13,7 +13,7 @@ import {
 } from './journal.ts';
 import type { Moment, Sent, Stretch } from './journal.ts';
 
-/** Time for a decision, a write, and hearing of one. */
+/** The time allowed to notice a change, decide and send a request. */
 const PATIENCE_MS: Millis = 2_000;
 
 const ownPodsOnly: Check = {
@@ -45,7 +45,8 @@ function writeText({ request: { verb, subresource } }: RequestEntry): string {
   return subresource === undefined ? verb : `${verb} of its ${subresource}`;
 }
 
-/** Says why it was not its Pod, if a scheduler could know that by then. */
+/** Why the scheduler should have left this Pod alone, provided that it could
+ *  have known by `at`. */
 function strangeSince(
   run: Run, key: string, at: Millis,
 ): string | undefined {
@@ -90,30 +91,31 @@ function rankText(first: v1.Pod, other: v1.Pod): string {
     : `priority ${mine} instead of ${theirs}`;
 }
 
-/** Finds others who waited for the node, too, and could be tried. */
+/** The other pending Pods that also fit the node and were not backing off. */
 function rivalsOf(run: Run, { pod, nodeName, from }: Sent): readonly v1.Pod[] {
   if (pod === undefined) return [];
   const before = momentsIn(run).findLast(({ at }) => at < from);
   return (before?.waiting ?? []).filter((each) => {
     const since = freeSince(run, each.pod, from);
-    // Pods that have waited for longer are late, and not out of order.
+    // A Pod that has waited longer is reported as late, not as out of order.
     return !isSame(each.pod, pod) && each.feasible.includes(nodeName)
       && from - since < PATIENCE_MS && isKnown(run, bornAt(run, each.pod), from)
       && nextAttempt(run, each.pod, since) <= from;
   }).map((each) => each.pod);
 }
 
-/** Finds since when some node could have taken a Pod that waits at `at`. */
+/** Since when a Pod that is pending at `at` has fit on some node. */
 function freeSince(run: Run, pod: v1.Pod, at: Millis): Millis {
   return stretchesIn(run).findLast((each) =>
     isSame(each.pod, pod) && each.from <= at)?.from ?? at;
 }
 
-/** Tells whether the other one should have been first, and got no node. */
+/** Whether `other` should have been bound first and was not bound soon
+ *  after. */
 function isPassedOver(run: Run, { pod, from }: Sent, other: v1.Pod): boolean {
   const [mine = 0, theirs = 0] = [pod!.spec.priority, other.spec.priority];
   const born = bornAt(run, pod!);
-  // Schedulers that begin anew find all who wait at once.
+  // A restarted scheduler sees all pending Pods at once, so age is ignored.
   const isOlder = bornAt(run, other) <= born - 1_000
     && !run.begins.some((begin) => begin > born && begin <= from);
   if (theirs < mine || (theirs === mine && !isOlder)) return false;
@@ -166,14 +168,14 @@ function overcommitted(
   };
 }
 
-/** Tells whether a Pod on its way will never arrive: the server binds nobody
- *  who is being deleted, so a scheduler may give its room to another. */
+/** Whether a Pod's in-flight bind is certain to fail. The API server does not
+ *  bind a terminating Pod, so the scheduler may reuse its capacity. */
 function isTurnedAway(pod: v1.Pod): boolean {
   return pod.spec.nodeName === undefined && isTerminating(pod);
 }
 
-/** Tells whether a scheduler can count a Pod: it sent it there itself, or could
- *  hear of it. */
+/** Whether the scheduler can know that a Pod is on its node, because it bound
+ *  the Pod itself or had time to see the bind. */
 function isSentOrKnown(
   run: Run, { metadata: { uid } }: v1.Pod, at: Millis,
 ): boolean {
@@ -235,8 +237,8 @@ function latestFor(run: Run, { pod, from }: Stretch): Millis {
   const attempt = nextAttempt(run, pod, from);
   const { latest } = postponed(run, dueBy(run, attempt, PATIENCE_MS),
     { since: from, ms: PATIENCE_MS, requests: notesIn(run) });
-  // Waiting until a condition is written, or until a bind for a Pod that is
-  // gone was answered, makes late by as much.
+  // The scheduler may first wait for a status write, or for the bind of a
+  // deleted Pod. Either extends the deadline.
   const ends = [
     ...notesIn(run).map(({ sentAt, at }) =>
       ({ begun: sentAt / 1000, to: at / 1000 })),
@@ -282,7 +284,7 @@ function whyLate(run: Run, stretch: Stretch): string {
 }
 
 const WINDOW_MS: Millis = 30_000;
-/** Upstream makes 6 in that time. */
+/** Upstream makes 6 attempts in that window. */
 const ATTEMPTS_MAX = 9;
 /** Upstream rounds the end of a back-off down to a whole second. */
 const ROUNDING_MS: Millis = 1_000;
@@ -315,7 +317,7 @@ const backsOff: Check = {
   },
 };
 
-/** Finds a bind that was asked for before the Pod's back-off had ended. */
+/** Finds a bind that was sent before the Pod's backoff had ended. */
 function firstEarly(run: Run): Failure | undefined {
   for (const sent of sentIn(run)) {
     const failed = failedInARow(run, sent);
@@ -333,9 +335,9 @@ function firstEarly(run: Run): Failure | undefined {
   return undefined;
 }
 
-/** Lists the failed binds of a Pod right before this one. A scheduler may
- *  count anew when it begins, when the Pod asks for something else, and when
- *  no node would do in between. */
+/** The Pod's consecutive failed binds before this one. The scheduler may reset
+ *  the count when it restarts, when the Pod's spec changes, and when the Pod
+ *  was unschedulable in between. */
 function failedInARow(run: Run, { pod, key, from }: Sent): readonly Sent[] {
   if (pod === undefined) return [];
   const since = Math.max(0, ...[

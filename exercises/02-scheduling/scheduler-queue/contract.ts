@@ -1,5 +1,6 @@
-// Exports of scheduler.ts in this stage: the stages before, and the loop that
-// asks them. Below is what the loop need not do by itself.
+// The exports of scheduler.ts in this stage: the earlier stages, and the
+// scheduling loop that calls them. This file also has functions that your loop
+// can use.
 
 import { conditionOf, keyOf } from '#engine';
 import type { ComponentContext, NodeName, v1 } from '#engine';
@@ -8,7 +9,7 @@ import type { Filter, Score, Scores } from '../scheduler-score/contract.ts';
 
 export * from '../scheduler-score/contract.ts';
 
-/** Gives the Pod with UNSAID in all containers that do not say it. */
+/** Returns a copy of the Pod with UNSAID in place of missing requests. */
 export function withUnsaid(pod: v1.Pod): v1.Pod {
   const asking = (container: v1.Container): v1.Container => {
     const { resources } = container;
@@ -31,15 +32,15 @@ const WEIGHTS: Scores = {
 
 // ---- stage three ----
 
-/** Names what the harness finds in your file. */
+/** What your file must export. */
 export interface Learner {
   readonly filter: Filter;
   readonly scores: Score;
-  /** Called once, when the scheduler starts, with nothing remembered. */
+  /** Called once each time the scheduler starts, with no saved state. */
   run(ctx: ComponentContext): Promise<void>;
 }
 
-/** Gives the node with the highest total; of several the first by name. */
+/** The node with the highest weighted total. Ties go to the first by name. */
 export function bestOf(scores: ReadonlyMap<NodeName, Scores>): NodeName {
   const plugins = Object.keys(WEIGHTS) as (keyof Scores)[];
   const totals = [...scores].map(([name, each]) => ({
@@ -51,7 +52,7 @@ export function bestOf(scores: ReadonlyMap<NodeName, Scores>): NodeName {
   return totals[0]!.name;
 }
 
-/** Tells people by an Event where a Pod went. */
+/** Records a `Scheduled` Event that says which node the Pod was bound to. */
 export function tellPlaced(
   { client }: ComponentContext, pod: v1.Pod, nodeName: NodeName,
 ): void {
@@ -60,9 +61,9 @@ export function tellPlaced(
     { action: 'Binding' });
 }
 
-/** Tells why a Pod has no node: people by an Event, and everybody by its
- *  condition PodScheduled. `reasons` has one for each node. Fails if the
- *  condition could not be written. */
+/** Reports why a Pod is unschedulable, in an Event and in its `PodScheduled`
+ *  condition. `reasons` has one entry per node. Rejects if the condition could
+ *  not be written. */
 export async function tellRefused(
   { client, clock }: ComponentContext, pod: v1.Pod, reasons: readonly string[],
 ): Promise<void> {
@@ -82,7 +83,8 @@ export async function tellRefused(
   }, { subresource: 'status' });
 }
 
-/** '0/3 nodes are available: 1 Too many pods, 2 Insufficient cpu.' */
+/** Summarizes the reasons, as in '0/3 nodes are available: 1 Too many pods, 2
+ *  Insufficient cpu.' */
 function sentenceOf(reasons: readonly string[]): string {
   if (reasons.length === 0) return 'no nodes available to schedule pods';
   const counts = new Map<string, number>();

@@ -1,6 +1,5 @@
-// Starts your scheduler, and that is all: the loop is yours. For the stages
-// before, which are judged again, your filter and your scores stand in the
-// loops that they were written for.
+// Starts your scheduling loop. When the earlier stages are graded again, your
+// `filter` and `scores` run in those stages' harnesses instead.
 // Real thing: cmd/kube-scheduler.
 
 import type { Component } from '#engine';

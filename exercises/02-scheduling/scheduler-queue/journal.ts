@@ -1,5 +1,5 @@
-// Reads out of a run what the checks need: who was sent where and when, who
-// waited meanwhile, and which nodes could have taken them.
+// Journal queries for the checks: which binds the scheduler sent and when,
+// which Pods were pending meanwhile, and which nodes they would have fit.
 
 import { isFinished, isTerminating, keyOf } from '#engine';
 import type { Key, Millis, NodeName, v1 } from '#engine';
@@ -12,14 +12,15 @@ import { reasonsAgainst } from '../scheduler-filter/model.ts';
 const BACKOFF = { firstMs: 1_000, mostMs: 10_000 };
 const SCHEDULER = 'default-scheduler';
 
-/** Tells of a bind that the learner's scheduler asked for. */
+/** A bind request from the learner's scheduler. */
 export interface Sent {
   readonly key: Key;
-  /** Pod that had the name then; undefined: nobody. */
+  /** The Pod that had this name when the request was sent, if any. */
   readonly pod: v1.Pod | undefined;
   readonly nodeName: NodeName;
   readonly from: Millis;
-  /** Time of the answer, or when nobody waited for it any more. */
+  /** When the response arrived, or the request timed out, or the scheduler
+   *  restarted. */
   readonly to: Millis;
   readonly isRefused: boolean;
   readonly entry: RequestEntry;
@@ -37,12 +38,13 @@ export const sentIn = perRun((run): readonly Sent[] =>
     };
   }).sort((one, other) => one.from - other.from));
 
-/** Writes of the learner's scheduler that are about Pods and no binds. */
+/** The scheduler's writes to Pods other than binds, such as status patches. */
 export const notesIn = perRun((run): readonly RequestEntry[] =>
   requestsIn(run, 'pods').filter(({ request: { verb, subresource } }) =>
     !['get', 'list', 'watch'].includes(verb) && subresource !== 'binding'));
 
-/** Says why a Pod is none of the scheduler's business; undefined: it is. */
+/** Why the scheduler must leave this Pod alone, or undefined if it should
+ *  schedule the Pod. */
 export function strangeness(pod: v1.Pod): string | undefined {
   const { schedulerName, nodeName, schedulingGates = [] } = pod.spec;
   if (schedulerName !== SCHEDULER) return `it names ${schedulerName}`;
@@ -51,21 +53,22 @@ export function strangeness(pod: v1.Pod): string | undefined {
   return isTerminating(pod) ? 'it is being deleted' : undefined;
 }
 
-/** Tells whether a scheduler could know at `at` what has changed at `since`. */
+/** Whether a change made at `since` has surely reached the scheduler by
+ *  `at`. */
 export function isKnown(run: Run, since: Millis, at: Millis): boolean {
   return dueBy(run, since, NEWS_MS) <= at;
 }
 
-// ---- who waits ----
+// ---- pending Pods ----
 
-/** Shows a Pod that waits, with the nodes that could take it. */
+/** A pending Pod and the nodes that it fits. */
 export interface Waiting {
   readonly pod: v1.Pod;
   readonly feasible: readonly NodeName[];
 }
 
-/** Shows the cluster from `at` to the next moment. Whoever is on the way to a
- *  node counts as being there. */
+/** The cluster's state from `at` until the next change. A Pod whose bind is in
+ *  flight counts as being on its node. */
 export interface Moment {
   readonly at: Millis;
   readonly waiting: readonly Waiting[];
@@ -83,7 +86,7 @@ interface Change {
 interface State {
   readonly pods: Map<Key, v1.Pod>;
   readonly nodes: Map<NodeName, v1.Node>;
-  /** Uid -> node, while a bind is on its way. */
+  /** The target node of each bind in flight, by Pod UID. */
   readonly chosen: Map<string, NodeName>;
 }
 
@@ -147,7 +150,7 @@ function momentOf(at: Millis, { pods, nodes, chosen }: State): Moment {
   return { at, waiting, strangers, nodes: new Map(nodes), there };
 }
 
-/** Shows a time in which a Pod waited though some node could have taken it. */
+/** A period during which a Pod was pending although it fit on some node. */
 export interface Stretch extends Waiting {
   readonly from: Millis;
   readonly to: Millis;
@@ -174,8 +177,8 @@ export const stretchesIn = perRun((run): readonly Stretch[] => {
     .sort((one, other) => one.from - other.from);
 });
 
-/** Ends a stretch when the Pod is sent off, and begins another one if that was
- *  refused in no time. */
+/** Splits a period at each bind request. This matters when a bind is rejected
+ *  instantly, so that the Pod never appears as being in flight. */
 function cut(run: Run, stretch: Stretch): readonly Stretch[] {
   const { pod, from, to } = stretch;
   const first = sentIn(run).find((sent) => sent.from > from && sent.from < to
@@ -187,16 +190,16 @@ function cut(run: Run, stretch: Stretch): readonly Stretch[] {
 
 // ---- back-off ----
 
-/** Says how long a Pod waits after so many failures in a row. */
+/** The backoff after this many consecutive failures. */
 export function backoffAfter(failures: number): Millis {
   let wait: Millis = BACKOFF.firstMs;
   for (let i = 1; i < failures && wait < BACKOFF.mostMs; i += 1) wait *= 2;
   return Math.min(wait, BACKOFF.mostMs);
 }
 
-/** Says by when a Pod is tried that may be tried since `at`, at the latest. A
- *  scheduler may try again at each change of a Pod or node, and whoever failed
- *  then backs off. */
+/** The latest time for the next attempt at a Pod that is schedulable from `at`
+ *  on. A scheduler may retry on every change to a Pod or node, and back off
+ *  after each attempt that fails. */
 export function nextAttempt(run: Run, pod: v1.Pod, at: Millis): Millis {
   const { uid } = pod.metadata;
   let attempt = -Infinity;
@@ -216,7 +219,7 @@ export function nextAttempt(run: Run, pod: v1.Pod, at: Millis): Millis {
     if (time > at) break;
     if (time < born || (time === at && !isSure)) continue;
     if (isSure) fail(time);
-    // Attempts that are due later see this change, too.
+    // An attempt that is already scheduled for later covers this change too.
     else if (time > attempt) fail(Math.max(time, attempt + backoff));
   }
   return at < attempt ? attempt : Math.max(at, attempt + backoff);
@@ -227,7 +230,7 @@ export function bornAt(run: Run, pod: v1.Pod): Millis {
     after?.metadata.uid === pod.metadata.uid)!.at / 1000;
 }
 
-/** Tells whether two are the same Pod, and not only of the same name. */
+/** Whether both are the same Pod, with the same UID as well as name. */
 export function isSame(one: v1.Pod | undefined, other: v1.Pod): boolean {
   return one !== undefined && keyOf(one) === keyOf(other)
     && one.metadata.uid === other.metadata.uid;

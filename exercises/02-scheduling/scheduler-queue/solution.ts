@@ -1,7 +1,8 @@
-// Runs the scheduler, stage three: takes Pods in order, asks filter and scores,
-// binds without waiting for the answer, and wakes up when something changes.
-// Real thing: pkg/scheduler, with three queues in backend/queue. Here nobody
-// stands in a queue: whoever has no node is looked for among all Pods.
+// Stage three of the scheduler: the loop. It takes pending Pods in order, calls
+// `filter` and `scores`, binds without waiting for the response, and wakes up
+// when the cluster changes.
+// Real thing: pkg/scheduler, with three queues in backend/queue. This version
+// keeps no queue of Pods. It searches the cache for Pods without a node.
 
 import type { Clock, ComponentContext, Millis, NodeName, v1 } from '#engine';
 import { isFinished, keyOf, nodes, parseTime, pods } from '#engine';
@@ -20,7 +21,8 @@ export async function run(ctx: ComponentContext): Promise<void> {
   const podsOn = allPods.indexBy(({ spec }) => spec.nodeName ?? NOWHERE);
   const bell = ctx.queue('scheduling');
   const waits = new Waits(ctx.clock, () => bell.add(LOOK));
-  /** Pods that were sent to a node and are not seen there yet, by uid. */
+  /** Pods that were assigned a node but that the informer does not show there
+   *  yet, by UID. */
   const booked = new Map<string, { pod: v1.Pod; nodeName: NodeName }>();
 
   // #region wake
@@ -30,7 +32,7 @@ export async function run(ctx: ComponentContext): Promise<void> {
   allPods.onAdd(() => bell.add(LOOK));
   allPods.onUpdate((before, pod) => {
     const { uid, generation } = before.metadata;
-    // Watches may tell late that another Pod has the name.
+    // A Pod that was deleted and recreated can arrive as a single update.
     const isOther = uid !== pod.metadata.uid;
     if (isOther || pod.spec.nodeName !== undefined) booked.delete(uid);
     if (isOther || generation !== pod.metadata.generation) waits.forget(uid);
@@ -70,7 +72,7 @@ export async function run(ctx: ComponentContext): Promise<void> {
       await ctx.client.pods.bind(keyOf(pod), nodeName, { uid });
       tellPlaced(ctx, pod, nodeName);
     } catch {
-      booked.delete(uid); // If it was bound all the same, the watch tells.
+      booked.delete(uid); // If the bind did succeed, the watch reports it.
       waits.backOff(pod);
       waits.end();
     }
@@ -91,7 +93,7 @@ function isOurs({ metadata, spec }: v1.Pod, { flags }: ComponentContext) {
     && metadata.deletionTimestamp === undefined;
 }
 
-/** Puts Pods with a higher priority first, and then those that are older. */
+/** Sorts Pods by priority, highest first, and then by age, oldest first. */
 function byUrgency(one: v1.Pod, other: v1.Pod): number {
   const difference = (other.spec.priority ?? 0) - (one.spec.priority ?? 0);
   if (difference !== 0) return difference;
@@ -103,14 +105,15 @@ function byUrgency(one: v1.Pod, other: v1.Pod): number {
 interface Wait {
   readonly until: Millis;
   readonly nextMs: Millis;
-  /** Number of the change that has to come, too. */
+  /** The Pod also waits until the count of cluster changes reaches this. */
   readonly change: number;
 }
 
 const NO_WAIT: Wait = { until: 0, nextMs: 1_000, change: 0 };
 
-/** Remembers who is not tried now: after a failure for 1, 2, 4, 8, 10, 10 …
- *  seconds, and if no node would do until something changes. */
+/** Tracks the Pods that must not be tried now. After a failed request, a Pod
+ *  backs off for 1, 2, 4, 8, 10, 10 … seconds. A Pod that fits on no node waits
+ *  until the cluster changes. */
 class Waits {
   readonly #clock: Clock;
   readonly #ring: () => void;
@@ -122,13 +125,13 @@ class Waits {
     this.#ring = ring;
   }
 
-  /** Parks a Pod that no node can take. */
+  /** Holds back a Pod that fits on no node until the next cluster change. */
   park({ metadata: { uid } }: v1.Pod): void {
     const wait = this.#byUid.get(uid) ?? NO_WAIT;
     this.#byUid.set(uid, { ...wait, change: this.#changes + 1 });
   }
 
-  /** Makes a Pod wait whose request has failed. */
+  /** Delays the next attempt for a Pod whose API request failed. */
   backOff({ metadata: { uid } }: v1.Pod): void {
     const { nextMs } = this.#byUid.get(uid) ?? NO_WAIT;
     this.#byUid.set(uid, {
@@ -143,13 +146,13 @@ class Waits {
     return until > this.#clock.now() || change > this.#changes;
   }
 
-  /** Tells of a change that may help somebody. */
+  /** Records a cluster change, which releases all parked Pods. */
   end(): void {
     this.#changes += 1;
     this.#ring();
   }
 
-  /** Lets a Pod begin anew: it is gone, or asks for something else. */
+  /** Resets a Pod's wait, because the Pod is gone or its spec changed. */
   forget(uid: string): void {
     this.#byUid.delete(uid);
   }

@@ -1,8 +1,9 @@
-// Runs the scheduler, stage three: takes Pods in order, asks filter and scores,
-// binds without waiting for the answer, and wakes up when something changes.
-// The stages before stand below; nothing of theirs is to be changed.
-// Real thing: pkg/scheduler, with three queues in backend/queue. Here whoever
-// has no node is looked for among all Pods; build it otherwise if you like.
+// Stage three of the scheduler: the loop. It takes pending Pods in order, calls
+// `filter` and `scores`, binds without waiting for the response, and wakes up
+// when the cluster changes. The earlier stages follow below and need no
+// changes.
+// Real thing: pkg/scheduler, with three queues in backend/queue. This version
+// searches the cache for Pods without a node, but you may use another design.
 
 import type { ComponentContext, NodeName, v1 } from '#engine';
 import { keyOf, nodes, pods } from '#engine';
@@ -21,7 +22,8 @@ export async function run(ctx: ComponentContext): Promise<void> {
   const podsOn = allPods.indexBy(({ spec }) => spec.nodeName ?? NOWHERE);
   const bell = ctx.queue('scheduling');
   allPods.onAdd(() => bell.add(LOOK));
-  // TODO 5: who else has to ring? bell.addAfter(LOOK, 1_000) does so later.
+  // TODO 5: which other events must wake the loop? To wake it after a delay,
+  // use bell.addAfter(LOOK, 1_000).
 
   const infoOf = (node: v1.Node): NodeInfo =>
     ({ node, pods: podsOn.list(node.metadata.name) });
@@ -32,24 +34,24 @@ export async function run(ctx: ComponentContext): Promise<void> {
     const feasible = infos.filter((_, i) => reasons[i] === undefined);
     if (feasible.length === 0) {
       void tellRefused(ctx, pod, reasons.map(String));
-      return; // TODO 4: and when is it tried again?
+      return; // TODO 4: when should this Pod be retried?
     }
     const nodeName = bestOf(scores(pod, feasible));
-    // TODO 2: bind it, and go on without the answer. Until podsOn shows it
-    // there, infoOf has to count it.
+    // TODO 2: bind the Pod without waiting for the response. Until podsOn
+    // shows it on the node, infoOf must count it there.
     void [nodeName, bind];
   };
 
   const bind = async (pod: v1.Pod, nodeName: NodeName): Promise<void> => {
     await ctx.client.pods.bind(keyOf(pod), nodeName, { uid: pod.metadata.uid });
-    tellPlaced(ctx, pod, nodeName); // TODO 3: and if the bind fails?
+    tellPlaced(ctx, pod, nodeName); // TODO 3: what if the bind fails?
   };
 
-  // Runs once the bell has rung, and never twice at the same time.
+  // Runs after the key was added to the queue, and never twice at once.
   ctx.reconcile(bell, 1, async () => {
     const name = ctx.flags['scheduler-name'] ?? 'default-scheduler';
     const waiting = podsOn.list(NOWHERE);
-    // TODO 1: who of them is yours, and in which order do you place them?
+    // TODO 1: pick the Pods that are yours, and place them in the right order.
     void [name, waiting, place];
   });
 }

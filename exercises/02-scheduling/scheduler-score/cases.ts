@@ -49,22 +49,23 @@ export const suite = cases<Learner, Question>({
   },
 });
 
-/** Finds a node's numbers in whatever a learner's function gave back. */
+/** Gets a node's scores from the learner's return value, which may be
+ *  anything. */
 export function scoresOf(
   given: unknown, name: NodeName,
 ): Partial<Scores> | undefined {
   return given instanceof Map ? given.get(name) ?? undefined : undefined;
 }
 
-/** Gives the right score of each of the question's nodes. */
+/** The correct score of each node, for the plugin that the input tests. */
 export function rightAnswer(
   { plugin, pod, feasible }: Question,
 ): readonly Score[] {
   return [...judgedScores(pod, feasible).values()].map((each) => each[plugin]);
 }
 
-/** Names the checks that an answer breaks. What is no score is not a right one
- *  either. */
+/** The checks that an output fails. A value that is not a valid score also
+ *  fails the plugin's own check. */
 function brokenBy(
   { plugin }: Question, said: string, scores: readonly Score[],
 ): readonly string[] {
@@ -75,21 +76,22 @@ function brokenBy(
   if (given.every((each, i) => isNear(Number(each), scores[i]!, plugin))) {
     return [];
   }
-  // Accepts any number where no node is better than another.
+  // If all nodes are equally good, any score will do that all of them share.
   const isLevel = plugin !== 'NodeResourcesFit'
     && new Set(scores.map(({ right }) => right)).size === 1;
   return isLevel && new Set(given).size === 1 ? [] : [CHECK[plugin]];
 }
 
-/** Allows other ways to round, since nobody would notice. Only the first number
- *  has to be rounded down. */
+/** Accepts rounding in either direction, which makes no practical difference.
+ *  Only NodeResourcesFit must be rounded down. */
 function isNear(said: number, { exact, right }: Score, plugin: Plugin) {
   return said === right || (plugin === 'NodeResourcesFit'
     ? said === Math.floor(exact) : Math.abs(said - exact) < 1);
 }
 
-/** Finds the first wrong number that a function of its own may have returned.
- *  The others come about where all nodes are compared. */
+/** The first wrong NodeResourcesFit score, so that the verdict can point at the
+ *  function that returned it. The other scores are computed by comparing all
+ *  nodes, so they have no such function. */
 function wrongPart(
   { plugin }: Question, said: string, scores: readonly Score[],
 ): string {

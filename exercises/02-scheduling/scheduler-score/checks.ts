@@ -1,4 +1,4 @@
-// Properties of stage two, in the order in which they are told.
+// The checks of stage two, in the order in which they are reported.
 
 import { keyOf } from '#engine';
 import type { NodeName } from '#engine';
@@ -74,7 +74,8 @@ const picksABestNode: Check = {
   },
 };
 
-/** Sums may differ a little by how they were rounded. */
+/** The tolerance for totals, which depend a little on how scores are
+ *  rounded. */
 const ROUNDING = 3;
 
 function isHighest(

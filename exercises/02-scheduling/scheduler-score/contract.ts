@@ -1,5 +1,5 @@
-// Types of what scheduler.ts exports in this stage: how good each node is, and
-// the filter of stage one.
+// The exports of scheduler.ts in this stage: the scores for each node, and the
+// filter from stage one.
 
 import { ln } from '#engine';
 import type { NodeName, v1 } from '#engine';
@@ -11,29 +11,30 @@ export * from '../scheduler-filter/contract.ts';
 
 // ---- stage two ----
 
-/** Whole numbers from 0 to 100. The best is 100. */
+/** Each score is an integer from 0 to 100, and higher is better. */
 export type Scores = Readonly<Record<
   'TaintToleration' | 'NodeAffinity' | 'PodTopologySpread' | 'NodeResourcesFit',
   number
 >>;
 
-/** Says how good each of the nodes is that may take the Pod, by its name. */
+/** Scores every node that passed the filter. The result is keyed by node
+ *  name. */
 export type Score = (
   pod: v1.Pod,
   feasible: readonly NodeInfo[],
 ) => ReadonlyMap<NodeName, Scores>;
 
-/** Counts for a container that does not say how much it needs. */
+/** The requests to assume for a container that does not specify them. */
 export const UNSAID = { cpu: '100m', memory: '200Mi' } as const;
 
-/** Says how crowded a node is: siblings are the Pods there that have the same
- *  controller, nodes are all that may take the Pod. The formula is the real
- *  scheduler's. */
+/** How crowded a node is, by the real scheduler's formula. `siblings` counts
+ *  the node's Pods with the same controller as the new Pod, and `nodes` counts
+ *  the nodes that passed the filter. */
 export function crowding(siblings: number, nodes: number): number {
   return Math.round(siblings * ln(nodes + 2) + 2);
 }
 
-/** Functions that the harness finds in your file. */
+/** What your file must export. */
 export interface Learner {
   readonly filter: Filter;
   readonly scores: Score;

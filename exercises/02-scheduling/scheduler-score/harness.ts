@@ -1,9 +1,8 @@
-// Puts your filter and your scores into the engine's own scheduler. It weighs
-// your numbers, adds them up and takes the node with the highest sum; among
-// equals chance decides. Where only one node may take the Pod, you are not
-// asked.
-// Real thing: RunScorePlugins in pkg/scheduler/framework/runtime. Different: a
-// number that is none from 0 to 100 counts as 0; there the attempt fails.
+// Plugs your `filter` and `scores` into the engine's scheduler. It weights your
+// scores, adds them up and picks the node with the highest total, breaking ties
+// at random. If only one node passes the filter, `scores` is not called.
+// Real thing: RunScorePlugins in pkg/scheduler/framework/runtime. There, a
+// score outside 0 to 100 fails the scheduling attempt. Here it counts as 0.
 
 import type { Component } from '#engine';
 import type { GivenDecisions } from '#kit';
@@ -20,7 +19,7 @@ export function harness(learner: Learner): Component {
   };
 }
 
-/** Weighs the learner's numbers of each node, and adds them up. */
+/** Turns the learner's scores into one weighted total per node. */
 export function totalsBy(
   { scores }: Pick<Learner, 'scores'>,
 ): NonNullable<GivenDecisions['score']> {

@@ -1,6 +1,5 @@
-// Pods and nodes that your scores are asked about without a cluster. Each
-// question is about one of the four numbers, and about three nodes or so that
-// differ from each other in what matters for it.
+// The inputs for testing `scores` without a cluster. Each tests one of the four
+// plugins, on a few nodes that differ in what matters to that plugin.
 
 import { findUntolerated } from '#engine';
 import type { NodeName, v1 } from '#engine';
@@ -16,12 +15,12 @@ export interface Question {
   readonly feasible: readonly NodeInfo[];
   readonly podWay: PodWay;
   readonly nodeWays: readonly NodeWay[];
-  /** Set for the first question when it comes once more. */
+  /** True for the repetition of the first input. */
   readonly isAgain: boolean;
 }
 
-/** Lists all in the same order each time: for each number the smallest first.
- *  The first question comes again at the end, since it has the same answer. */
+/** All inputs in a fixed order, simplest first for each plugin. The first input
+ *  is repeated at the end and must give the same result. */
 export function* questions(): Generator<Question> {
   let number = 0;
   for (const topic of [...TOPICS, { ...TOPICS[0]!, most: 0 }]) {
@@ -37,7 +36,8 @@ export function* questions(): Generator<Question> {
 type Chosen = { readonly pod: PodWay }
   | { readonly at: number; readonly node: NodeWay };
 
-/** One list for the Pod, and one for each node that may be another. */
+/** The variants to combine: one list for the Pod, and one per node that
+ *  varies. */
 function listsOf({ pods, nodes, most }: Topic): readonly (readonly Chosen[])[] {
   return [
     pods.slice(1).map((pod) => ({ pod })),
@@ -64,7 +64,8 @@ function questionOf(
   };
 }
 
-/** Scores are asked for only where the filters have said yes. */
+/** Whether all nodes pass the filter, as they do whenever `scores` is
+ *  called. */
 function isFeasible({ pod, feasible }: Question): boolean {
   return feasible.every(({ node: { spec: { taints } } }) =>
     findUntolerated(taints, pod.spec.tolerations, ['NoSchedule'])
@@ -105,7 +106,7 @@ function nodeOf(
   };
 }
 
-/** Gives each question objects of its own, for those who remember by uid. */
+/** UIDs are unique, so code that caches by UID does not mix up test cases. */
 function metadataOf(name: string, number: number): v1.Node['metadata'] {
   return {
     name, uid: `${name} of question ${number}`, resourceVersion: `${number}`,
@@ -113,7 +114,8 @@ function metadataOf(name: string, number: number): v1.Node['metadata'] {
   };
 }
 
-/** 'a Pod without a controller: node-1 is empty, each of 2 others has …' */
+/** Describes an input, such as 'a Pod without a controller: node-1 is empty,
+ *  each of 2 others has …'. */
 export function wordsOf({ plugin, podWay, nodeWays }: Question): string {
   const where =
     plugin === 'NodeResourcesFit' ? ' on nodes of 4 cpu and 8Gi' : '';

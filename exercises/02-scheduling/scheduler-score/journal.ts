@@ -1,5 +1,5 @@
-// Reads out of a run for the checks: for each Pod that got a node, which nodes
-// could have taken it, and how good each of them was.
+// Journal queries for the checks: for each Pod that was bound, the nodes that
+// it would have fit and their scores.
 
 import { keyOf } from '#engine';
 import type { Millis, NodeName, v1 } from '#engine';
@@ -12,12 +12,14 @@ import type { NodeInfo } from './contract.ts';
 import { rightScores, siblingsOn, totalOf } from './model.ts';
 
 export interface Choice extends Bind {
-  /** Nodes that could take the Pod, when it was bound and a moment before. */
+  /** The nodes that the Pod fit, at the time of the bind and a moment
+   *  earlier. */
   readonly sights: readonly (readonly NodeInfo[])[];
 }
 
-/** Finds the component's own binds. One that follows a request without an
- *  answer is left out: what it had booked then, nobody can see. */
+/** The binds of the learner's scheduler. Those made while one of its requests
+ *  was lost are left out, because the journal does not show what it had
+ *  reserved then. */
 export function choices(run: Run): readonly Choice[] {
   const lost = requestsIn(run).filter(({ code }) => code === 0);
   const isSure = ({ at }: Bind): boolean => !lost.some((each) =>
@@ -28,7 +30,9 @@ export function choices(run: Run): readonly Choice[] {
       sightOf(run, bind, bind.at - NEWS_MS)] }));
 }
 
-/** Pods that were sent somewhere meanwhile had been chosen before. */
+/** The nodes that the Pod fit at the time `then`. Pods bound between then and
+ *  this bind count as placed, because the scheduler had already assigned
+ *  them. */
 function sightOf(
   run: Run, { at, pod }: Bind, then: Millis,
 ): readonly NodeInfo[] {
@@ -46,7 +50,7 @@ function sightOf(
   })).filter((info) => reasonsAgainst(pod, info).length === 0);
 }
 
-/** Node -> its sum of weighted scores. */
+/** The correct weighted total of each node. */
 export function totalsIn(
   sight: readonly NodeInfo[], pod: v1.Pod,
 ): ReadonlyMap<NodeName, number> {
@@ -54,7 +58,8 @@ export function totalsIn(
     [name, totalOf(scores)]));
 }
 
-/** Node -> how many Pods of the same controller it has. */
+/** The number of Pods on each node that have the same controller as this
+ *  Pod. */
 export function siblingsIn(
   sight: readonly NodeInfo[], pod: v1.Pod,
 ): ReadonlyMap<NodeName, number> {

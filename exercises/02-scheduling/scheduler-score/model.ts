@@ -1,5 +1,6 @@
-// Gives the four numbers as kube-scheduler 1.36 does for nodes without zones.
-// tests/unit/exercises/scheduler-score.test.ts holds them against the engine.
+// The oracle for `scores`: the four scores and their weights, as in
+// kube-scheduler 1.36 for nodes without zones. A unit test compares them with
+// the engine's scheduler.
 
 import {
   allocatable, controllerOf, isActive, isFinished, podRequests, preferredWeight,
@@ -17,7 +18,7 @@ export const WEIGHTS: Scores = {
 };
 export const PLUGINS = Object.keys(WEIGHTS) as readonly Plugin[];
 
-/** Adds up the weighted numbers. What is no score counts as 0. */
+/** The weighted sum of a node's scores. An invalid score counts as 0. */
 export function totalOf(given: Partial<Scores> | undefined): number {
   let total = 0;
   for (const plugin of PLUGINS) {
@@ -32,9 +33,9 @@ export function isScore(value: unknown): value is number {
 }
 
 export interface Score {
-  /** Number before anything is rounded. */
+  /** The score without any rounding. */
   readonly exact: number;
-  /** Number as the real scheduler rounds it. */
+  /** The score as the real scheduler rounds it. */
   readonly right: number;
 }
 type Judged = Readonly<Record<Plugin, Score>>;
@@ -70,7 +71,7 @@ function roundedDown(exact: number): Score {
   return { exact, right: Math.floor(exact) };
 }
 
-/** Brings counts to 0 … 100, where the highest is 100. */
+/** Scales counts to the range 0 to 100, so that the highest becomes 100. */
 function shares(counts: readonly number[]): readonly number[] {
   const most = Math.max(1, ...counts);
   return counts.map((count) => 100 * count / most);
@@ -85,15 +86,15 @@ function wishesAgainst({ spec: { tolerations = [] } }: v1.Pod, node: v1.Node) {
   return count;
 }
 
-/** Counts the Pods of the same controller that are there to stay. */
+/** Counts the node's active Pods that have the same controller as this Pod. */
 export function siblingsOn({ pods }: NodeInfo, pod: v1.Pod): number {
   const { uid } = controllerOf(pod) ?? {};
   return uid === undefined ? 0 : pods.filter((other) =>
     controllerOf(other)?.uid === uid && isActive(other)).length;
 }
 
-/** Means of what would be left of cpu and memory. The real scheduler rounds
- *  before it adds, too. */
+/** The average percentage of cpu and memory left after adding the Pod. The real
+ *  scheduler also rounds each of the two before averaging. */
 function leastAllocated({ node, pods }: NodeInfo, pod: v1.Pod): Score {
   const has = allocatable(node);
   const asked = pods.filter((other) => !isFinished(other)).map(countedOf);
@@ -111,8 +112,7 @@ function leastAllocated({ node, pods }: NodeInfo, pod: v1.Pod): Score {
 
 const known = new WeakMap<v1.PodSpec, Amounts>();
 
-/** Adds up what a Pod asks for, with something for containers that say nothing.
- */
+/** The Pod's total requests, with defaults for containers that specify none. */
 function countedOf(pod: v1.Pod): Amounts {
   let counted = known.get(pod.spec);
   if (counted === undefined) {

@@ -1,7 +1,7 @@
-// Gives four numbers to each node that may take a Pod, as the real scheduler's
-// plugins do.
-// Real thing: pkg/scheduler/framework/plugins. There Pods spread over zones,
-// too, and three more plugins have a say.
+// Computes four scores for each node that passed the filter, as the real
+// scheduler's plugins do.
+// Real thing: pkg/scheduler/framework/plugins. The real scheduler also spreads
+// Pods across zones, and has three more scoring plugins.
 
 import type { NodeName, v1 } from '#engine';
 import {
@@ -33,7 +33,7 @@ export function scores(
 }
 // #endregion scores
 
-/** Rounds down, as upstream's whole numbers do. */
+/** Rounds down, like upstream's integer division. */
 function percent(part: number, whole: number): number {
   return whole === 0 ? 0 : Math.floor(part * 100 / whole);
 }
@@ -43,7 +43,7 @@ function softTaints(pod: v1.Pod, { spec }: v1.Node): number {
     taint.effect === 'PreferNoSchedule' && !isTolerated(pod, taint)).length;
 }
 
-/** Leaves out who is on the way out. */
+/** Counts the Pods with the same controller, unless finished or terminating. */
 function siblings(pod: v1.Pod, pods: readonly v1.Pod[]): number {
   const controller = controllerOf(pod)?.uid;
   if (controller === undefined) return 0;
@@ -52,8 +52,7 @@ function siblings(pod: v1.Pod, pods: readonly v1.Pod[]): number {
 }
 
 // #region free
-/** Says how much of cpu and memory would be left with the Pod there, in
- *  percent. */
+/** The average percentage of cpu and memory left after adding the Pod. */
 function free(pod: v1.Pod, { node, pods }: NodeInfo): number {
   const has = allocatable(node);
   const all = [pod, ...pods.filter((other) => !isFinished(other))];
@@ -67,7 +66,7 @@ function free(pod: v1.Pod, { node, pods }: NodeInfo): number {
 }
 // #endregion free
 
-/** Fills in something for each container that does not say what it needs. */
+/** Returns a copy of the Pod with UNSAID in place of missing requests. */
 function asking(pod: v1.Pod): v1.Pod {
   const asked = (container: v1.Container): v1.Container => {
     const { resources } = container;

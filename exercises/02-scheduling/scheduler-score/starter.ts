@@ -1,8 +1,9 @@
-// Stage two of the scheduler. Your filter says which nodes may take a Pod; now
-// say how good each of them is. The harness weighs your numbers, adds them up
-// and binds the Pod to the node with the highest sum. Stage one stands below.
-// Real thing: pkg/scheduler/framework/plugins. There Pods spread over zones,
-// too, and three more plugins have a say.
+// Stage two of the scheduler. Your filter decides which nodes can run a Pod,
+// and now you score those nodes. The harness weights your scores, adds them up
+// and binds the Pod to the node with the highest total. Stage one follows
+// below.
+// Real thing: pkg/scheduler/framework/plugins. The real scheduler also spreads
+// Pods across zones, and has three more scoring plugins.
 
 import type { NodeName, v1 } from '#engine';
 import { allocatable, controllerOf, isActive, preferredWeight } from '#engine';
@@ -11,7 +12,7 @@ import type { NodeInfo, Scores } from './contract.ts';
 
 // ---- stage two: which node is best ----
 
-/** Gives four numbers to each node that may take the Pod. */
+/** Returns four scores for each node that passed the filter. */
 export function scores(
   pod: v1.Pod,
   feasible: readonly NodeInfo[],
@@ -24,13 +25,12 @@ export function scores(
   }]));
 }
 
-/** Says how much of cpu and memory would be left with the Pod there, in
- *  percent. */
+/** The average percentage of cpu and memory left after adding the Pod. */
 function free(pod: v1.Pod, { node, pods }: NodeInfo): number {
   const has = allocatable(node);
   const shares = (['cpu', 'memory'] as const).map((resource) => {
     const total = has[resource] ?? 0;
-    // TODO 1: who has booked how much? See podRequests, and UNSAID.
+    // TODO 1: add up the Pods' requests. See podRequests and UNSAID.
     const booked = total;
     void [pod, pods, UNSAID];
     return Math.floor((total - booked) * 100 / total);
@@ -41,7 +41,7 @@ function free(pod: v1.Pod, { node, pods }: NodeInfo): number {
 type Among = readonly NodeInfo[];
 
 function unspoilt(pod: v1.Pod, on: NodeInfo, among: Among): number {
-  // TODO 2: count soft taints here, and where there are most.
+  // TODO 2: compare this node's soft taints with those of the worst node.
   void [pod, on, among];
   return 0;
 }
@@ -53,7 +53,7 @@ function liked(pod: v1.Pod, on: NodeInfo, among: Among): number {
 }
 
 function apart(pod: v1.Pod, on: NodeInfo, among: Among): number {
-  // TODO 4: who of on.pods is a sibling? Then compare the crowding.
+  // TODO 4: count the siblings in on.pods, then compare the nodes' crowding.
   void [pod, on, among, controllerOf, isActive, crowding];
   return 0;
 }

@@ -1,5 +1,4 @@
-// The checks of scheduler-filter say what kube-scheduler would say. Here the
-// engine's own is asked.
+// Compares the oracle of scheduler-filter with the engine's scheduler.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -35,7 +34,7 @@ test('each question has the answer of kube-scheduler', () => {
   for (const question of questions()) {
     const said = saidByTheEngine(question);
     const expected = reasonsAgainst(question.pod, question.on);
-    // It names too few places for Pods together with what else is missing.
+    // The engine reports "Too many pods" together with other missing resources.
     const same = expected[0] === 'Too many pods' ? said.slice(0, 1) : said;
     assert.deepEqual([...expected].sort(), [...same].sort(),
       wordsOf(question, said));

@@ -1,5 +1,5 @@
-// Asks the engine's own scheduler the questions of scheduler-preempt.
-// Recordings hold it, so the checks have to find it right.
+// Runs the test cases of scheduler-preempt against the engine's scheduler. That
+// scheduler matches recordings of the real one, so the oracle must accept it.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,5 @@
-// Holds what the checks of scheduler-score expect against the engine's own
-// scheduler, which is held against recordings of the real one.
+// Compares the oracle of scheduler-score with the engine's scheduler, which in
+// turn is compared with recordings of the real one.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -26,13 +26,13 @@ const { scores: plugins } = defaultProfile({
 });
 const scores = new Scores(plugins);
 
-/** Gives a Pod the label by which its ReplicaSet would know it. */
+/** Adds the label by which the Pod's ReplicaSet would select it. */
 function labelled(pod: v1.Pod): v1.Pod {
   const set = controllerOf(pod)?.uid ?? 'none';
   return { ...pod, metadata: { ...pod.metadata, labels: { set } } };
 }
 
-/** Undefined where no node is better than another. */
+/** The engine's scores, or undefined if it skips the plugin for this input. */
 function saidByTheEngine(
   { plugin, pod, feasible }: Question,
 ): readonly number[] | undefined {
@@ -64,7 +64,7 @@ test('each question has the answer of kube-scheduler', () => {
     answers.get(question.plugin)!.add(right.join(' '));
   }
   for (const [plugin, all] of answers) assert.ok(all.size > 5, plugin);
-  // Room in the ConfigMap is for 500 different answers.
+  // The ConfigMap that carries the outputs holds 500 distinct ones.
   const count = new Set([...answers.values()].flatMap((all) => [...all])).size;
   assert.ok(count < 250, `${count} different answers`);
 });

@@ -1,5 +1,6 @@
-// Worlds for the filter: Pods that ask for much or little, for ports, labels
-// and taints, on nodes that fill, empty and change while others wait.
+// Generates scenarios for the filter. Pods vary in requests, host ports,
+// selectors and tolerations. Nodes fill up, empty and change while other Pods
+// are pending.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario } from '#kit';
@@ -7,7 +8,8 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'kube-scheduler';
-/** A bind without an answer is given up after 30 s, and tried again. */
+/** Seconds to keep running after the last step. A bind that gets no response
+ *  times out after 30 s and is then retried. */
 const REST = 40;
 
 const at = fc.integer({ min: 0, max: 30 });
@@ -17,7 +19,7 @@ const pod = fc.record({
   name: fc.constantFrom('ann', 'ben', 'cleo', 'dora', 'emil'),
   namespace: fc.constantFrom('default', 'default', 'kube-public'),
   cpu: fc.constantFrom('1', '3', '100m', '5'),
-  /** How long it runs; who has finished holds nothing. */
+  /** How long the Pod runs. A finished Pod releases its resources. */
   seconds: fc.constantFrom(3600, 5),
   more: fc.subarray([
     'hostPort', 'nodeSelector: {kubernetes.io/hostname: node-2}',

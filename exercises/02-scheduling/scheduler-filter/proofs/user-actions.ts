@@ -1,4 +1,4 @@
-// What people do in a cluster in which the learner says which nodes may.
+// The setting in which `--outcomes` generates user actions for the filter.
 
 import type { UserActions } from '#kit';
 

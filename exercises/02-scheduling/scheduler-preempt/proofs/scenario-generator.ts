@@ -1,5 +1,6 @@
-// Worlds for preemption: Pods of all priorities and sizes on small nodes, with
-// budgets, that come, end and are deleted while others wait for their room.
+// Generates scenarios for preemption. Pods of all priorities and sizes, some
+// with a disruption budget, start, finish and are deleted on small nodes while
+// other Pods are pending.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario } from '#kit';
@@ -7,8 +8,8 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'kube-scheduler';
-/** Time to rest: a request without an answer is given up after 30 s, and a
- *  victim may take as long. */
+/** Seconds to keep running after the last step. A request that gets no response
+ *  times out after 30 s, and a victim may take as long to exit. */
 const REST = 75;
 
 const CLASSES = [
@@ -21,7 +22,7 @@ const pod = fc.record({
   name: fc.constantFrom('ann', 'ben', 'cleo', 'dora', 'emil', 'finn', 'gus'),
   priority: fc.constantFrom(...CLASSES.map(([name]) => name), 'modest'),
   cpu: fc.constantFrom('1', '2', '4'),
-  /** Seconds that it runs; who has finished holds nothing. */
+  /** How long the Pod runs. A finished Pod releases its resources. */
   seconds: fc.constantFrom(3600, 3600, 8),
   grace: fc.constantFrom(0, 5, 30),
   isCovered: fc.boolean(),

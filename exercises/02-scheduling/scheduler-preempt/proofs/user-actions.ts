@@ -1,4 +1,4 @@
-// People's doings in a cluster in which the learner says who has to leave.
+// The setting in which `--outcomes` generates user actions for preemption.
 
 import type { UserActions } from '#kit';
 

@@ -1,5 +1,6 @@
-// Worlds for the loop: more Pods than there is room for, some of them urgent,
-// nodes that close and open, binds that go wrong, and a scheduler that is away.
+// Generates scenarios for the scheduling loop: more Pods than fit, some with
+// high priority, nodes that are tainted and untainted, failing binds, and a
+// scheduler that pauses or crashes.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario, TimedStep } from '#kit';
@@ -7,7 +8,8 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'kube-scheduler';
-/** Leaves time for a bind that got no answer: it is given up after 30 s. */
+/** Seconds to keep running after the last step. A bind that gets no response
+ *  times out after 30 s. */
 const REST = 50;
 
 const at = fc.integer({ min: 1, max: 40 });
@@ -19,7 +21,7 @@ const pod = fc.record({
     'priorityClassName: system-cluster-critical',
     'schedulingGates: [{name: customs}]', 'schedulerName: ferry-scheduler',
   ], { maxLength: 1 }),
-  /** Seconds that it runs; who has finished holds nothing. */
+  /** How many seconds the Pod runs. A finished Pod releases its resources. */
   runs: fc.constantFrom(3600, 3600, 5),
 });
 type PodParts = typeof pod extends Arbitrary<infer Parts> ? Parts : never;

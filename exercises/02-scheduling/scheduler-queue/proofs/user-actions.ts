@@ -1,4 +1,4 @@
-// People at work in a cluster in which the learner's loop places all Pods.
+// The setting in which `--outcomes` generates user actions for the loop.
 
 import type { UserActions } from '#kit';
 

@@ -1,21 +1,21 @@
-// Values on which each of the four numbers could go wrong: in these, Pods and
-// nodes of the questions differ.
+// The variants of Pods and nodes that the test cases combine. They cover the
+// values on which each of the four scores could go wrong.
 
 import type { v1 } from '#engine';
 import { deepFreeze } from '#kit';
 import type { Plugin } from '../model.ts';
 
 export interface PodWay {
-  /** Names the Pod in a message, if it is the one that is scored. */
+  /** Describes the Pod in a failure message, if it is the one being scored. */
   readonly words?: string;
   readonly spec?: Partial<v1.PodSpec>;
   readonly metadata?: Partial<v1.Pod['metadata']>;
   readonly phase?: v1.PodStatus['phase'];
-  /** Set for a Pod on a node that still waits for its bind. */
+  /** True for a Pod that was assigned to the node but is not bound yet. */
   readonly isChosen?: boolean;
 }
 export interface NodeWay {
-  /** Words that follow its name in a message. */
+  /** The description that follows the node's name in a failure message. */
   readonly words: string;
   readonly has?: Amounts;
   readonly labels?: Readonly<Record<string, string>>;
@@ -24,15 +24,15 @@ export interface NodeWay {
 }
 type Amounts = Readonly<Record<string, string>>;
 
-/** Questions about one number. */
+/** A group of test cases for one plugin. */
 export interface Topic {
   readonly plugin: Plugin;
-  /** Ways of the Pod that is scored, the usual one first. */
+  /** Variants of the Pod being scored. The first is the baseline. */
   readonly pods: readonly PodWay[];
   readonly plain: readonly NodeWay[];
-  /** Ways in which the first nodes may differ. */
+  /** Variants that can replace the first `most` baseline nodes in `plain`. */
   readonly nodes: readonly NodeWay[];
-  /** Number of things that may differ from what is usual at a time. */
+  /** The maximum number of differences from the baseline in one test case. */
   readonly most: number;
 }
 
@@ -246,7 +246,7 @@ const LEAVING: PodWay = {
   },
 };
 const BARE: PodWay = { metadata: { labels: { app: 'web' } } };
-/** Names its controller web only after another owner. */
+/** A Pod of web whose first owner reference is not its controller. */
 const SHARED: PodWay = {
   metadata: {
     ...SIBLING.metadata,
@@ -321,8 +321,8 @@ export const TOPICS: readonly Topic[] = deepFreeze([
     plugin: 'NodeAffinity', pods: WISHES, plain: times(3, NO_LABEL),
     nodes: LABELS, most: 3,
   },
-  // Gives every node a soft taint or a wished label. That shows who scales from
-  // the lowest node's count instead of from 0.
+  // Here every node has a soft taint or a preferred label. That exposes code
+  // that normalizes from the lowest node's count instead of from 0.
   {
     plugin: 'TaintToleration', pods: TOLERATIONS, plain: times(3, TAINTS[0]!),
     nodes: TAINTS, most: 1,

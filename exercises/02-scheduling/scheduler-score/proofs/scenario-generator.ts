@@ -1,5 +1,5 @@
-// Worlds for the scores: replicas and single Pods of all sizes, on nodes with
-// soft taints and labels that come and go.
+// Generates scenarios for the scores: replicas and bare Pods of all sizes, on
+// nodes whose PreferNoSchedule taints and labels change.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario } from '#kit';
@@ -16,7 +16,7 @@ const pod = fc.record({
   name: fc.constantFrom('ann', 'ben', 'cleo', 'dora', 'emil'),
   requests: fc.constantFrom('cpu: 1', 'cpu: 100m, memory: 3Gi', 'memory: 1Gi',
     'cpu: 2, memory: 500Mi', ''),
-  /** Time that it runs; who has finished books nothing. */
+  /** How long the Pod runs. A finished Pod releases its resources. */
   seconds: fc.constantFrom(3600, 5),
   more: fc.subarray([
     'tolerations: [{key: busy, operator: Exists}]',

@@ -1,4 +1,4 @@
-// Says what people do in a cluster in which the learner chooses nodes.
+// The setting in which `--outcomes` generates user actions for the scores.
 
 import type { UserActions } from '#kit';
 

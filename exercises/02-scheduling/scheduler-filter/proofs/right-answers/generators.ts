@@ -1,5 +1,6 @@
-// Generators that give all that speaks against the node; the first is taken,
-// and the rest is never computed. There is room if the node could hold all.
+// Generators yield every reason to reject the node. Only the first is taken, so
+// the rest are never computed. The Pod fits if the node can hold all Pods
+// together.
 
 import type { v1 } from '#engine';
 import {

@@ -1,5 +1,5 @@
-// One long function with loops, and hardly a helper of the engine. Of several
-// resources that are missing it names the last.
+// One long function with loops that uses few of the engine's functions. If
+// several resources are missing, it reports the last one.
 
 import type { v1 } from '#engine';
 import {

@@ -1,4 +1,4 @@
-// A table of filters: each with its phrase, in the order of the task.
+// A table of predicates, each with its reason, in the order of the task.
 
 import type { v1 } from '#engine';
 import {

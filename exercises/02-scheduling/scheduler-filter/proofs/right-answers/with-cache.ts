@@ -1,5 +1,5 @@
-// A class that remembers what each Pod books, and what each node has as long as
-// the node stays as it is.
+// A class that caches each Pod's requests, and each node's allocatable
+// resources until the node changes.
 
 import type { v1 } from '#engine';
 import {
@@ -53,7 +53,7 @@ class Books {
       ? REASON.tainted : undefined;
   }
 
-  /** The spec of a Pod does not change. */
+  /** Caching by UID is safe, because these fields of a Pod do not change. */
   #bookingOf(pod: v1.Pod): Booking {
     const { uid } = pod.metadata;
     const known = this.#bookings.get(uid)

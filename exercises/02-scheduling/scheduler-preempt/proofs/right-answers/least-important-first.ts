@@ -1,5 +1,5 @@
-// Sends Pods away in thought, the least important first, until there is room.
-// Then it takes back who need not have gone.
+// Removes Pods, lowest priority first, until the new Pod fits. Then it puts
+// back those that did not need to go.
 
 import type { v1 } from '#engine';
 import { overBudget } from '../../contract.ts';
@@ -15,7 +15,7 @@ export function choose(
   return nodes.flatMap((on) => lossOf(pod, on, budgets) ?? [])
     .sort((a, b) => a.violations - b.violations || a.top - b.top
       || a.victims.length - b.victims.length || a.sum - b.sum
-      // Dates as text are in order, too.
+      // ISO timestamps sort correctly as strings.
       || (a.since < b.since ? 1 : a.since > b.since ? -1 : 0))[0];
 }
 

@@ -1,5 +1,4 @@
-// Asks for each Pod in turn whether it can stay, by a function that calls
-// itself.
+// Uses recursion to decide for one Pod after another whether it can stay.
 
 import type { v1 } from '#engine';
 import { parseTime } from '#engine';
@@ -40,12 +39,12 @@ function returning(pod: v1.Pod, on: NodeInfo, [first, ...rest]: Loss): Loss {
     : [first, ...returning(pod, on, rest)];
 }
 
-/** Texts of equal length are in the order of their numbers. */
+/** Pads a number so that the strings sort like the numbers. */
 function digits(value: number): string {
   return String(value + 10 ** 14).padStart(16, '0');
 }
 
-/** Gives more important Pods a larger text, and among equals older ones. */
+/** A sort key that grows with the Pod's priority, and then with its age. */
 function keyOfPod({ spec, status: { startTime } }: v1.Pod): string {
   const age = startTime === undefined ? 0 : 10 ** 13 - parseTime(startTime);
   return digits(spec.priority ?? 0) + digits(age);

@@ -1,4 +1,4 @@
-// Goes through the rules one after the other, and each leaves fewer nodes.
+// Applies the criteria one after another, each narrowing down the nodes.
 
 import type { NodeName, v1 } from '#engine';
 import { parseTime } from '#engine';
@@ -24,7 +24,8 @@ export function choose(
 const RULES: readonly ((one: Emptied) => number)[] = [
   ({ kept, victims }) => victims.filter((each) => kept.has(each)).length,
   ({ victims }) => Math.max(...victims.map(priority)),
-  // Upstream does so, too. No priority is below -2^31, so one more is worse.
+  // Upstream sums the same way. No priority is below -2^31, so each victim adds
+  // to the cost.
   ({ victims }) => victims.reduce((sum, each) => sum + priority(each) + 2 ** 31,
     0),
   ({ victims }) => {
@@ -38,7 +39,7 @@ const priority = ({ spec }: v1.Pod): number => spec.priority ?? 0;
 const begun = ({ status: { startTime } }: v1.Pod): number =>
   (startTime ? parseTime(startTime) : Number.MAX_SAFE_INTEGER);
 
-/** Empties a node of its less important Pods, and lets some return. */
+/** Removes a node's lower-priority Pods, and puts back those that fit. */
 class Emptied {
   readonly isHelp: boolean;
   readonly kept: ReadonlySet<v1.Pod>;

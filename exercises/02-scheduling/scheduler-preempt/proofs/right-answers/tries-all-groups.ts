@@ -1,4 +1,4 @@
-// Tries every group of less important Pods and takes the one that hurts least.
+// Tries every subset of the lower-priority Pods and picks the cheapest.
 
 import type { v1 } from '#engine';
 import { parseTime } from '#engine';

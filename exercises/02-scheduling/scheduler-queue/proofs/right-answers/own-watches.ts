@@ -1,5 +1,5 @@
-// Keeps the books itself: no informers, but a list and a watch of its own, and
-// one account for each node.
+// Uses no informers. It lists and watches Pods and nodes itself, and keeps one
+// record per Pod.
 
 import type { ComponentContext, Key, Millis, NodeName, v1 } from '#engine';
 import { keyOf } from '#engine';
@@ -8,7 +8,7 @@ import { filter, scores } from '../../../scheduler-score/solution.ts';
 
 interface Passenger {
   pod: v1.Pod;
-  /** Node that it is on, or was sent to. */
+  /** The node that the Pod is on or is being bound to. */
   nodeName: NodeName | undefined;
   isGoing: boolean;
   waitMs: Millis;

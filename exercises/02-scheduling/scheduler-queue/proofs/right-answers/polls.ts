@@ -1,5 +1,5 @@
-// Looks at everything each quarter of a second, and keeps nothing but bookings
-// and the times of failures.
+// Polls the caches every 250 ms, and keeps only the binds in flight and the
+// times of failures.
 
 import type { ComponentContext, Millis, NodeName, v1 } from '#engine';
 import { keyOf, nodes, pods } from '#engine';
@@ -75,7 +75,7 @@ export async function run(ctx: ComponentContext): Promise<void> {
   }
 }
 
-/** Uid -> what was said last. */
+/** The reasons last reported for each Pod, by UID. */
 const known = new Map<string, string>();
 
 export * from '../../../scheduler-score/solution.ts';

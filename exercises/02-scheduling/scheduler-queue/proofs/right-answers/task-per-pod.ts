@@ -1,5 +1,5 @@
-// Gives each Pod a task of its own, which lives until the Pod has a node. One
-// after the other they get the turn to choose, the most urgent first.
+// Runs one task per Pod, which ends when the Pod is bound. The tasks take turns
+// choosing a node, highest priority first.
 
 import type { ComponentContext, Informer, NodeName, v1 } from '#engine';
 import { keyOf, nodes, pods } from '#engine';

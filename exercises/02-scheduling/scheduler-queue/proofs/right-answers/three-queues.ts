@@ -18,7 +18,8 @@ class Queues {
   readonly active = new Map<string, Entry>();
   readonly backingOff = new Map<string, Entry>();
   readonly parked = new Map<string, Entry>();
-  /** Moves since the beginning: a try that saw fewer has missed something. */
+  /** Counts cluster changes. If it grew during an attempt, the attempt may have
+   *  missed one. */
   moves = 0;
 
   all(): readonly Map<string, Entry>[] {
@@ -72,7 +73,7 @@ class Scheduler {
     });
     this.#pods.onUpdate((old, pod) => {
       if (old.metadata.uid !== pod.metadata.uid) this.#leave(old);
-      // Pods that are being deleted cannot be bound, so their booking ends.
+      // A terminating Pod cannot be bound, so release its reservation.
       if (!this.#isReady(pod) || isFinished(pod)) this.#leave(pod);
       // Pods of a new generation may tolerate more than before.
       const isChanged = old.metadata.generation !== pod.metadata.generation;

@@ -1,4 +1,4 @@
-// Looks at one node after the other, and compares at the end.
+// Collects raw values node by node, and normalizes them at the end.
 
 import {
   allocatable, controllerOf, isFinished, isTerminating, keyOf, podRequests,

@@ -1,5 +1,5 @@
-// One object a plugin, as upstream has them: a raw number for each node, and
-// then a way to bring all of them to 0 … 100.
+// One object per plugin, as upstream has. Each computes a raw value per node,
+// and then normalizes the values to the range 0 to 100.
 
 import {
   allocatable, controllerOf, isFinished, isTerminating, podRequests,

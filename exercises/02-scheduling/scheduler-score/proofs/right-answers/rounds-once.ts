@@ -1,5 +1,5 @@
-// Counts in fractions and rounds at the very end. Where no node is better than
-// another, each gets 50.
+// Computes with fractions and rounds only at the end. If all nodes are equally
+// good, each gets 50.
 
 import {
   allocatable, isActive, isFinished, isOwnedBy, isSidecar, milliValue,
@@ -35,8 +35,8 @@ export function scores(
   return given;
 }
 
-/** Brings what may be below 0 to 0 … 100, in proportion to what is farthest
- *  from `zero`. */
+/** Scales values, which may be negative, to the range 0 to 100, relative to the
+ *  one farthest from `zero`. */
 function between(all: readonly number[], zero: number): readonly number[] {
   const farthest = Math.max(...all.map((each) => Math.abs(each - zero)));
   if (new Set(all).size === 1) return all.map(() => 50);
@@ -71,7 +71,7 @@ function freeShare(
   return Math.max(0, (total - booked) / total);
 }
 
-/** Works out by hand what the Pod needs at its peak. */
+/** Computes the Pod's peak request without the engine's `podRequests`. */
 function needed({ spec }: v1.Pod, resource: Resource): number {
   const of = ({ resources }: v1.Container): number =>
     milliValue(resources?.requests?.[resource] ?? UNSAID[resource]);

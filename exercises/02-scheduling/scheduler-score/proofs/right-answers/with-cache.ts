@@ -1,5 +1,5 @@
-// Remembers what each Pod counts for as long as its spec is the same object,
-// and sorts nodes by their siblings in one pass over all Pods.
+// Caches each Pod's requests for as long as its spec is the same object, and
+// counts requests and siblings in one pass over a node's Pods.
 
 import {
   allocatable, controllerOf, findUntolerated, isActive, isFinished, podRequests,
@@ -72,8 +72,8 @@ function left(booked: number, total: number): number {
   return booked >= total ? 0 : Math.floor((total - booked) * 100 / total);
 }
 
-/** Takes one taint after the other off the list, until all that are left are
- *  tolerated. */
+/** Counts the untolerated PreferNoSchedule taints by removing one after another
+ *  until none is left. */
 function countSoft({ spec: { tolerations } }: v1.Pod, node: v1.Node): number {
   let rest = node.spec.taints ?? [];
   for (let count = 0; ; count += 1) {
