@@ -5,29 +5,29 @@ import { cases } from '#kit';
 import type { CaseFault, FailedCase } from '#kit';
 import { REASON } from './contract.ts';
 import type { Learner } from './contract.ts';
-import { questions, wordsOf } from './inputs.ts';
-import type { Difference, Question } from './inputs.ts';
+import { describeInput, inputs } from './inputs.ts';
+import type { Difference, Input } from './inputs.ts';
 import { reasonsAgainst } from './model.ts';
 
 /** The output of a filter that accepts the node. */
-const YES = String(undefined);
+const ACCEPTED = String(undefined);
 
-export const suite = cases<Learner, Question>({
-  inputs: questions,
-  describe: wordsOf,
+export const suite = cases<Learner, Input>({
+  inputs,
+  describe: describeInput,
   run: (learner, { pod, on }) => learner.filter(pod, on),
   check(input, output, { proven }) {
     const right = correctOutputs(input);
     if (right.includes(output)) {
-      proven.add(brokenBy(YES, right));
+      proven.add(brokenBy(ACCEPTED, right));
       return undefined;
     }
     const rule = brokenBy(output, right);
     return {
       rule,
-      expected: `${right.map(inWords).join(' or ')} for ${
-        wordsOf(input, [...right, output])}`,
-      happened: `your filter says ${inWords(output)}`,
+      expected: `${right.map(describeOutput).join(' or ')} for ${
+        describeInput(input, [...right, output])}`,
+      happened: `your filter says ${describeOutput(output)}`,
       look: lookFor(rule, right, input), isOrder: rule === 'says-why',
     };
   },
@@ -40,12 +40,12 @@ export const suite = cases<Learner, Question>({
   },
 });
 
-function correctOutputs({ pod, on }: Question): readonly string[] {
+function correctOutputs({ pod, on }: Input): readonly string[] {
   const reasons = reasonsAgainst(pod, on);
-  return reasons.length === 0 ? [YES] : reasons;
+  return reasons.length === 0 ? [ACCEPTED] : reasons;
 }
 
-type Failed = FailedCase<Question, CaseFault>;
+type Failed = FailedCase<Input, CaseFault>;
 
 /** The first failure of each rule. A filter that overlooks one reason returns
  *  a later one, even if it tests them in the right order. That is the same
@@ -60,12 +60,12 @@ function firstFailures(
     const right = correctOutputs(input);
     const reason = right[0]!;
     wrong.add(nameOf(input.differences));
-    if (outputs[index] === YES) overlooked.add(reason);
+    if (outputs[index] === ACCEPTED) overlooked.add(reason);
     if (first.has(fault.rule)) continue;
-    const isConsequence = isFollowing(input, wrong)
+    const isConsequence = hasSimplerFailure(input, wrong)
       || (overlooked.has(reason) && !outputs.includes(reason));
     if (fault.rule === 'says-why' && isConsequence) continue;
-    const like = likeIn(outputs, right);
+    const like = similarCaseIn(outputs, right);
     first.set(fault.rule, { input, index, fault: { ...fault, like } });
   }
   return [...first.values()];
@@ -77,8 +77,8 @@ function nameOf(differences: readonly Difference[]): string {
 
 /** Whether a simpler case, with one of these differences left out, already
  *  failed. */
-function isFollowing(
-  { differences }: Question, wrong: ReadonlySet<string>,
+function hasSimplerFailure(
+  { differences }: Input, wrong: ReadonlySet<string>,
 ): boolean {
   return differences.some((left) =>
     wrong.has(nameOf(differences.filter((each) => each !== left))));
@@ -87,7 +87,7 @@ function isFollowing(
 function lookFor(
   check: string,
   [right]: readonly string[],
-  { pod: { spec }, differences }: Question,
+  { pod: { spec }, differences }: Input,
 ): string {
   if (check === 'binds-when-possible') return 'where you give this reason';
   if (check === 'says-why') return 'in which order you look';
@@ -113,25 +113,25 @@ const INSUFFICIENT = REASON.insufficient('');
 /** The index of a case in which the filter did return the expected reason,
  *  which lets the verdict point at that code. For a missing resource, any
  *  "Insufficient" reason will do, because the same code reports them all. */
-function likeIn(
-  texts: readonly string[], right: readonly string[],
+function similarCaseIn(
+  outputs: readonly string[], right: readonly string[],
 ): number | undefined {
-  if (right.includes(YES)) return undefined;
+  if (right.includes(ACCEPTED)) return undefined;
   const isShort = right.some((reason) => reason.startsWith(INSUFFICIENT));
-  const found = texts.findIndex((text) => right.includes(text));
+  const found = outputs.findIndex((text) => right.includes(text));
   const like = found >= 0 || !isShort ? found
-    : texts.findIndex((text) => text.startsWith(INSUFFICIENT));
+    : outputs.findIndex((text) => text.startsWith(INSUFFICIENT));
   return like >= 0 ? like : undefined;
 }
 
-function brokenBy(said: string, [right]: readonly string[]): string {
-  if (right === YES) return 'binds-when-possible';
-  if (said !== YES) return 'says-why';
+function brokenBy(output: string, [right]: readonly string[]): string {
+  if (right === ACCEPTED) return 'binds-when-possible';
+  if (output !== ACCEPTED) return 'says-why';
   if (right === REASON.mismatch) return 'keeps-selectors';
   return right === REASON.cordoned || right === REASON.tainted
     ? 'keeps-off-taints' : 'no-overcommit';
 }
 
-function inWords(answer: string): string {
-  return answer === YES ? 'yes' : `"${answer}"`;
+function describeOutput(answer: string): string {
+  return answer === ACCEPTED ? 'yes' : `"${answer}"`;
 }

@@ -28,14 +28,14 @@ export interface Difference {
 }
 type Amounts = Readonly<Record<string, string>>;
 
-function asking(
+function requesting(
   requests: Amounts, more: Partial<v1.Container> = {},
 ): v1.Container {
   return { name: 'main', resources: { requests }, ...more };
 }
 
 function cpu(amount: string, more?: Partial<v1.Container>): v1.Container {
-  return asking({ cpu: amount }, more);
+  return requesting({ cpu: amount }, more);
 }
 
 /** The baseline node has 4 cpu, of which 3 are already requested. */
@@ -48,14 +48,14 @@ const REQUESTS: readonly Difference[] = [
   TOO_BIG,
   { words: 'no requests', pod: { containers: [{ name: 'main' }] } },
   { words: '1500m cpu', pod: { containers: [cpu('1500m')] } },
-  { words: '4Gi memory', pod: { containers: [asking({ memory: '4Gi' })] } },
+  { words: '4Gi memory', pod: { containers: [requesting({ memory: '4Gi' })] } },
   {
     words: '1 example.com/gpu',
-    pod: { containers: [asking({ 'example.com/gpu': '1' })] },
+    pod: { containers: [requesting({ 'example.com/gpu': '1' })] },
   },
   {
     words: '1 example.com/fpga',
-    pod: { containers: [asking({ 'example.com/fpga': '1' })] },
+    pod: { containers: [requesting({ 'example.com/fpga': '1' })] },
   },
   {
     words: 'requests of 1 cpu, limits of 2 cpu',
@@ -147,7 +147,7 @@ const AFFINITIES: readonly Difference[] = [
 ];
 
 /** Sets `affinity` without `nodeAffinity`, which must not restrict the node. */
-const OTHERS: Difference = {
+const POD_AFFINITY: Difference = {
   words: 'preferred: near other Pods',
   pod: {
     affinity: {
@@ -209,17 +209,17 @@ function there(words: string, ...specs: readonly v1.PodSpec[]): Difference {
 }
 
 /** The Pods on the baseline node. */
-const PLAIN_THERE: readonly v1.PodSpec[] =
+const BASELINE_PODS: readonly v1.PodSpec[] =
   [{ containers: [cpu('3', { ports: [HTTP] })] }];
 
-const THERE: readonly Difference[] = [
+const EXISTING_PODS: readonly Difference[] = [
   there('nobody'),
   there('a Pod of 3500m cpu', { containers: [cpu('3500m')] }),
   there('two Pods of 2 cpu each', { containers: [cpu('2')] },
     { containers: [cpu('2')] }),
-  there('a Pod of 5Gi memory', { containers: [asking({ memory: '5Gi' })] }),
+  there('a Pod of 5Gi memory', { containers: [requesting({ memory: '5Gi' })] }),
   there('a Pod of 1 example.com/gpu',
-    { containers: [asking({ 'example.com/gpu': '1' })] }),
+    { containers: [requesting({ 'example.com/gpu': '1' })] }),
   there('a Pod of 1 cpu, before that two init containers of 2 cpu each', {
     containers: [cpu('1')],
     initContainers: [cpu('2', { name: 'init-1' }),
@@ -259,12 +259,12 @@ const SIZES: readonly Difference[] = [
 ];
 
 const FIELDS: readonly (readonly Difference[])[] = deepFreeze([
-  REQUESTS, PORTS, SELECTORS, [...AFFINITIES, OTHERS], TOLERATIONS,
+  REQUESTS, PORTS, SELECTORS, [...AFFINITIES, POD_AFFINITY], TOLERATIONS,
   [{ words: 'cordoned', node: { unschedulable: true } }], TAINTS, SIZES,
-  THERE, STATES,
+  EXISTING_PODS, STATES,
 ]);
 
-export interface Question {
+export interface Input {
   readonly pod: v1.Pod;
   readonly on: NodeInfo;
   readonly differences: readonly Difference[];
@@ -272,17 +272,18 @@ export interface Question {
 
 /** Differences are combined in pairs, because two filters can reject the same
  *  Pod, and one field can cancel out another. */
-const MOST = 2;
+const MAX_DIFFERENCES = 2;
 
 /** All inputs in a fixed order, simplest first. In the second half, the Pod is
  *  also too big for the baseline node. That exposes a filter that accepts a
  *  node too early or returns its reasons in the wrong order. */
-export function* questions(): Generator<Question> {
+export function* inputs(): Generator<Input> {
   let number = 0;
   const [, ...others] = FIELDS;
   for (const differences of [
-    ...combinations(FIELDS, MOST),
-    ...[...combinations(others, MOST)].map((each) => [TOO_BIG, ...each]),
+    ...combinations(FIELDS, MAX_DIFFERENCES),
+    ...[...combinations(others, MAX_DIFFERENCES)]
+      .map((each) => [TOO_BIG, ...each]),
   ]) {
     number += 1;
     yield {
@@ -293,8 +294,8 @@ export function* questions(): Generator<Question> {
 }
 
 function podOf(differences: readonly Difference[], number: number): v1.Pod {
-  const spec: v1.PodSpec = Object.assign({ containers: [asking({ cpu: '1' })] },
-    ...differences.map(({ pod }) => pod));
+  const spec: v1.PodSpec = Object.assign(
+    { containers: [cpu('1')] }, ...differences.map(({ pod }) => pod));
   const ports = differences.flatMap((each) => each.ports ?? []);
   const [first, ...others] = spec.containers;
   return {
@@ -319,7 +320,7 @@ function nodeOf(differences: readonly Difference[], number: number): NodeInfo {
   };
   const { isChosen, phase = 'Running', ...metadata }: Difference['state'] & {} =
     Object.assign({}, ...differences.map(({ state }) => state));
-  const there = differences.find((each) => each.there)?.there ?? PLAIN_THERE;
+  const there = differences.find((each) => each.there)?.there ?? BASELINE_PODS;
   const pods = there.map((spec, i) => ({
     apiVersion: 'v1', kind: 'Pod',
     metadata: { ...metadataOf(`there-${number}-${i}`), ...metadata },
@@ -340,8 +341,8 @@ function metadataOf(name: string): v1.Pod['metadata'] {
 
 /** Describes an input, such as 'a Pod (host port 53) on a node (cordoned)'.
  *  Baseline values are mentioned only if one of `answers` refers to them. */
-export function wordsOf(
-  { differences }: Question, answers: readonly string[] = [],
+export function describeInput(
+  { differences }: Input, answers: readonly string[] = [],
 ): string {
   const isNamed = (phrase: string): boolean =>
     answers.some((answer) => answer.includes(phrase));

@@ -5,26 +5,26 @@ import type { v1 } from '#engine';
 import { cases } from '#kit';
 import type { CaseFault } from '#kit';
 import type { Learner, Preemption } from './contract.ts';
-import { questions, wordsOf } from './inputs.ts';
-import type { Question } from './inputs.ts';
+import { describeInput, inputs } from './inputs.ts';
+import type { Input } from './inputs.ts';
 import { faultIn } from './model.ts';
 import type { Fault, RuleId } from './model.ts';
 
-export const suite = cases<Learner, Question, CaseFault<RuleId>>({
+export const suite = cases<Learner, Input, CaseFault<RuleId>>({
   name: 'victims',
-  inputs: questions,
-  describe: wordsOf,
+  inputs,
+  describe: describeInput,
   run: (learner, { pod, on, budgets }) =>
-    textOf(learner.choose(pod, on, budgets)),
+    formatOutput(learner.choose(pod, on, budgets)),
   check(input, output, { broken, proven }) {
-    const chosen = chosenIn(input, output);
-    const fault = chosen === 'odd' ? oddly(output) : faultIn(input, chosen);
+    const chosen = parseOutput(input, output);
+    const fault = chosen === 'odd' ? malformed(output) : faultIn(input, chosen);
     if (fault === undefined) {
       for (const rule of provenBy(input, chosen)) proven.add(rule);
       return undefined;
     }
     return broken.has(fault.rule) ? undefined : {
-      ...fault, expected: `${fault.expected} for ${wordsOf(input)}`,
+      ...fault, expected: `${fault.expected} for ${describeInput(input)}`,
       // The mistake is to examine nodes at all, so blame the line that did.
       isOrder: fault.rule === 'never-means-never',
     };
@@ -38,7 +38,7 @@ export const suite = cases<Learner, Question, CaseFault<RuleId>>({
 
 /** Encodes a result: 'node-2: a b' for the first two Pods of node-2, or
  *  'nobody'. A malformed result is described instead. */
-function textOf(chosen: Preemption | undefined): string {
+function formatOutput(chosen: Preemption | undefined): string {
   if (chosen === undefined) return 'nobody';
   const { nodeName, victims } = chosen ?? {};
   if (!Array.isArray(victims)) return `no list of victims on ${nodeName}`;
@@ -52,11 +52,11 @@ function textOf(chosen: Preemption | undefined): string {
 
 /** Decodes an output such as 'node-2: a b'. Returns 'odd' if it is
  *  malformed. */
-function chosenIn(
-  { on }: Question, said: string,
+function parseOutput(
+  { on }: Input, output: string,
 ): Preemption | undefined | 'odd' {
-  if (said === 'nobody') return undefined;
-  const [nodeName = '', letters] = said.split(': ');
+  if (output === 'nobody') return undefined;
+  const [nodeName = '', letters] = output.split(': ');
   const info = on.find(({ node }) => node.metadata.name === nodeName);
   if (info === undefined || letters === undefined) return 'odd';
   const victims = info.pods
@@ -66,7 +66,7 @@ function chosenIn(
 
 /** The rules that the code had to implement to get this correct result. */
 function provenBy(
-  { pod, on }: Question, chosen: Preemption | 'odd' | undefined,
+  { pod, on }: Input, chosen: Preemption | 'odd' | undefined,
 ): RuleId[] {
   if (chosen === 'odd') return [];
   if (chosen === undefined) {
@@ -82,11 +82,11 @@ function provenBy(
   ];
 }
 
-function oddly(said: string): Fault {
+function malformed(output: string): Fault {
   return {
     rule: 'boards-after-them',
     expected: 'undefined, or one of the nodes with Pods of its own as victims,',
-    happened: `your choose says ${said}`,
+    happened: `your choose says ${output}`,
     look: 'what choose gives back',
   };
 }

@@ -4,7 +4,7 @@
 import { fail, pass } from '#kit';
 import type { Check, Run } from '#kit';
 import { suite } from './cases.ts';
-import { decisionsIn, isWaiting, worldsOf } from './journal.ts';
+import { decisionsIn, isWaiting, possibleStates } from './journal.ts';
 import type { Decision } from './journal.ts';
 import { faultIn } from './model.ts';
 import type { Fault, RuleId } from './model.ts';
@@ -33,15 +33,15 @@ function evaluate(run: Run, id: string) {
       expected: `${expected} for ${pod}`, happened, at, look, entries: [entry],
     });
   }
-  return pass(id === 'boards-after-them' && hasBoarded(run));
+  return pass(id === 'boards-after-them' && wasScheduled(run));
 }
 
 /** A decision is wrong only if it is wrong in every cluster state that the
  *  scheduler may have seen. Returns the fault for the newest state. */
 function faultOf(run: Run, decision: Decision): Fault | undefined {
   let first: Fault | undefined;
-  for (const [asked, chosen] of worldsOf(run, decision)) {
-    const fault = faultIn(asked, chosen);
+  for (const [state, chosen] of possibleStates(run, decision)) {
+    const fault = faultIn(state, chosen);
     if (fault === undefined) return undefined;
     first ??= fault;
   }
@@ -49,7 +49,7 @@ function faultOf(run: Run, decision: Decision): Fault | undefined {
 }
 
 /** Whether a Pod was scheduled after other Pods were preempted for it. */
-function hasBoarded(run: Run): boolean {
+function wasScheduled(run: Run): boolean {
   return decisionsIn(run).some(({ pod, loss, at }) => loss !== undefined
     && isWaiting(run.objectAt('pods', pod, at))
     && !isWaiting(run.objectAt('pods', pod, run.endedAt)));

@@ -12,7 +12,7 @@ import { harness as schedulerQueue } from '../scheduler-queue/harness.ts';
 import { totalsBy } from '../scheduler-score/harness.ts';
 import { suite } from './cases.ts';
 import type { Budgets, Learner, NodeInfo, Preemption } from './contract.ts';
-import { answerInWords } from './journal.ts';
+import { formatDecision } from './journal.ts';
 
 const EARLIER = ['scheduler-filter', 'scheduler-score', 'scheduler-queue'];
 
@@ -35,7 +35,7 @@ function decisionsOf(
     score: totalsBy(learner),
     choose(pod, on, budgets) {
       const chosen = checkedChoice(learner, pod, on, budgets);
-      const text = answerInWords(keyOf(pod), chosen && {
+      const text = formatDecision(keyOf(pod), chosen && {
         nodeName: chosen.nodeName, victims: chosen.victims.map(keyOf),
       });
       const { uid } = pod.metadata;

@@ -6,7 +6,7 @@ import { deepFreeze } from '#kit';
 import type { NodeInfo } from './contract.ts';
 
 /** A Pod that is already on a node. */
-export interface There {
+export interface ExistingPod {
   readonly priority: number;
   readonly cpu: number;
   /** How many hours it has run. The default is 3, and 0 means not started. */
@@ -18,17 +18,19 @@ export interface There {
 }
 
 export interface FullNode {
-  readonly there: readonly There[];
+  readonly there: readonly ExistingPod[];
   /** Restrictions that no eviction can lift, such as a cordon or a taint. */
   readonly spec?: v1.NodeSpec;
   readonly words?: string;
 }
 
-function full(...there: readonly There[]): FullNode {
+function full(...there: readonly ExistingPod[]): FullNode {
   return { there };
 }
 
-function pod(priority: number, cpu = 2, more: Partial<There> = {}): There {
+function pod(
+  priority: number, cpu = 2, more: Partial<ExistingPod> = {},
+): ExistingPod {
   return { priority, cpu, ...more };
 }
 
@@ -105,19 +107,19 @@ const WITH_PORT: readonly FullNode[] = [
   full(pod(200, 1, { hostPort: 8080 }), pod(10, 1)),
 ];
 
-export interface Question {
+export interface Input {
   readonly pod: v1.Pod;
   readonly on: readonly NodeInfo[];
   readonly budgets: readonly policyv1.PodDisruptionBudget[];
   /** The descriptions from which the Pod and the nodes were built. */
-  readonly waits: Waits;
+  readonly waits: PendingPod;
   readonly nodes: readonly FullNode[];
 }
 
 /** Describes the Pod that fits nowhere. */
-interface Waits {
+interface PendingPod {
   readonly cpu: number;
-  readonly isModest?: true;
+  readonly neverPreempts?: true;
   readonly hostPort?: number;
   /** The budget's `disruptionsAllowed`. Without it, there is no budget. */
   readonly allowed?: number;
@@ -128,21 +130,21 @@ const HOURS = 3;
 
 /** All inputs in a fixed order, those with fewer nodes first. As in a cluster,
  *  each gets fresh arrays, so the learner may sort them in place. */
-export function* questions(): Generator<Question> {
+export function* inputs(): Generator<Input> {
   let number = 0;
-  for (const [waits, nodes] of asked()) {
+  for (const [waits, nodes] of setups()) {
     number += 1;
-    yield questionOf(waits, nodes, number);
+    yield inputOf(waits, nodes, number);
   }
 }
 
-type Asked = readonly [waits: Waits, nodes: readonly FullNode[]];
+type Setup = readonly [waits: PendingPod, nodes: readonly FullNode[]];
 
-function* asked(): Generator<Asked> {
+function* setups(): Generator<Setup> {
   const all = [...PLAIN, ...OTHERS];
   for (const one of all) yield [{ cpu: 2 }, [one]];
   for (const one of all) yield [{ cpu: 4 }, [one]];
-  for (const one of PLAIN) yield [{ cpu: 2, isModest: true }, [one]];
+  for (const one of PLAIN) yield [{ cpu: 2, neverPreempts: true }, [one]];
   for (const one of WITH_PORT) yield [{ cpu: 1, hostPort: 8080 }, [one]];
   for (const allowed of [0, 1]) {
     for (const one of COVERED) yield [{ cpu: 2, allowed }, [one]];
@@ -172,13 +174,13 @@ function* pairsOf(nodes: readonly FullNode[]): Generator<readonly FullNode[]> {
   for (const one of nodes) for (const other of nodes) yield [one, other];
 }
 
-function questionOf(
-  waits: Waits, nodes: readonly FullNode[], number: number,
-): Question {
-  const { cpu, isModest, hostPort, allowed } = waits;
+function inputOf(
+  waits: PendingPod, nodes: readonly FullNode[], number: number,
+): Input {
+  const { cpu, neverPreempts, hostPort, allowed } = waits;
   const pod = podOf('waits', number, {
     priority: PRIORITY, containers: [containerOf(cpu, hostPort)],
-    ...isModest ? { preemptionPolicy: 'Never' } : {},
+    ...neverPreempts ? { preemptionPolicy: 'Never' } : {},
   }, { phase: 'Pending' });
   return {
     waits, nodes, pod: deepFreeze(pod),
@@ -199,12 +201,13 @@ function nodeOf(
   } as const;
   return {
     node: deepFreeze(node),
-    pods: there.map((each, i) => deepFreeze(thereOf(each, name, number, i))),
+    pods: there.map((each, i) =>
+      deepFreeze(existingPodOf(each, name, number, i))),
   };
 }
 
-function thereOf(
-  { priority, cpu, hours = HOURS, phase, isCovered, hostPort }: There,
+function existingPodOf(
+  { priority, cpu, hours = HOURS, phase, isCovered, hostPort }: ExistingPod,
   nodeName: string, number: number, i: number,
 ): v1.Pod {
   const isStarted = hours > 0;
@@ -256,16 +259,16 @@ function timeOf(hour: number): string {
 
 /** Describes an input, such as 'a Pod of priority 100 and 2 cpu (node-1: 2 cpu
  *  at 10, 2 cpu at 20)'. */
-export function wordsOf({ waits, nodes }: Question): string {
-  const { cpu, isModest, hostPort, allowed } = waits;
+export function describeInput({ waits, nodes }: Input): string {
+  const { cpu, neverPreempts, hostPort, allowed } = waits;
   const port = hostPort === undefined ? '' : ` with host port ${hostPort}`;
-  const policy = isModest ? ' whose preemptionPolicy is Never' : '';
+  const policy = neverPreempts ? ' whose preemptionPolicy is Never' : '';
   // Mention ages only if some Pod does not have the default age.
   const isAboutAge = nodes.some(({ there }) =>
     there.some(({ hours }) => hours !== undefined));
   const all = nodes.map((node, i) => `node-${i + 1}${
     node.words === undefined ? '' : `, ${node.words}`}: ${
-    node.there.map((each) => thereInWords(isAboutAge
+    node.there.map((each) => describePod(isAboutAge
       ? { hours: HOURS, ...each } : each)).join(', ')}`);
   if (allowed !== undefined) {
     all.push(`a budget lets ${allowed === 0 ? 'nobody' : 'one'} of app=web go`);
@@ -274,8 +277,8 @@ export function wordsOf({ waits, nodes }: Question): string {
     all.join('; ')})`;
 }
 
-function thereInWords(
-  { priority, cpu, hours, phase, isCovered, hostPort }: There,
+function describePod(
+  { priority, cpu, hours, phase, isCovered, hostPort }: ExistingPod,
 ): string {
   const more = [
     ...hours === undefined ? []

@@ -9,19 +9,19 @@ import type { EntryOf, Run } from '#kit';
 import { bindRequestsIn, NEWS_MS } from '../scheduler-filter/journal.ts';
 import type { Preemption } from './contract.ts';
 import { priorityOf } from './model.ts';
-import type { Asked } from './model.ts';
+import type { ClusterState } from './model.ts';
 
 const BUDGETS = 'poddisruptionbudgets.policy';
 
 /** A node and the keys of the Pods to evict from it. */
-export interface Loss {
+export interface Eviction {
   readonly nodeName: NodeName;
   readonly victims: readonly Key[];
 }
 
 /** Formats a decision for the log, such as 'for default/storm, node-1 loses
  *  default/a and default/b'. `decisionsIn` parses it. */
-export function answerInWords(pod: Key, loss: Loss | undefined): string {
+export function formatDecision(pod: Key, loss: Eviction | undefined): string {
   if (loss === undefined) return `for ${pod}, nobody has to leave`;
   const { nodeName, victims } = loss;
   const names = victims.length === 0 ? 'nobody' : victims.join(' and ');
@@ -35,7 +35,7 @@ export interface Decision {
   readonly entry: EntryOf<'says'>;
   readonly pod: Key;
   /** Undefined if no Pod is to be evicted. */
-  readonly loss: Loss | undefined;
+  readonly loss: Eviction | undefined;
 }
 
 export const decisionsIn = perRun((run): readonly Decision[] =>
@@ -50,20 +50,20 @@ export const decisionsIn = perRun((run): readonly Decision[] =>
 /** The cluster states that the scheduler may have seen when it decided, newest
  *  first, each with the decision in terms of that state's objects. States that
  *  lack one of the victims are skipped. */
-export function* worldsOf(
+export function* possibleStates(
   run: Run, { at, pod: key, loss }: Decision,
-): Generator<readonly [Asked, Preemption | undefined]> {
+): Generator<readonly [ClusterState, Preemption | undefined]> {
   for (const time of timesBefore(run, at)) {
-    const asked = askedAt(run, key, time, at);
-    if (asked === undefined) continue;
-    if (loss === undefined) yield [asked, undefined];
+    const state = stateAt(run, key, time, at);
+    if (state === undefined) continue;
+    if (loss === undefined) yield [state, undefined];
     else {
       const { nodeName } = loss;
-      const info = asked.on.find(({ node }) => node.metadata.name === nodeName);
+      const info = state.on.find(({ node }) => node.metadata.name === nodeName);
       const victims = loss.victims.flatMap((victim) =>
         info?.pods.find((each) => keyOf(each) === victim) ?? []);
       if (victims.length < loss.victims.length) continue;
-      yield [asked, { nodeName, victims }];
+      yield [state, { nodeName, victims }];
     }
   }
 }
@@ -77,14 +77,14 @@ function timesBefore(run: Run, at: Millis): readonly Millis[] {
   return [at, ...changes.reverse().map((time) => time - 0.001)];
 }
 
-function askedAt(
+function stateAt(
   run: Run, key: Key, time: Millis, at: Millis,
-): Asked | undefined {
+): ClusterState | undefined {
   const all = run.objectsAt<v1.Pod>('pods', time);
   const pod = run.objectAt<v1.Pod>('pods', key, at);
   if (pod === undefined) return undefined;
   const chosen = chosenAt(run, at);
-  const expected = expectedAt(run, at);
+  const expected = nominatedAt(run, at);
   const placeOf = (each: v1.Pod): string | undefined => {
     const own = keyOf(each);
     return each.spec.nodeName ?? chosen.get(own)
@@ -108,7 +108,7 @@ function chosenAt(run: Run, at: Millis): ReadonlyMap<Key, string> {
 }
 
 /** The nominated node of each Pod, according to the decisions before `at`. */
-function expectedAt(run: Run, at: Millis): ReadonlyMap<Key, string> {
+function nominatedAt(run: Run, at: Millis): ReadonlyMap<Key, string> {
   const expected = new Map<Key, string>();
   for (const { at: then, pod, loss } of decisionsIn(run)) {
     if (then >= at) break;

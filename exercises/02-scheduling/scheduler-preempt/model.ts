@@ -19,16 +19,16 @@ export interface Fault {
 }
 
 /** The arguments of one call to `choose`. */
-export interface Asked {
+export interface ClusterState {
   readonly pod: v1.Pod;
   readonly on: readonly NodeInfo[];
   readonly budgets: Budgets;
 }
 
 export function faultIn(
-  asked: Asked, chosen: Preemption | undefined,
+  state: ClusterState, chosen: Preemption | undefined,
 ): Fault | undefined {
-  const best = bestOf(asked);
+  const best = bestOf(state);
   if (chosen === undefined) {
     return best === undefined ? undefined : {
       rule: 'boards-after-them',
@@ -37,11 +37,11 @@ export function faultIn(
       look: 'which nodes could take the Pod without the less important ones',
     };
   }
-  return wrongVictims(asked, chosen) ?? moreHarm(asked, chosen, best);
+  return wrongVictims(state, chosen) ?? moreHarm(state, chosen, best);
 }
 
 function wrongVictims(
-  { pod, on }: Asked, { nodeName, victims }: Preemption,
+  { pod, on }: ClusterState, { nodeName, victims }: Preemption,
 ): Fault | undefined {
   if (pod.spec.preemptionPolicy === 'Never') {
     return {
@@ -83,7 +83,7 @@ function wrongVictims(
 }
 
 function moreHarm(
-  { on, budgets, pod }: Asked,
+  { on, budgets, pod }: ClusterState,
   chosen: Preemption, best: Preemption | undefined,
 ): Fault | undefined {
   if (best === undefined) return undefined;
@@ -152,7 +152,7 @@ function violationsAmong(
   return overBudget(victims, budgets).size;
 }
 
-function bestOf({ pod, on, budgets }: Asked): Preemption | undefined {
+function bestOf({ pod, on, budgets }: ClusterState): Preemption | undefined {
   if (pod.spec.preemptionPolicy === 'Never') return undefined;
   let best: Preemption | undefined;
   let least: number[] = [];
@@ -206,14 +206,14 @@ const COUNTS = ['nobody', 'one Pod', 'two Pods', 'three Pods', 'four Pods'];
 /** Describes an expected result, such as 'node-2 to lose two Pods of priority
  *  20 and 10'. */
 function lossOf({ nodeName, victims }: Preemption): string {
-  return `${nodeName} to lose ${manyInWords(victims)}`;
+  return `${nodeName} to lose ${describeVictims(victims)}`;
 }
 
 function lostBy(nodeName: string, victims: readonly v1.Pod[]): string {
-  return `${nodeName} loses ${manyInWords(victims)}`;
+  return `${nodeName} loses ${describeVictims(victims)}`;
 }
 
-function manyInWords(victims: readonly v1.Pod[]): string {
+function describeVictims(victims: readonly v1.Pod[]): string {
   const count = COUNTS[victims.length] ?? `${victims.length} Pods`;
   if (victims.length === 0) return count;
   const priorities = [...new Set(victims.map(priorityOf))]

@@ -8,10 +8,10 @@ import { listed } from '../scheduler-filter/checks.ts';
 import { amountText } from '../scheduler-filter/journal.ts';
 import { bookedBy, takesPortOf } from '../scheduler-filter/model.ts';
 import {
-  backoffAfter, bornAt, isKnown, isSame, momentsIn, nextAttempt, notesIn,
-  sentIn, strangeness, stretchesIn,
+  backoffAfter, createdAt, isKnown, isSame, snapshotsIn, nextAttempt,
+  podWritesIn, bindsIn, reasonToIgnore, periodsIn,
 } from './journal.ts';
-import type { Moment, Sent, Stretch } from './journal.ts';
+import type { Bind, Period, Snapshot } from './journal.ts';
 
 /** The time allowed to notice a change, decide and send a request. */
 const PATIENCE_MS: Millis = 2_000;
@@ -22,12 +22,12 @@ const ownPodsOnly: Check = {
     + 'scheduling gate and are not being deleted, and to no others.',
   run(run) {
     const writes = [
-      ...sentIn(run).map(({ key, from, entry }) => ({ key, from, entry })),
-      ...notesIn(run).map((entry) =>
+      ...bindsIn(run).map(({ key, from, entry }) => ({ key, from, entry })),
+      ...podWritesIn(run).map((entry) =>
         ({ key: entry.key, from: entry.sentAt / 1000, entry })),
     ].sort((one, other) => one.from - other.from);
     for (const { key, from, entry } of writes) {
-      const why = strangeSince(run, key, from);
+      const why = knownReasonToIgnore(run, key, from);
       if (why === undefined) continue;
       return fail({
         expected: `${key} left alone (${why})`,
@@ -35,8 +35,8 @@ const ownPodsOnly: Check = {
         at: from, look: 'how you tell whose Pod it is', entries: [entry],
       });
     }
-    return pass(sentIn(run).length > 0 && momentsIn(run).some(({ strangers }) =>
-      strangers > 0));
+    return pass(bindsIn(run).length > 0
+      && snapshotsIn(run).some(({ ignored }) => ignored > 0));
   },
 };
 
@@ -47,7 +47,7 @@ function writeText({ request: { verb, subresource } }: RequestEntry): string {
 
 /** Why the scheduler should have left this Pod alone, provided that it could
  *  have known by `at`. */
-function strangeSince(
+function knownReasonToIgnore(
   run: Run, key: string, at: Millis,
 ): string | undefined {
   const states = storedIn(run, 'pods').filter((entry) =>
@@ -59,7 +59,7 @@ function strangeSince(
     subresource === 'binding' && by === run.actor);
   if (isOwnBind) return undefined;
   const reasons = states.slice(Math.max(0, known)).map(({ after }) =>
-    (after === undefined ? undefined : strangeness(after as v1.Pod)));
+    (after === undefined ? undefined : reasonToIgnore(after as v1.Pod)));
   return reasons.includes(undefined) ? undefined : reasons.at(-1);
 }
 
@@ -69,7 +69,7 @@ const urgentFirst: Check = {
     + 'priority gets it, and of equals the older one.',
   run(run) {
     let isShown = false;
-    for (const sent of sentIn(run)) {
+    for (const sent of bindsIn(run)) {
       const others = rivalsOf(run, sent);
       isShown ||= others.length > 0;
       const first = others.find((other) => isPassedOver(run, sent, other));
@@ -92,34 +92,35 @@ function rankText(first: v1.Pod, other: v1.Pod): string {
 }
 
 /** The other pending Pods that also fit the node and were not backing off. */
-function rivalsOf(run: Run, { pod, nodeName, from }: Sent): readonly v1.Pod[] {
+function rivalsOf(run: Run, { pod, nodeName, from }: Bind): readonly v1.Pod[] {
   if (pod === undefined) return [];
-  const before = momentsIn(run).findLast(({ at }) => at < from);
+  const before = snapshotsIn(run).findLast(({ at }) => at < from);
   return (before?.waiting ?? []).filter((each) => {
     const since = freeSince(run, each.pod, from);
     // A Pod that has waited longer is reported as late, not as out of order.
     return !isSame(each.pod, pod) && each.feasible.includes(nodeName)
-      && from - since < PATIENCE_MS && isKnown(run, bornAt(run, each.pod), from)
+      && from - since < PATIENCE_MS
+      && isKnown(run, createdAt(run, each.pod), from)
       && nextAttempt(run, each.pod, since) <= from;
   }).map((each) => each.pod);
 }
 
 /** Since when a Pod that is pending at `at` has fit on some node. */
 function freeSince(run: Run, pod: v1.Pod, at: Millis): Millis {
-  return stretchesIn(run).findLast((each) =>
+  return periodsIn(run).findLast((each) =>
     isSame(each.pod, pod) && each.from <= at)?.from ?? at;
 }
 
 /** Whether `other` should have been bound first and was not bound soon
  *  after. */
-function isPassedOver(run: Run, { pod, from }: Sent, other: v1.Pod): boolean {
+function isPassedOver(run: Run, { pod, from }: Bind, other: v1.Pod): boolean {
   const [mine = 0, theirs = 0] = [pod!.spec.priority, other.spec.priority];
-  const born = bornAt(run, pod!);
+  const created = createdAt(run, pod!);
   // A restarted scheduler sees all pending Pods at once, so age is ignored.
-  const isOlder = bornAt(run, other) <= born - 1_000
-    && !run.begins.some((begin) => begin > born && begin <= from);
+  const isOlder = createdAt(run, other) <= created - 1_000
+    && !run.begins.some((begin) => begin > created && begin <= from);
   if (theirs < mine || (theirs === mine && !isOlder)) return false;
-  return !sentIn(run).some((sent) => isSame(sent.pod, other)
+  return !bindsIn(run).some((sent) => isSame(sent.pod, other)
     && sent.from >= from && sent.from <= from + PATIENCE_MS);
 }
 
@@ -128,25 +129,25 @@ const noOvercommitInFlight: Check = {
   sentence: 'Whoever is sent to a node has room there, beside all who are '
     + 'there and all who are on their way.',
   run(run) {
-    const moments = momentsIn(run);
-    for (const sent of sentIn(run)) {
-      const moment = moments.findLast(({ at }) => at <= sent.from);
-      const failure = moment && overcommitted(run, sent, moment);
+    const snapshots = snapshotsIn(run);
+    for (const sent of bindsIn(run)) {
+      const snapshot = snapshots.findLast(({ at }) => at <= sent.from);
+      const failure = snapshot && overcommitted(run, sent, snapshot);
       if (failure !== undefined) return fail(failure);
     }
-    return pass(sentIn(run).some((sent) => sentIn(run).some((other) =>
+    return pass(bindsIn(run).some((sent) => bindsIn(run).some((other) =>
       other.nodeName === sent.nodeName && other.from > sent.from
       && other.from < sent.to)));
   },
 };
 
 function overcommitted(
-  run: Run, { pod, key, nodeName, from, entry }: Sent, moment: Moment,
+  run: Run, { pod, key, nodeName, from, entry }: Bind, snapshot: Snapshot,
 ): Failure | undefined {
-  const node = moment.nodes.get(nodeName);
+  const node = snapshot.nodes.get(nodeName);
   if (pod === undefined || node === undefined) return undefined;
-  const there = moment.there(nodeName).filter((each) => isSame(each, pod)
-    || (!isTurnedAway(each) && isSentOrKnown(run, each, from)));
+  const there = snapshot.there(nodeName).filter((each) => isSame(each, pod)
+    || (!isUnbindable(each) && isSentOrKnown(run, each, from)));
   const has = allocatable(node);
   const booked = bookedBy(there);
   const over = Object.keys(booked).find((name) =>
@@ -170,7 +171,7 @@ function overcommitted(
 
 /** Whether a Pod's in-flight bind is certain to fail. The API server does not
  *  bind a terminating Pod, so the scheduler may reuse its capacity. */
-function isTurnedAway(pod: v1.Pod): boolean {
+function isUnbindable(pod: v1.Pod): boolean {
   return pod.spec.nodeName === undefined && isTerminating(pod);
 }
 
@@ -192,8 +193,8 @@ const wakesOnEvent: Check = {
   sentence: 'A Pod that some node can take is sent there within 2 s: of its '
     + 'coming, of the change that made room, or of the end of its back-off.',
   run(run) {
-    const late = firstLate(run, (stretch) => !hasFailed(run, stretch));
-    return late === undefined ? pass(sentIn(run).length > 0) : fail(late);
+    const late = firstLate(run, (period) => !hasFailed(run, period));
+    return late === undefined ? pass(bindsIn(run).length > 0) : fail(late);
   },
 };
 
@@ -201,75 +202,75 @@ const survivesBindFailure: Check = {
   id: 'survives-bind-failure',
   sentence: 'A Pod whose bind has failed is sent again, after its back-off.',
   run(run) {
-    const late = firstLate(run, (stretch) => hasFailed(run, stretch));
+    const late = firstLate(run, (period) => hasFailed(run, period));
     return late === undefined
-      ? pass(sentIn(run).some(({ isRefused }) => isRefused)) : fail(late);
+      ? pass(bindsIn(run).some(({ isRefused }) => isRefused)) : fail(late);
   },
 };
 
-function refusedBefore(run: Run, { pod, from }: Stretch): Sent | undefined {
-  return sentIn(run).findLast((sent) => sent.isRefused && sent.to <= from
+function refusedBefore(run: Run, { pod, from }: Period): Bind | undefined {
+  return bindsIn(run).findLast((sent) => sent.isRefused && sent.to <= from
     && isSame(sent.pod, pod));
 }
 
-function hasFailed(run: Run, stretch: Stretch): boolean {
-  return refusedBefore(run, stretch) !== undefined;
+function hasFailed(run: Run, period: Period): boolean {
+  return refusedBefore(run, period) !== undefined;
 }
 
 function firstLate(
-  run: Run, isAsked: (stretch: Stretch) => boolean,
+  run: Run, isAsked: (period: Period) => boolean,
 ): Failure | undefined {
-  const late = stretchesIn(run).filter(isAsked).flatMap((stretch) => {
-    const latest = latestFor(run, stretch);
-    return stretch.to > latest ? [{ stretch, latest }] : [];
+  const late = periodsIn(run).filter(isAsked).flatMap((period) => {
+    const latest = latestFor(run, period);
+    return period.to > latest ? [{ period, latest }] : [];
   }).sort((one, other) => one.latest - other.latest);
   const [first] = late;
   if (first === undefined) return undefined;
-  const { stretch: { pod, feasible }, latest } = first;
+  const { period: { pod, feasible }, latest } = first;
   return {
     expected: `${keyOf(pod)} sent to ${listed(feasible)} by ${seconds(latest)}`,
     happened: 'still waiting', at: latest,
-    look: whyLate(run, first.stretch), about: [pod.metadata.name],
+    look: whyLate(run, first.period), about: [pod.metadata.name],
   };
 }
 
-function latestFor(run: Run, { pod, from }: Stretch): Millis {
+function latestFor(run: Run, { pod, from }: Period): Millis {
   const attempt = nextAttempt(run, pod, from);
   const { latest } = postponed(run, dueBy(run, attempt, PATIENCE_MS),
-    { since: from, ms: PATIENCE_MS, requests: notesIn(run) });
+    { since: from, ms: PATIENCE_MS, requests: podWritesIn(run) });
   // The scheduler may first wait for a status write, or for the bind of a
   // deleted Pod. Either extends the deadline.
   const ends = [
-    ...notesIn(run).map(({ sentAt, at }) =>
+    ...podWritesIn(run).map(({ sentAt, at }) =>
       ({ begun: sentAt / 1000, to: at / 1000 })),
-    ...sentIn(run).filter((sent) => isGone(run, sent))
+    ...bindsIn(run).filter((sent) => isGone(run, sent))
       .map((sent) => ({ begun: sent.from, to: sent.to })),
   ].filter(({ begun, to }) => begun <= latest && to > from);
   return Math.max(latest, ...ends.map(({ to }) =>
     dueBy(run, to, PATIENCE_MS)));
 }
 
-function isGone(run: Run, { key, pod, to }: Sent): boolean {
+function isGone(run: Run, { key, pod, to }: Bind): boolean {
   const now = run.objectAt<v1.Pod>('pods', key, to);
   return now === undefined || isTerminating(now)
     || now.metadata.uid !== pod?.metadata.uid;
 }
 
-function whyLate(run: Run, stretch: Stretch): string {
-  const { from, pod } = stretch;
-  const refused = refusedBefore(run, stretch);
+function whyLate(run: Run, period: Period): string {
+  const { from, pod } = period;
+  const refused = refusedBefore(run, period);
   if (refused !== undefined) {
     const { code } = refused.entry;
     return `what you do after a bind that ${code === 0 ? 'got no answer'
       : `was answered ${code}`} at ${seconds(refused.to)}`;
   }
-  const freed = sentIn(run).find(({ isRefused, to }) =>
+  const freed = bindsIn(run).find(({ isRefused, to }) =>
     isRefused && to === from);
   if (freed !== undefined) {
     return `who hears of the room that the failed bind of ${
       freed.key} gave back at ${seconds(from)}`;
   }
-  const open = [...notesIn(run), ...sentIn(run).map(({ entry }) => entry)]
+  const open = [...podWritesIn(run), ...bindsIn(run).map(({ entry }) => entry)]
     .find(({ sentAt, at }) => sentAt / 1000 <= from && at / 1000 > from);
   const change = storedIn(run, 'pods', 'nodes').findLast(({ at, by }) =>
     at / 1000 <= from && by !== run.actor);
@@ -296,8 +297,8 @@ const backsOff: Check = {
   run(run) {
     const byPod = new Map<string, RequestEntry[]>();
     for (const entry of run.of('request')) {
-      const isNote = notesIn(run).includes(entry)
-        || sentIn(run).some((sent) => sent.entry === entry);
+      const isNote = podWritesIn(run).includes(entry)
+        || bindsIn(run).some((sent) => sent.entry === entry);
       if (!isNote || entry.code < 400) continue;
       byPod.set(entry.key, [...byPod.get(entry.key) ?? [], entry]);
     }
@@ -319,7 +320,7 @@ const backsOff: Check = {
 
 /** Finds a bind that was sent before the Pod's backoff had ended. */
 function firstEarly(run: Run): Failure | undefined {
-  for (const sent of sentIn(run)) {
+  for (const sent of bindsIn(run)) {
     const failed = failedInARow(run, sent);
     const last = failed.at(-1);
     if (last === undefined) continue;
@@ -338,14 +339,14 @@ function firstEarly(run: Run): Failure | undefined {
 /** The Pod's consecutive failed binds before this one. The scheduler may reset
  *  the count when it restarts, when the Pod's spec changes, and when the Pod
  *  was unschedulable in between. */
-function failedInARow(run: Run, { pod, key, from }: Sent): readonly Sent[] {
+function failedInARow(run: Run, { pod, key, from }: Bind): readonly Bind[] {
   if (pod === undefined) return [];
   const since = Math.max(0, ...[
     ...run.begins,
-    ...notesIn(run).filter((note) => note.key === key)
+    ...podWritesIn(run).filter((note) => note.key === key)
       .map(({ sentAt }) => sentAt / 1000),
   ].filter((at) => at <= from));
-  return sentIn(run).filter((sent) => sent.isRefused && sent.from >= since
+  return bindsIn(run).filter((sent) => sent.isRefused && sent.from >= since
     && sent.from < from && sent.to <= from && isSame(sent.pod, pod)
     && sent.pod?.metadata.generation === pod.metadata.generation);
 }

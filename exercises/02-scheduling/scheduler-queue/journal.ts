@@ -13,7 +13,7 @@ const BACKOFF = { firstMs: 1_000, mostMs: 10_000 };
 const SCHEDULER = 'default-scheduler';
 
 /** A bind request from the learner's scheduler. */
-export interface Sent {
+export interface Bind {
   readonly key: Key;
   /** The Pod that had this name when the request was sent, if any. */
   readonly pod: v1.Pod | undefined;
@@ -26,7 +26,7 @@ export interface Sent {
   readonly entry: RequestEntry;
 }
 
-export const sentIn = perRun((run): readonly Sent[] =>
+export const bindsIn = perRun((run): readonly Bind[] =>
   bindRequestsIn(run).map(({ entry, nodeName }) => {
     const { key, code, sentAt, at } = entry;
     const from = sentAt / 1000;
@@ -39,13 +39,13 @@ export const sentIn = perRun((run): readonly Sent[] =>
   }).sort((one, other) => one.from - other.from));
 
 /** The scheduler's writes to Pods other than binds, such as status patches. */
-export const notesIn = perRun((run): readonly RequestEntry[] =>
+export const podWritesIn = perRun((run): readonly RequestEntry[] =>
   requestsIn(run, 'pods').filter(({ request: { verb, subresource } }) =>
     !['get', 'list', 'watch'].includes(verb) && subresource !== 'binding'));
 
 /** Why the scheduler must leave this Pod alone, or undefined if it should
  *  schedule the Pod. */
-export function strangeness(pod: v1.Pod): string | undefined {
+export function reasonToIgnore(pod: v1.Pod): string | undefined {
   const { schedulerName, nodeName, schedulingGates = [] } = pod.spec;
   if (schedulerName !== SCHEDULER) return `it names ${schedulerName}`;
   if (nodeName !== undefined) return `it is on ${nodeName}`;
@@ -69,11 +69,11 @@ export interface Waiting {
 
 /** The cluster's state from `at` until the next change. A Pod whose bind is in
  *  flight counts as being on its node. */
-export interface Moment {
+export interface Snapshot {
   readonly at: Millis;
   readonly waiting: readonly Waiting[];
   /** Number of Pods without a node that the scheduler has to leave alone. */
-  readonly strangers: number;
+  readonly ignored: number;
   readonly nodes: ReadonlyMap<NodeName, v1.Node>;
   readonly there: (nodeName: NodeName) => readonly v1.Pod[];
 }
@@ -90,16 +90,16 @@ interface State {
   readonly chosen: Map<string, NodeName>;
 }
 
-export const momentsIn = perRun((run): readonly Moment[] => {
+export const snapshotsIn = perRun((run): readonly Snapshot[] => {
   const state: State = { pods: new Map(), nodes: new Map(), chosen: new Map() };
   for (const node of run.objectsAt<v1.Node>('nodes', 0)) {
     state.nodes.set(node.metadata.name, node);
   }
   const changes = [...storedChangesIn(run), ...flightsIn(run)]
     .sort((one, other) => one.at - other.at);
-  return changes.flatMap(({ at, apply }, i): Moment[] => {
+  return changes.flatMap(({ at, apply }, i): Snapshot[] => {
     apply(state);
-    return changes[i + 1]?.at === at ? [] : [momentOf(at, state)];
+    return changes[i + 1]?.at === at ? [] : [snapshotOf(at, state)];
   });
 });
 
@@ -115,7 +115,7 @@ function storedChangesIn(run: Run): Change[] {
 }
 
 function flightsIn(run: Run): Change[] {
-  return sentIn(run).flatMap(({ pod, nodeName, from, to }) => {
+  return bindsIn(run).flatMap(({ pod, nodeName, from, to }) => {
     if (pod === undefined) return [];
     const { uid } = pod.metadata;
     return [
@@ -128,7 +128,7 @@ function flightsIn(run: Run): Change[] {
   });
 }
 
-function momentOf(at: Millis, { pods, nodes, chosen }: State): Moment {
+function snapshotOf(at: Millis, { pods, nodes, chosen }: State): Snapshot {
   const byNode = new Map<NodeName, v1.Pod[]>();
   const free: v1.Pod[] = [];
   for (const pod of pods.values()) {
@@ -139,27 +139,27 @@ function momentOf(at: Millis, { pods, nodes, chosen }: State): Moment {
     }
   }
   const there = (name: NodeName): readonly v1.Pod[] => byNode.get(name) ?? [];
-  const waiting = free.filter((pod) => strangeness(pod) === undefined)
+  const waiting = free.filter((pod) => reasonToIgnore(pod) === undefined)
     .map((pod) => ({
       pod,
       feasible: [...nodes.values()].filter((node) => reasonsAgainst(pod,
         { node, pods: there(node.metadata.name) }).length === 0)
         .map(({ metadata: { name } }) => name),
     }));
-  const strangers = free.length - waiting.length;
-  return { at, waiting, strangers, nodes: new Map(nodes), there };
+  const ignored = free.length - waiting.length;
+  return { at, waiting, ignored, nodes: new Map(nodes), there };
 }
 
 /** A period during which a Pod was pending although it fit on some node. */
-export interface Stretch extends Waiting {
+export interface Period extends Waiting {
   readonly from: Millis;
   readonly to: Millis;
 }
 
-export const stretchesIn = perRun((run): readonly Stretch[] => {
-  const open = new Map<string, Omit<Stretch, 'to'>>();
-  const found: Stretch[] = [];
-  for (const { at, waiting } of momentsIn(run)) {
+export const periodsIn = perRun((run): readonly Period[] => {
+  const open = new Map<string, Omit<Period, 'to'>>();
+  const found: Period[] = [];
+  for (const { at, waiting } of snapshotsIn(run)) {
     const now = new Map(waiting.filter(({ feasible }) => feasible.length > 0)
       .map((each) => [each.pod.metadata.uid, each]));
     for (const [uid, begun] of open) {
@@ -173,19 +173,19 @@ export const stretchesIn = perRun((run): readonly Stretch[] => {
   }
   return [...found,
     ...[...open.values()].map((each) => ({ ...each, to: run.endedAt }))]
-    .flatMap((stretch) => cut(run, stretch))
+    .flatMap((period) => cut(run, period))
     .sort((one, other) => one.from - other.from);
 });
 
 /** Splits a period at each bind request. This matters when a bind is rejected
  *  instantly, so that the Pod never appears as being in flight. */
-function cut(run: Run, stretch: Stretch): readonly Stretch[] {
-  const { pod, from, to } = stretch;
-  const first = sentIn(run).find((sent) => sent.from > from && sent.from < to
+function cut(run: Run, period: Period): readonly Period[] {
+  const { pod, from, to } = period;
+  const first = bindsIn(run).find((sent) => sent.from > from && sent.from < to
     && isSame(sent.pod, pod));
-  if (first === undefined) return [stretch];
-  return [{ ...stretch, to: first.from },
-    ...cut(run, { ...stretch, from: first.to })];
+  if (first === undefined) return [period];
+  return [{ ...period, to: first.from },
+    ...cut(run, { ...period, from: first.to })];
 }
 
 // ---- back-off ----
@@ -208,16 +208,16 @@ export function nextAttempt(run: Run, pod: v1.Pod, at: Millis): Millis {
     attempt = time;
     backoff = Math.min(Math.max(2 * backoff, BACKOFF.firstMs), BACKOFF.mostMs);
   };
-  const refusals = sentIn(run).filter((sent) =>
+  const refusals = bindsIn(run).filter((sent) =>
     sent.isRefused && sent.pod?.metadata.uid === uid);
   const times = [
-    ...momentsIn(run).map((moment) => ({ time: moment.at, isSure: false })),
+    ...snapshotsIn(run).map((each) => ({ time: each.at, isSure: false })),
     ...refusals.map(({ to }) => ({ time: to, isSure: true })),
   ].sort((one, other) => one.time - other.time);
-  const born = bornAt(run, pod);
+  const created = createdAt(run, pod);
   for (const { time, isSure } of times) {
     if (time > at) break;
-    if (time < born || (time === at && !isSure)) continue;
+    if (time < created || (time === at && !isSure)) continue;
     if (isSure) fail(time);
     // An attempt that is already scheduled for later covers this change too.
     else if (time > attempt) fail(Math.max(time, attempt + backoff));
@@ -225,7 +225,7 @@ export function nextAttempt(run: Run, pod: v1.Pod, at: Millis): Millis {
   return at < attempt ? attempt : Math.max(at, attempt + backoff);
 }
 
-export function bornAt(run: Run, pod: v1.Pod): Millis {
+export function createdAt(run: Run, pod: v1.Pod): Millis {
   return run.of('stored').find(({ after }) =>
     after?.metadata.uid === pod.metadata.uid)!.at / 1000;
 }

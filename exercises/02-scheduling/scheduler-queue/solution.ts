@@ -12,15 +12,15 @@ import { filter, scores } from '../scheduler-score/solution.ts';
 
 // ---- stage three: the loop ----
 
-const NOWHERE = '';
-const LOOK = 'look';
+const NO_NODE = '';
+const SYNC = 'look';
 
 export async function run(ctx: ComponentContext): Promise<void> {
   const allNodes = ctx.informer(nodes);
   const allPods = ctx.informer(pods);
-  const podsOn = allPods.indexBy(({ spec }) => spec.nodeName ?? NOWHERE);
-  const bell = ctx.queue('scheduling');
-  const waits = new Waits(ctx.clock, () => bell.add(LOOK));
+  const podsOn = allPods.indexBy(({ spec }) => spec.nodeName ?? NO_NODE);
+  const wakeups = ctx.queue('scheduling');
+  const waits = new Waits(ctx.clock, () => wakeups.add(SYNC));
   /** Pods that were assigned a node but that the informer does not show there
    *  yet, by UID. */
   const booked = new Map<string, { pod: v1.Pod; nodeName: NodeName }>();
@@ -29,7 +29,7 @@ export async function run(ctx: ComponentContext): Promise<void> {
   allNodes.onAdd(() => waits.end());
   allNodes.onUpdate(() => waits.end());
   allNodes.onDelete(() => waits.end());
-  allPods.onAdd(() => bell.add(LOOK));
+  allPods.onAdd(() => wakeups.add(SYNC));
   allPods.onUpdate((before, pod) => {
     const { uid, generation } = before.metadata;
     // A Pod that was deleted and recreated can arrive as a single update.
@@ -37,7 +37,7 @@ export async function run(ctx: ComponentContext): Promise<void> {
     if (isOther || pod.spec.nodeName !== undefined) booked.delete(uid);
     if (isOther || generation !== pod.metadata.generation) waits.forget(uid);
     if (isOther || isFinished(before) !== isFinished(pod)) waits.end();
-    bell.add(LOOK);
+    wakeups.add(SYNC);
   });
   allPods.onDelete(({ metadata: { uid } }) => {
     booked.delete(uid);
@@ -78,8 +78,8 @@ export async function run(ctx: ComponentContext): Promise<void> {
     }
   };
 
-  ctx.reconcile(bell, 1, async () => {
-    const next = (): v1.Pod | undefined => podsOn.list(NOWHERE)
+  ctx.reconcile(wakeups, 1, async () => {
+    const next = (): v1.Pod | undefined => podsOn.list(NO_NODE)
       .filter((pod) => isOurs(pod, ctx) && !booked.has(pod.metadata.uid)
         && !waits.has(pod))
       .sort(byUrgency)[0];
@@ -116,13 +116,13 @@ const NO_WAIT: Wait = { until: 0, nextMs: 1_000, change: 0 };
  *  until the cluster changes. */
 class Waits {
   readonly #clock: Clock;
-  readonly #ring: () => void;
+  readonly #wake: () => void;
   readonly #byUid = new Map<string, Wait>();
   #changes = 0;
 
-  constructor(clock: Clock, ring: () => void) {
+  constructor(clock: Clock, wake: () => void) {
     this.#clock = clock;
-    this.#ring = ring;
+    this.#wake = wake;
   }
 
   /** Holds back a Pod that fits on no node until the next cluster change. */
@@ -138,7 +138,7 @@ class Waits {
       until: this.#clock.now() + nextMs, nextMs: Math.min(2 * nextMs, 10_000),
       change: 0,
     });
-    this.#clock.after(nextMs, this.#ring);
+    this.#clock.after(nextMs, this.#wake);
   }
 
   has({ metadata: { uid } }: v1.Pod): boolean {
@@ -149,7 +149,7 @@ class Waits {
   /** Records a cluster change, which releases all parked Pods. */
   end(): void {
     this.#changes += 1;
-    this.#ring();
+    this.#wake();
   }
 
   /** Resets a Pod's wait, because the Pod is gone or its spec changed. */

@@ -13,17 +13,17 @@ import { filter, scores } from '../scheduler-score/solution.ts';
 
 // ---- stage three: the loop ----
 
-const NOWHERE = '';
-const LOOK = 'look';
+const NO_NODE = '';
+const SYNC = 'look';
 
 export async function run(ctx: ComponentContext): Promise<void> {
   const allNodes = ctx.informer(nodes);
   const allPods = ctx.informer(pods);
-  const podsOn = allPods.indexBy(({ spec }) => spec.nodeName ?? NOWHERE);
-  const bell = ctx.queue('scheduling');
-  allPods.onAdd(() => bell.add(LOOK));
+  const podsOn = allPods.indexBy(({ spec }) => spec.nodeName ?? NO_NODE);
+  const wakeups = ctx.queue('scheduling');
+  allPods.onAdd(() => wakeups.add(SYNC));
   // TODO 5: which other events must wake the loop? To wake it after a delay,
-  // use bell.addAfter(LOOK, 1_000).
+  // use wakeups.addAfter(SYNC, 1_000).
 
   const infoOf = (node: v1.Node): NodeInfo =>
     ({ node, pods: podsOn.list(node.metadata.name) });
@@ -48,9 +48,9 @@ export async function run(ctx: ComponentContext): Promise<void> {
   };
 
   // Runs after the key was added to the queue, and never twice at once.
-  ctx.reconcile(bell, 1, async () => {
+  ctx.reconcile(wakeups, 1, async () => {
     const name = ctx.flags['scheduler-name'] ?? 'default-scheduler';
-    const waiting = podsOn.list(NOWHERE);
+    const waiting = podsOn.list(NO_NODE);
     // TODO 1: pick the Pods that are yours, and place them in the right order.
     void [name, waiting, place];
   });

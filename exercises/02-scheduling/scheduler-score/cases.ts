@@ -4,9 +4,9 @@
 import type { NodeName } from '#engine';
 import { cases, describeMissing } from '#kit';
 import type { Learner, Scores } from './contract.ts';
-import { questions, wordsOf } from './inputs.ts';
-import type { Question } from './inputs.ts';
-import { isScore, judgedScores } from './model.ts';
+import { describeInput, inputs } from './inputs.ts';
+import type { Input } from './inputs.ts';
+import { isScore, detailedScores } from './model.ts';
 import type { Plugin, Score } from './model.ts';
 
 const CHECK: Readonly<Record<Plugin, string>> = {
@@ -15,10 +15,10 @@ const CHECK: Readonly<Record<Plugin, string>> = {
 };
 const RULES = ['in-range', ...Object.values(CHECK), 'picks-a-best-node'];
 
-export const suite = cases<Learner, Question>({
+export const suite = cases<Learner, Input>({
   name: 'scores',
-  inputs: questions,
-  describe: wordsOf,
+  inputs,
+  describe: describeInput,
   run(learner, { plugin, pod, feasible }) {
     // Read the names first, because the learner's code may sort the nodes.
     const names = feasible.map(({ node }) => node.metadata.name);
@@ -28,15 +28,15 @@ export const suite = cases<Learner, Question>({
       String(scoresOf(given, name)?.[plugin] ?? 'nothing')).join(' ');
   },
   check(input, output, { outputs, broken }) {
-    const right = rightAnswer(input);
+    const right = correctScores(input);
     const hasChanged = input.isAgain && output !== outputs[0];
-    const expected = hasChanged ? `${inWords(outputs[0]!)} again`
-      : inWords(right.map((score) => score.right).join(' '));
+    const expected = hasChanged ? `${describeOutput(outputs[0]!)} again`
+      : describeOutput(right.map((score) => score.right).join(' '));
     const rules = hasChanged ? ['in-range'] : brokenBy(input, output, right);
     return rules.filter((rule) => !broken.has(rule)).map((rule) => ({
       rule,
-      expected: `${input.plugin} ${expected} for ${wordsOf(input)}`,
-      happened: `your scores say ${inWords(output)}`,
+      expected: `${input.plugin} ${expected} for ${describeInput(input)}`,
+      happened: `your scores say ${describeOutput(output)}`,
       look: lookFor(rule, input, output), part: wrongPart(input, output, right),
     }));
   },
@@ -58,18 +58,19 @@ export function scoresOf(
 }
 
 /** The correct score of each node, for the plugin that the input tests. */
-export function rightAnswer(
-  { plugin, pod, feasible }: Question,
+export function correctScores(
+  { plugin, pod, feasible }: Input,
 ): readonly Score[] {
-  return [...judgedScores(pod, feasible).values()].map((each) => each[plugin]);
+  return [...detailedScores(pod, feasible).values()]
+    .map((each) => each[plugin]);
 }
 
 /** The checks that an output fails. A value that is not a valid score also
  *  fails the plugin's own check. */
 function brokenBy(
-  { plugin }: Question, said: string, scores: readonly Score[],
+  { plugin }: Input, output: string, scores: readonly Score[],
 ): readonly string[] {
-  const given = said.split(' ');
+  const given = output.split(' ');
   const isWhole = given.length === scores.length
     && given.every((each) => /^\d+$/.test(each) && isScore(Number(each)));
   if (!isWhole) return ['in-range', CHECK[plugin]];
@@ -84,36 +85,36 @@ function brokenBy(
 
 /** Accepts rounding in either direction, which makes no practical difference.
  *  Only NodeResourcesFit must be rounded down. */
-function isNear(said: number, { exact, right }: Score, plugin: Plugin) {
-  return said === right || (plugin === 'NodeResourcesFit'
-    ? said === Math.floor(exact) : Math.abs(said - exact) < 1);
+function isNear(output: number, { exact, right }: Score, plugin: Plugin) {
+  return output === right || (plugin === 'NodeResourcesFit'
+    ? output === Math.floor(exact) : Math.abs(output - exact) < 1);
 }
 
 /** The first wrong NodeResourcesFit score, so that the verdict can point at the
  *  function that returned it. The other scores are computed by comparing all
  *  nodes, so they have no such function. */
 function wrongPart(
-  { plugin }: Question, said: string, scores: readonly Score[],
+  { plugin }: Input, output: string, scores: readonly Score[],
 ): string {
   if (plugin !== 'NodeResourcesFit') return '';
-  return said.split(' ').find((each, i) =>
+  return output.split(' ').find((each, i) =>
     each !== String(scores[i]?.right)) ?? '';
 }
 
 /** '62 50 37' -> '62, 50, 37' */
-function inWords(answer: string): string {
+function describeOutput(answer: string): string {
   return /^[-\d. ]+$/.test(answer) ? answer.replaceAll(' ', ', ') : answer;
 }
 
 function lookFor(
-  check: string, { plugin, podWay }: Question, said: string,
+  check: string, { plugin, podVariant }: Input, output: string,
 ): string {
   if (check === 'in-range') {
-    return /\./.test(said) ? 'where you round'
+    return /\./.test(output) ? 'where you round'
       : 'what you return for each node';
   }
   switch (plugin) {
-    case 'NodeResourcesFit': return podWay.spec === undefined
+    case 'NodeResourcesFit': return podVariant.spec === undefined
       ? 'whose requests you count, and when you round'
       : 'what you count for each container of this Pod';
     case 'TaintToleration':

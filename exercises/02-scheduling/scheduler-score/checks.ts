@@ -34,8 +34,8 @@ const spreadsReplicas: Check = {
   sentence: 'Among equal nodes a Pod goes to one with the fewest Pods of its '
     + 'own controller.',
   run(run) {
-    return firstOf(run, ({ pod, nodeName, sights }) => {
-      const counts = sights.map((sight) => siblingsIn(sight, pod));
+    return firstOf(run, ({ pod, nodeName, views }) => {
+      const counts = views.map((view) => siblingsIn(view, pod));
       if (counts.some((each) => isLowest(each, nodeName))) return undefined;
       const [now] = counts as [ReadonlyMap<NodeName, number>];
       const [fewest] = [...now].sort(([, one], [, other]) => one - other);
@@ -56,7 +56,7 @@ const picksABestNode: Check = {
   run(run) {
     let hadChoice = false;
     return firstOf(run, (choice) => {
-      const sums = choice.sights.map((sight) => totalsIn(sight, choice.pod));
+      const sums = choice.views.map((view) => totalsIn(view, choice.pod));
       const [now] = sums as [ReadonlyMap<NodeName, number>];
       hadChoice ||= new Set(now.values()).size > 1;
       if (sums.some((each) => isHighest(each, choice.nodeName))) {
@@ -90,11 +90,11 @@ function isLowest(
   return of.get(nodeName) === Math.min(...of.values());
 }
 
-type Words = Pick<Failure, 'expected' | 'happened' | 'look'>;
+type Message = Pick<Failure, 'expected' | 'happened' | 'look'>;
 
 function firstOf(
   run: Run,
-  wrong: (choice: Choice) => Words | undefined,
+  wrong: (choice: Choice) => Message | undefined,
   isProven = () => false,
 ) {
   for (const choice of choices(run)) {

@@ -6,39 +6,39 @@ import type { NodeName, v1 } from '#engine';
 import { combinations } from '#kit';
 import type { NodeInfo } from './contract.ts';
 import type { Plugin } from './model.ts';
-import { TOPICS } from './inputs/variants.ts';
-import type { NodeWay, PodWay, Topic } from './inputs/variants.ts';
+import { GROUPS } from './inputs/variants.ts';
+import type { CaseGroup, NodeVariant, PodVariant } from './inputs/variants.ts';
 
-export interface Question {
+export interface Input {
   readonly plugin: Plugin;
   readonly pod: v1.Pod;
   readonly feasible: readonly NodeInfo[];
-  readonly podWay: PodWay;
-  readonly nodeWays: readonly NodeWay[];
+  readonly podVariant: PodVariant;
+  readonly nodeVariants: readonly NodeVariant[];
   /** True for the repetition of the first input. */
   readonly isAgain: boolean;
 }
 
 /** All inputs in a fixed order, simplest first for each plugin. The first input
  *  is repeated at the end and must give the same result. */
-export function* questions(): Generator<Question> {
+export function* inputs(): Generator<Input> {
   let number = 0;
-  for (const topic of [...TOPICS, { ...TOPICS[0]!, most: 0 }]) {
-    for (const ways of combinations(listsOf(topic), topic.most)) {
-      const question = questionOf(topic, ways, number);
-      if (!isFeasible(question)) continue;
+  for (const group of [...GROUPS, { ...GROUPS[0]!, most: 0 }]) {
+    for (const variants of combinations(listsOf(group), group.most)) {
+      const input = inputOf(group, variants, number);
+      if (!isFeasible(input)) continue;
       number += 1;
-      yield question;
+      yield input;
     }
   }
 }
 
-type Chosen = { readonly pod: PodWay }
-  | { readonly at: number; readonly node: NodeWay };
+type Chosen = { readonly pod: PodVariant }
+  | { readonly at: number; readonly node: NodeVariant };
 
 /** The variants to combine: one list for the Pod, and one per node that
  *  varies. */
-function listsOf({ pods, nodes, most }: Topic): readonly (readonly Chosen[])[] {
+function listsOf({ pods, nodes, most }: CaseGroup): Chosen[][] {
   return [
     pods.slice(1).map((pod) => ({ pod })),
     ...Array.from({ length: most }, (_, at) =>
@@ -46,49 +46,52 @@ function listsOf({ pods, nodes, most }: Topic): readonly (readonly Chosen[])[] {
   ];
 }
 
-function questionOf(
-  { plugin, pods, plain, most }: Topic,
-  ways: readonly Chosen[],
+function inputOf(
+  { plugin, pods, plain, most }: CaseGroup,
+  variants: readonly Chosen[],
   number: number,
-): Question {
-  let [podWay] = pods as readonly [PodWay];
-  const nodeWays = [...plain];
-  for (const way of ways) {
-    if ('pod' in way) podWay = way.pod;
-    else nodeWays[way.at] = way.node;
+): Input {
+  let [podVariant] = pods as readonly [PodVariant];
+  const nodeVariants = [...plain];
+  for (const variant of variants) {
+    if ('pod' in variant) podVariant = variant.pod;
+    else nodeVariants[variant.at] = variant.node;
   }
   return {
-    plugin, podWay, nodeWays, isAgain: most === 0,
-    pod: podOf(`pod-${number}`, podWay, number),
-    feasible: nodeWays.map((way, i) => nodeOf(`node-${i + 1}`, way, number)),
+    plugin, podVariant, nodeVariants, isAgain: most === 0,
+    pod: podOf(`pod-${number}`, podVariant, number),
+    feasible: nodeVariants.map((variant, i) =>
+      nodeOf(`node-${i + 1}`, variant, number)),
   };
 }
 
 /** Whether all nodes pass the filter, as they do whenever `scores` is
  *  called. */
-function isFeasible({ pod, feasible }: Question): boolean {
+function isFeasible({ pod, feasible }: Input): boolean {
   return feasible.every(({ node: { spec: { taints } } }) =>
     findUntolerated(taints, pod.spec.tolerations, ['NoSchedule'])
       === undefined);
 }
 
-const ASKS: v1.Container =
+const CONTAINER: v1.Container =
   { name: 'main', resources: { requests: { cpu: '1', memory: '1Gi' } } };
 
 function podOf(
-  name: string, { spec, metadata, phase = 'Pending' }: PodWay, number: number,
+  name: string, { spec, metadata, phase = 'Pending' }: PodVariant,
+  number: number,
 ): v1.Pod {
   return {
     apiVersion: 'v1', kind: 'Pod',
     metadata: {
       ...metadataOf(name, number), namespace: 'default', ...metadata,
     },
-    spec: { containers: [ASKS], ...spec }, status: { phase },
+    spec: { containers: [CONTAINER], ...spec }, status: { phase },
   };
 }
 
 function nodeOf(
-  name: NodeName, { has, labels, taints, there = [] }: NodeWay, number: number,
+  name: NodeName, { has, labels, taints, there = [] }: NodeVariant,
+  number: number,
 ): NodeInfo {
   return {
     node: {
@@ -97,10 +100,10 @@ function nodeOf(
       spec: taints === undefined ? {} : { taints },
       status: { allocatable: { cpu: '4', memory: '8Gi', pods: '110', ...has } },
     },
-    pods: there.map((way, i) => {
+    pods: there.map((variant, i) => {
       const pod =
-        podOf(`there-${name}-${i}`, { phase: 'Running', ...way }, number);
-      return way.isChosen ? pod
+        podOf(`there-${name}-${i}`, { phase: 'Running', ...variant }, number);
+      return variant.isChosen ? pod
         : { ...pod, spec: { ...pod.spec, nodeName: name } };
     }),
   };
@@ -116,17 +119,19 @@ function metadataOf(name: string, number: number): v1.Node['metadata'] {
 
 /** Describes an input, such as 'a Pod without a controller: node-1 is empty,
  *  each of 2 others has …'. */
-export function wordsOf({ plugin, podWay, nodeWays }: Question): string {
+export function describeInput(
+  { plugin, podVariant, nodeVariants }: Input,
+): string {
   const where =
     plugin === 'NodeResourcesFit' ? ' on nodes of 4 cpu and 8Gi' : '';
-  const last = nodeWays.at(-1)!.words;
-  const others = nodeWays.findLastIndex(({ words }) => words !== last) + 1;
-  const isShort = nodeWays.length - others > 1;
-  const places = nodeWays.slice(0, isShort ? others : undefined)
+  const last = nodeVariants.at(-1)!.words;
+  const others = nodeVariants.findLastIndex(({ words }) => words !== last) + 1;
+  const isShort = nodeVariants.length - others > 1;
+  const places = nodeVariants.slice(0, isShort ? others : undefined)
     .map(({ words }, i) => `node-${i + 1} ${words}`);
   if (isShort) {
-    places.push(`each of ${nodeWays.length - others} ${
+    places.push(`each of ${nodeVariants.length - others} ${
       others === 0 ? 'nodes' : 'others'} ${last}`);
   }
-  return `${podWay.words}${where}: ${places.join(', ')}`;
+  return `${podVariant.words}${where}: ${places.join(', ')}`;
 }

@@ -14,7 +14,7 @@ import { rightScores, siblingsOn, totalOf } from './model.ts';
 export interface Choice extends Bind {
   /** The nodes that the Pod fit, at the time of the bind and a moment
    *  earlier. */
-  readonly sights: readonly (readonly NodeInfo[])[];
+  readonly views: readonly (readonly NodeInfo[])[];
 }
 
 /** The binds of the learner's scheduler. Those made while one of its requests
@@ -26,14 +26,14 @@ export function choices(run: Run): readonly Choice[] {
     each.sentAt / 1000 <= at && at <= each.at / 1000 + NEWS_MS);
   return binds(run)
     .filter((bind) => bind.entry.by === run.actor && isSure(bind))
-    .map((bind) => ({ ...bind, sights: [sightOf(run, bind, bind.at),
-      sightOf(run, bind, bind.at - NEWS_MS)] }));
+    .map((bind) => ({ ...bind, views: [feasibleAt(run, bind, bind.at),
+      feasibleAt(run, bind, bind.at - NEWS_MS)] }));
 }
 
 /** The nodes that the Pod fit at the time `then`. Pods bound between then and
  *  this bind count as placed, because the scheduler had already assigned
  *  them. */
-function sightOf(
+function feasibleAt(
   run: Run, { at, pod }: Bind, then: Millis,
 ): readonly NodeInfo[] {
   const key = keyOf(pod);
@@ -52,17 +52,17 @@ function sightOf(
 
 /** The correct weighted total of each node. */
 export function totalsIn(
-  sight: readonly NodeInfo[], pod: v1.Pod,
+  view: readonly NodeInfo[], pod: v1.Pod,
 ): ReadonlyMap<NodeName, number> {
-  return new Map([...rightScores(pod, sight)].map(([name, scores]) =>
+  return new Map([...rightScores(pod, view)].map(([name, scores]) =>
     [name, totalOf(scores)]));
 }
 
 /** The number of Pods on each node that have the same controller as this
  *  Pod. */
 export function siblingsIn(
-  sight: readonly NodeInfo[], pod: v1.Pod,
+  view: readonly NodeInfo[], pod: v1.Pod,
 ): ReadonlyMap<NodeName, number> {
-  return new Map(sight.map((info) =>
+  return new Map(view.map((info) =>
     [info.node.metadata.name, siblingsOn(info, pod)]));
 }

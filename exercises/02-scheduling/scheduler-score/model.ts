@@ -38,13 +38,14 @@ export interface Score {
   /** The score as the real scheduler rounds it. */
   readonly right: number;
 }
-type Judged = Readonly<Record<Plugin, Score>>;
+type PluginScores = Readonly<Record<Plugin, Score>>;
 
-export function judgedScores(
+export function detailedScores(
   pod: v1.Pod, feasible: readonly NodeInfo[],
-): ReadonlyMap<NodeName, Judged> {
-  const taints = shares(feasible.map(({ node }) => wishesAgainst(pod, node)));
-  const wishes = shares(feasible.map(({ node }) => preferredWeight(pod, node)));
+): ReadonlyMap<NodeName, PluginScores> {
+  const taints = shares(feasible.map(({ node }) => countSoftTaints(pod, node)));
+  const weights =
+    shares(feasible.map(({ node }) => preferredWeight(pod, node)));
   const crowds = feasible.map((info) =>
     crowding(siblingsOn(info, pod), feasible.length));
   const [least, most] = [Math.min(...crowds), Math.max(...crowds)];
@@ -52,7 +53,7 @@ export function judgedScores(
     TaintToleration: {
       exact: 100 - taints[i]!, right: 100 - Math.floor(taints[i]!),
     },
-    NodeAffinity: roundedDown(wishes[i]!),
+    NodeAffinity: roundedDown(weights[i]!),
     PodTopologySpread: roundedDown(100 * (most + least - crowds[i]!) / most),
     NodeResourcesFit: leastAllocated(info, pod),
   }]));
@@ -61,8 +62,8 @@ export function judgedScores(
 export function rightScores(
   pod: v1.Pod, feasible: readonly NodeInfo[],
 ): ReadonlyMap<NodeName, Scores> {
-  return new Map([...judgedScores(pod, feasible)].map(([name, judged]) => {
-    const scores = PLUGINS.map((plugin) => [plugin, judged[plugin].right]);
+  return new Map([...detailedScores(pod, feasible)].map(([name, scored]) => {
+    const scores = PLUGINS.map((plugin) => [plugin, scored[plugin].right]);
     return [name, Object.fromEntries(scores) as Scores];
   }));
 }
@@ -77,7 +78,9 @@ function shares(counts: readonly number[]): readonly number[] {
   return counts.map((count) => 100 * count / most);
 }
 
-function wishesAgainst({ spec: { tolerations = [] } }: v1.Pod, node: v1.Node) {
+function countSoftTaints(
+  { spec: { tolerations = [] } }: v1.Pod, node: v1.Node,
+): number {
   let count = 0;
   for (const taint of node.spec.taints ?? []) {
     if (taint.effect !== 'PreferNoSchedule') continue;
@@ -97,8 +100,8 @@ export function siblingsOn({ pods }: NodeInfo, pod: v1.Pod): number {
  *  scheduler also rounds each of the two before averaging. */
 function leastAllocated({ node, pods }: NodeInfo, pod: v1.Pod): Score {
   const has = allocatable(node);
-  const asked = pods.filter((other) => !isFinished(other)).map(countedOf);
-  asked.push(countedOf(pod));
+  const asked = pods.filter((other) => !isFinished(other)).map(requestsOf);
+  asked.push(requestsOf(pod));
   const [cpu, memory] = ['cpu', 'memory'].map((resource) => {
     const total = has[resource]!;
     const left = asked.reduce((rest, each) => rest - each[resource]!, total);
@@ -110,23 +113,23 @@ function leastAllocated({ node, pods }: NodeInfo, pod: v1.Pod): Score {
   };
 }
 
-const known = new WeakMap<v1.PodSpec, Amounts>();
+const requestsBySpec = new WeakMap<v1.PodSpec, Amounts>();
 
 /** The Pod's total requests, with defaults for containers that specify none. */
-function countedOf(pod: v1.Pod): Amounts {
-  let counted = known.get(pod.spec);
+function requestsOf(pod: v1.Pod): Amounts {
+  let counted = requestsBySpec.get(pod.spec);
   if (counted === undefined) {
     const { containers, initContainers } = pod.spec;
     const spec = {
-      ...pod.spec, containers: containers.map(saying),
-      ...initContainers && { initContainers: initContainers.map(saying) },
+      ...pod.spec, containers: containers.map(withDefaults),
+      ...initContainers && { initContainers: initContainers.map(withDefaults) },
     };
-    known.set(pod.spec, counted = podRequests({ ...pod, spec }));
+    requestsBySpec.set(pod.spec, counted = podRequests({ ...pod, spec }));
   }
   return counted;
 }
 
-function saying(container: v1.Container): v1.Container {
+function withDefaults(container: v1.Container): v1.Container {
   const requests = { ...UNSAID, ...container.resources?.requests };
   return { ...container, resources: { requests } };
 }

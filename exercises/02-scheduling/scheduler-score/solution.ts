@@ -58,7 +58,7 @@ function free(pod: v1.Pod, { node, pods }: NodeInfo): number {
   const all = [pod, ...pods.filter((other) => !isFinished(other))];
   const shares = (['cpu', 'memory'] as const).map((resource) => {
     let booked = 0;
-    for (const each of all) booked += podRequests(asking(each))[resource]!;
+    for (const each of all) booked += podRequests(defaulted(each))[resource]!;
     const total = has[resource] ?? 0;
     return percent(Math.max(0, total - booked), total);
   });
@@ -67,8 +67,8 @@ function free(pod: v1.Pod, { node, pods }: NodeInfo): number {
 // #endregion free
 
 /** Returns a copy of the Pod with UNSAID in place of missing requests. */
-function asking(pod: v1.Pod): v1.Pod {
-  const asked = (container: v1.Container): v1.Container => {
+function defaulted(pod: v1.Pod): v1.Pod {
+  const filled = (container: v1.Container): v1.Container => {
     const { resources } = container;
     const requests = { ...UNSAID, ...resources?.requests };
     return { ...container, resources: { ...resources, requests } };
@@ -76,8 +76,8 @@ function asking(pod: v1.Pod): v1.Pod {
   const { containers, initContainers = [] } = pod.spec;
   return {
     ...pod, spec: {
-      ...pod.spec, containers: containers.map(asked),
-      initContainers: initContainers.map(asked),
+      ...pod.spec, containers: containers.map(filled),
+      initContainers: initContainers.map(filled),
     },
   };
 }

@@ -19,9 +19,9 @@ export function scores(
 ): ReadonlyMap<NodeName, Scores> {
   return new Map(feasible.map((info) => [info.node.metadata.name, {
     NodeResourcesFit: free(pod, info),
-    TaintToleration: unspoilt(pod, info, feasible),
-    NodeAffinity: liked(pod, info, feasible),
-    PodTopologySpread: apart(pod, info, feasible),
+    TaintToleration: taintScore(pod, info, feasible),
+    NodeAffinity: affinityScore(pod, info, feasible),
+    PodTopologySpread: spreadScore(pod, info, feasible),
   }]));
 }
 
@@ -40,19 +40,19 @@ function free(pod: v1.Pod, { node, pods }: NodeInfo): number {
 
 type Among = readonly NodeInfo[];
 
-function unspoilt(pod: v1.Pod, on: NodeInfo, among: Among): number {
+function taintScore(pod: v1.Pod, on: NodeInfo, among: Among): number {
   // TODO 2: compare this node's soft taints with those of the worst node.
   void [pod, on, among];
   return 0;
 }
 
-function liked(pod: v1.Pod, on: NodeInfo, among: Among): number {
+function affinityScore(pod: v1.Pod, on: NodeInfo, among: Among): number {
   // TODO 3: preferredWeight(pod, node) adds up the weights of one node.
   void [pod, on, among, preferredWeight];
   return 0;
 }
 
-function apart(pod: v1.Pod, on: NodeInfo, among: Among): number {
+function spreadScore(pod: v1.Pod, on: NodeInfo, among: Among): number {
   // TODO 4: count the siblings in on.pods, then compare the nodes' crowding.
   void [pod, on, among, controllerOf, isActive, crowding];
   return 0;

@@ -12,16 +12,16 @@ import { REASON }
   from '../../../exercises/02-scheduling/scheduler-filter/contract.ts';
 import { reasonsAgainst }
   from '../../../exercises/02-scheduling/scheduler-filter/model.ts';
-import { questions, wordsOf }
+import { describeInput, inputs }
   from '../../../exercises/02-scheduling/scheduler-filter/inputs.ts';
-import type { Question }
+import type { Input }
   from '../../../exercises/02-scheduling/scheduler-filter/inputs.ts';
 
 const filters = new Filters(defaultProfile({
   selectorsOf: () => [], namespaceLabels: () => undefined,
 }).filters);
 
-function saidByTheEngine({ pod, on }: Question): readonly string[] {
+function engineResult({ pod, on }: Input): readonly string[] {
   const node = new NodeInfo(on.node.metadata.name);
   node.setNode(on.node);
   for (const each of on.pods) if (!isFinished(each)) node.add(podInfoOf(each));
@@ -29,15 +29,15 @@ function saidByTheEngine({ pod, on }: Question): readonly string[] {
   return filters.begin(podInfoOf(pod), snapshot)(node)?.reasons ?? [];
 }
 
-test('each question has the answer of kube-scheduler', () => {
+test('each test case has the answer of kube-scheduler', () => {
   const answers = new Set<string>();
-  for (const question of questions()) {
-    const said = saidByTheEngine(question);
-    const expected = reasonsAgainst(question.pod, question.on);
+  for (const input of inputs()) {
+    const said = engineResult(input);
+    const expected = reasonsAgainst(input.pod, input.on);
     // The engine reports "Too many pods" together with other missing resources.
     const same = expected[0] === 'Too many pods' ? said.slice(0, 1) : said;
     assert.deepEqual([...expected].sort(), [...same].sort(),
-      wordsOf(question, said));
+      describeInput(input, said));
     answers.add(expected.join());
   }
   const phrases = Object.values(REASON).map((phrase) =>

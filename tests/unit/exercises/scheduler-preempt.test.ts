@@ -13,15 +13,15 @@ import { defaultProfile }
 import { isFinished } from '../../../engine/realm.ts';
 import type { Preemption }
   from '../../../exercises/02-scheduling/scheduler-preempt/contract.ts';
-import { questions, wordsOf }
+import { describeInput, inputs }
   from '../../../exercises/02-scheduling/scheduler-preempt/inputs.ts';
-import type { Question }
+import type { Input }
   from '../../../exercises/02-scheduling/scheduler-preempt/inputs.ts';
 import { faultIn }
   from '../../../exercises/02-scheduling/scheduler-preempt/model.ts';
 
 function chosenByTheEngine(
-  { pod, on, budgets }: Question,
+  { pod, on, budgets }: Input,
 ): Preemption | undefined {
   const cache = new Cache();
   for (const { node, pods } of on) {
@@ -49,11 +49,11 @@ function chosenByTheEngine(
   return chosen;
 }
 
-test('kube-scheduler chooses right in each question', () => {
+test('kube-scheduler chooses right in each test case', () => {
   const rules = new Map<string, number>();
-  for (const question of questions()) {
-    const chosen = chosenByTheEngine(question);
-    assert.equal(faultIn(question, chosen), undefined, wordsOf(question));
+  for (const input of inputs()) {
+    const chosen = chosenByTheEngine(input);
+    assert.equal(faultIn(input, chosen), undefined, describeInput(input));
     const nodeName = chosen?.nodeName ?? 'nobody';
     rules.set(nodeName, (rules.get(nodeName) ?? 0) + 1);
   }

@@ -10,11 +10,11 @@ import { defaultProfile }
 import { Scores } from '../../../engine/control-plane/scheduler/score.ts';
 import { controllerOf, isFinished } from '../../../engine/realm.ts';
 import type { v1 } from '../../../engine/realm.ts';
-import { rightAnswer }
+import { correctScores }
   from '../../../exercises/02-scheduling/scheduler-score/cases.ts';
-import { questions, wordsOf }
+import { describeInput, inputs }
   from '../../../exercises/02-scheduling/scheduler-score/inputs.ts';
-import type { Question }
+import type { Input }
   from '../../../exercises/02-scheduling/scheduler-score/inputs.ts';
 import { PLUGINS, WEIGHTS }
   from '../../../exercises/02-scheduling/scheduler-score/model.ts';
@@ -27,14 +27,14 @@ const { scores: plugins } = defaultProfile({
 const scores = new Scores(plugins);
 
 /** Adds the label by which the Pod's ReplicaSet would select it. */
-function labelled(pod: v1.Pod): v1.Pod {
+function labeled(pod: v1.Pod): v1.Pod {
   const set = controllerOf(pod)?.uid ?? 'none';
   return { ...pod, metadata: { ...pod.metadata, labels: { set } } };
 }
 
 /** The engine's scores, or undefined if it skips the plugin for this input. */
-function saidByTheEngine(
-  { plugin, pod, feasible }: Question,
+function engineResult(
+  { plugin, pod, feasible }: Input,
 ): readonly number[] | undefined {
   const nodes = feasible.map(({ node, pods }) => {
     const { name } = node.metadata;
@@ -42,26 +42,26 @@ function saidByTheEngine(
     const labels = { ...node.metadata.labels, 'kubernetes.io/hostname': name };
     info.setNode({ ...node, metadata: { ...node.metadata, labels } });
     for (const each of pods) {
-      if (!isFinished(each)) info.add(podInfoOf(labelled(each)));
+      if (!isFinished(each)) info.add(podInfoOf(labeled(each)));
     }
     return info;
   });
   const snapshot = { nodes, nodesWithImage: () => 0 };
-  return scores.run(podInfoOf(labelled(pod)), snapshot, nodes)
+  return scores.run(podInfoOf(labeled(pod)), snapshot, nodes)
     .find(({ name }) => name === plugin)
     ?.scores.map((score) => score / WEIGHTS[plugin]);
 }
 
-test('each question has the answer of kube-scheduler', () => {
+test('each test case has the answer of kube-scheduler', () => {
   const answers = new Map(PLUGINS.map((plugin) =>
     [plugin, new Set<string>()]));
-  for (const question of questions()) {
-    const right = rightAnswer(question).map((score) => score.right);
-    const said = saidByTheEngine(question);
-    const words = `${question.plugin} for ${wordsOf(question)}`;
+  for (const input of inputs()) {
+    const right = correctScores(input).map((score) => score.right);
+    const said = engineResult(input);
+    const words = `${input.plugin} for ${describeInput(input)}`;
     if (said === undefined) assert.equal(new Set(right).size, 1, words);
     else assert.deepEqual(right, said, words);
-    answers.get(question.plugin)!.add(right.join(' '));
+    answers.get(input.plugin)!.add(right.join(' '));
   }
   for (const [plugin, all] of answers) assert.ok(all.size > 5, plugin);
   // The ConfigMap that carries the outputs holds 500 distinct ones.

@@ -5,7 +5,7 @@ import type { v1 } from '#engine';
 import { deepFreeze } from '#kit';
 import type { Plugin } from '../model.ts';
 
-export interface PodWay {
+export interface PodVariant {
   /** Describes the Pod in a failure message, if it is the one being scored. */
   readonly words?: string;
   readonly spec?: Partial<v1.PodSpec>;
@@ -14,31 +14,31 @@ export interface PodWay {
   /** True for a Pod that was assigned to the node but is not bound yet. */
   readonly isChosen?: boolean;
 }
-export interface NodeWay {
+export interface NodeVariant {
   /** The description that follows the node's name in a failure message. */
   readonly words: string;
   readonly has?: Amounts;
   readonly labels?: Readonly<Record<string, string>>;
   readonly taints?: readonly v1.Taint[];
-  readonly there?: readonly PodWay[];
+  readonly there?: readonly PodVariant[];
 }
 type Amounts = Readonly<Record<string, string>>;
 
 /** A group of test cases for one plugin. */
-export interface Topic {
+export interface CaseGroup {
   readonly plugin: Plugin;
   /** Variants of the Pod being scored. The first is the baseline. */
-  readonly pods: readonly PodWay[];
-  readonly plain: readonly NodeWay[];
+  readonly pods: readonly PodVariant[];
+  readonly plain: readonly NodeVariant[];
   /** Variants that can replace the first `most` baseline nodes in `plain`. */
-  readonly nodes: readonly NodeWay[];
+  readonly nodes: readonly NodeVariant[];
   /** The maximum number of differences from the baseline in one test case. */
   readonly most: number;
 }
 
 // ---- NodeResourcesFit ----
 
-function asking(
+function requesting(
   requests: Amounts | undefined, more: Partial<v1.Container> = {},
 ): v1.Container {
   return {
@@ -48,33 +48,33 @@ function asking(
 }
 
 function booked(
-  cpu: string, memory: string, more: PodWay = {},
-): readonly PodWay[] {
-  return [{ spec: { containers: [asking({ cpu, memory })] }, ...more }];
+  cpu: string, memory: string, more: PodVariant = {},
+): readonly PodVariant[] {
+  return [{ spec: { containers: [requesting({ cpu, memory })] }, ...more }];
 }
 
-const SIZES: readonly PodWay[] = [
+const SIZES: readonly PodVariant[] = [
   { words: 'a Pod of 1 cpu and 1Gi' },
   {
     words: 'a Pod without requests',
-    spec: { containers: [asking(undefined)] },
+    spec: { containers: [requesting(undefined)] },
   },
   {
     words: 'a Pod of 1 cpu that says nothing of memory',
-    spec: { containers: [asking({ cpu: '1' })] },
+    spec: { containers: [requesting({ cpu: '1' })] },
   },
   {
     words: 'a Pod of 500m cpu and 2Gi',
-    spec: { containers: [asking({ cpu: '500m', memory: '2Gi' })] },
+    spec: { containers: [requesting({ cpu: '500m', memory: '2Gi' })] },
   },
   {
     words: 'a Pod of two containers without requests',
-    spec: { containers: [asking(undefined), asking(undefined)] },
+    spec: { containers: [requesting(undefined), requesting(undefined)] },
   },
   {
     words: 'a Pod of 1 cpu and 1Gi, with limits of 2 cpu and 2Gi',
     spec: {
-      containers: [asking(undefined, {
+      containers: [requesting(undefined, {
         resources: {
           requests: { cpu: '1', memory: '1Gi' },
           limits: { cpu: '2', memory: '2Gi' },
@@ -86,8 +86,8 @@ const SIZES: readonly PodWay[] = [
     words: 'a Pod of 1 cpu and 1Gi, before that two init containers of 2 cpu '
       + 'and 1Gi each',
     spec: {
-      initContainers: [asking({ cpu: '2', memory: '1Gi' }),
-        asking({ cpu: '2', memory: '1Gi' })],
+      initContainers: [requesting({ cpu: '2', memory: '1Gi' }),
+        requesting({ cpu: '2', memory: '1Gi' })],
     },
   },
   {
@@ -96,17 +96,19 @@ const SIZES: readonly PodWay[] = [
   },
   {
     words: 'a Pod of 1 cpu and 1Gi beside a sidecar without requests',
-    spec: { initContainers: [asking(undefined, { restartPolicy: 'Always' })] },
+    spec: {
+      initContainers: [requesting(undefined, { restartPolicy: 'Always' })],
+    },
   },
 ];
 
-const EXAMPLE: readonly NodeWay[] = [
+const EXAMPLE: readonly NodeVariant[] = [
   { words: 'has 1 cpu and 1Gi booked', there: booked('1', '1Gi') },
   { words: 'has 5Gi booked', there: booked('0', '5Gi') },
   { words: 'has 2 cpu and 3Gi booked', there: booked('2', '3Gi') },
 ];
 
-const ROOM: readonly NodeWay[] = [
+const LOADS: readonly NodeVariant[] = [
   { words: 'is empty' },
   {
     words: 'is empty and has only 2 cpu, but 16Gi',
@@ -122,7 +124,7 @@ const ROOM: readonly NodeWay[] = [
   },
   {
     words: 'has a Pod without requests',
-    there: [{ spec: { containers: [asking(undefined)] } }],
+    there: [{ spec: { containers: [requesting(undefined)] } }],
   },
   {
     words: 'has a Pod of 1 cpu and 1Gi that has Succeeded',
@@ -155,13 +157,15 @@ function soft(key: string): v1.Taint {
 }
 const DB = { key: 'db', value: 'yes', effect: 'NoSchedule' } as const;
 
-function tolerating(words: string, ...all: readonly v1.Toleration[]): PodWay {
+function tolerating(
+  words: string, ...all: readonly v1.Toleration[]
+): PodVariant {
   return {
     words: `a Pod that tolerates ${words}`, spec: { tolerations: all },
   };
 }
 
-const TOLERATIONS: readonly PodWay[] = [
+const TOLERATIONS: readonly PodVariant[] = [
   { words: 'a Pod without tolerations' },
   tolerating('old=yes:PreferNoSchedule', soft('old')),
   tolerating('old, any value and effect', { key: 'old', operator: 'Exists' }),
@@ -171,8 +175,8 @@ const TOLERATIONS: readonly PodWay[] = [
   tolerating('everything', { operator: 'Exists' }),
 ];
 
-const NO_TAINT: NodeWay = { words: 'has no taint' };
-const TAINTS: readonly NodeWay[] = [
+const NO_TAINT: NodeVariant = { words: 'has no taint' };
+const TAINTS: readonly NodeVariant[] = [
   { words: 'has old=yes:PreferNoSchedule', taints: [soft('old')] },
   {
     words: 'has old=yes and slow=yes, both PreferNoSchedule',
@@ -189,7 +193,7 @@ const TAINTS: readonly NodeWay[] = [
 
 function preferring(
   words: string, ...terms: readonly (readonly [number, string, string])[]
-): PodWay {
+): PodVariant {
   return {
     words: `a Pod that prefers ${words}`,
     spec: {
@@ -207,7 +211,7 @@ function preferring(
   };
 }
 
-const WISHES: readonly PodWay[] = [
+const PREFERENCES: readonly PodVariant[] = [
   preferring('disk=fast (weight 10)', [10, 'disk', 'fast']),
   preferring('disk=fast (weight 60) and zone=b (weight 30)',
     [60, 'disk', 'fast'], [30, 'zone', 'b']),
@@ -215,8 +219,8 @@ const WISHES: readonly PodWay[] = [
   { words: 'a Pod without wishes' },
 ];
 
-const NO_LABEL: NodeWay = { words: 'has no such label' };
-const LABELS: readonly NodeWay[] = [
+const NO_LABEL: NodeVariant = { words: 'has no such label' };
+const LABELS: readonly NodeVariant[] = [
   { words: 'has disk=fast', labels: { disk: 'fast' } },
   { words: 'has zone=b', labels: { zone: 'b' } },
   {
@@ -228,7 +232,7 @@ const LABELS: readonly NodeWay[] = [
 
 function ownedBy(
   name: string, { kind = 'ReplicaSet', namespace = 'default' } = {},
-): Pick<PodWay, 'metadata'> {
+): Pick<PodVariant, 'metadata'> {
   return {
     metadata: {
       namespace, labels: { app: 'web' },
@@ -240,14 +244,14 @@ function ownedBy(
   };
 }
 const SIBLING = ownedBy('web');
-const LEAVING: PodWay = {
+const TERMINATING: PodVariant = {
   metadata: {
     ...SIBLING.metadata, deletionTimestamp: '2026-01-01T00:00:00Z',
   },
 };
-const BARE: PodWay = { metadata: { labels: { app: 'web' } } };
+const BARE: PodVariant = { metadata: { labels: { app: 'web' } } };
 /** A Pod of web whose first owner reference is not its controller. */
-const SHARED: PodWay = {
+const SHARED: PodVariant = {
   metadata: {
     ...SIBLING.metadata,
     ownerReferences: [
@@ -257,14 +261,15 @@ const SHARED: PodWay = {
   },
 };
 
-const FAMILIES: readonly PodWay[] = [
+const OWNERS: readonly PodVariant[] = [
   { words: 'a Pod of the ReplicaSet web', ...SIBLING },
   { words: 'a Pod without a controller', ...BARE },
   { words: 'a Pod of web whose first owner is a ConfigMap', ...SHARED },
 ];
 
-const ONE_SIBLING: NodeWay = { words: 'has 1 Pod of web', there: [SIBLING] };
-const SIBLINGS: readonly NodeWay[] = [
+const ONE_SIBLING: NodeVariant =
+  { words: 'has 1 Pod of web', there: [SIBLING] };
+const SIBLINGS: readonly NodeVariant[] = [
   { words: 'is empty' },
   { words: 'has 2 Pods of web', there: [SIBLING, SIBLING] },
   {
@@ -288,7 +293,7 @@ const SIBLINGS: readonly NodeWay[] = [
   },
   {
     words: 'has 1 Pod of web, and 1 that is being deleted',
-    there: [SIBLING, LEAVING],
+    there: [SIBLING, TERMINATING],
   },
   {
     words: 'has 1 Pod of web, and 1 that has Failed',
@@ -301,16 +306,16 @@ const SIBLINGS: readonly NodeWay[] = [
 ];
 
 const SPREAD = {
-  plugin: 'PodTopologySpread', pods: FAMILIES, nodes: SIBLINGS,
+  plugin: 'PodTopologySpread', pods: OWNERS, nodes: SIBLINGS,
 } as const;
 
-function times(count: number, way: NodeWay): readonly NodeWay[] {
+function times(count: number, way: NodeVariant): readonly NodeVariant[] {
   return Array.from({ length: count }, () => way);
 }
 
-export const TOPICS: readonly Topic[] = deepFreeze([
+export const GROUPS: readonly CaseGroup[] = deepFreeze([
   {
-    plugin: 'NodeResourcesFit', pods: SIZES, plain: EXAMPLE, nodes: ROOM,
+    plugin: 'NodeResourcesFit', pods: SIZES, plain: EXAMPLE, nodes: LOADS,
     most: 2,
   },
   {
@@ -318,7 +323,7 @@ export const TOPICS: readonly Topic[] = deepFreeze([
     nodes: TAINTS, most: 3,
   },
   {
-    plugin: 'NodeAffinity', pods: WISHES, plain: times(3, NO_LABEL),
+    plugin: 'NodeAffinity', pods: PREFERENCES, plain: times(3, NO_LABEL),
     nodes: LABELS, most: 3,
   },
   // Here every node has a soft taint or a preferred label. That exposes code
@@ -328,7 +333,7 @@ export const TOPICS: readonly Topic[] = deepFreeze([
     nodes: TAINTS, most: 1,
   },
   {
-    plugin: 'NodeAffinity', pods: WISHES, plain: times(3, LABELS[1]!),
+    plugin: 'NodeAffinity', pods: PREFERENCES, plain: times(3, LABELS[1]!),
     nodes: LABELS, most: 2,
   },
   { ...SPREAD, plain: times(3, ONE_SIBLING), most: 2 },

@@ -12,12 +12,12 @@ interface Turn {
   go(): void;
 }
 
-class Harbour {
+class Scheduler {
   readonly ctx: ComponentContext;
   readonly nodes: Informer<v1.Node>;
   readonly pods: Informer<v1.Pod>;
   readonly tasks = new Set<string>();
-  readonly seats = new Map<string, NodeName>();
+  readonly assumed = new Map<string, NodeName>();
   #queue: Turn[] = [];
   #sleepers: (() => void)[] = [];
   #isOpen = false;
@@ -62,51 +62,51 @@ class Harbour {
   infos(): readonly NodeInfo[] {
     return this.nodes.list().map((node) => ({
       node, pods: this.pods.list().filter(({ spec, metadata: { uid } }) =>
-        (spec.nodeName ?? this.seats.get(uid)) === node.metadata.name),
+        (spec.nodeName ?? this.assumed.get(uid)) === node.metadata.name),
     }));
   }
 }
 
 export async function run(ctx: ComponentContext): Promise<void> {
-  const harbour = new Harbour(ctx);
+  const scheduler = new Scheduler(ctx);
   const meet = (pod: v1.Pod): void => {
     const { uid } = pod.metadata;
-    if (pod.spec.nodeName !== undefined) harbour.seats.delete(uid);
-    else if (!harbour.tasks.has(uid)) {
-      harbour.tasks.add(uid);
-      ctx.spawn(`pod ${uid}`, () => accompany(harbour, pod));
+    if (pod.spec.nodeName !== undefined) scheduler.assumed.delete(uid);
+    else if (!scheduler.tasks.has(uid)) {
+      scheduler.tasks.add(uid);
+      ctx.spawn(`pod ${uid}`, () => schedule(scheduler, pod));
     }
-    harbour.wake();
+    scheduler.wake();
   };
-  harbour.nodes.onAdd(() => harbour.wake());
-  harbour.nodes.onUpdate(() => harbour.wake());
-  harbour.nodes.onDelete(() => harbour.wake());
-  harbour.pods.onAdd(meet);
-  harbour.pods.onUpdate((_before, pod) => meet(pod));
-  harbour.pods.onDelete(() => harbour.wake());
+  scheduler.nodes.onAdd(() => scheduler.wake());
+  scheduler.nodes.onUpdate(() => scheduler.wake());
+  scheduler.nodes.onDelete(() => scheduler.wake());
+  scheduler.pods.onAdd(meet);
+  scheduler.pods.onUpdate((_before, pod) => meet(pod));
+  scheduler.pods.onDelete(() => scheduler.wake());
 }
 
-async function accompany(harbour: Harbour, first: v1.Pod): Promise<void> {
-  const { ctx } = harbour;
+async function schedule(scheduler: Scheduler, first: v1.Pod): Promise<void> {
+  const { ctx } = scheduler;
   const { uid } = first.metadata;
   const name = ctx.flags['scheduler-name'] ?? 'default-scheduler';
-  await harbour.nodes.synced;
-  await harbour.pods.synced;
+  await scheduler.nodes.synced;
+  await scheduler.pods.synced;
   for (let backoffMs = 1_000; ;) {
-    await harbour.turn(first);
-    const pod = harbour.pods.get(keyOf(first));
+    await scheduler.turn(first);
+    const pod = scheduler.pods.get(keyOf(first));
     if (pod === undefined || pod.metadata.uid !== uid) break;
     const { nodeName: there, schedulerName, schedulingGates = [] } = pod.spec;
     if (there !== undefined || schedulerName !== name) break;
     if (pod.metadata.deletionTimestamp !== undefined) break;
     if (schedulingGates.length > 0) {
-      await harbour.news();
+      await scheduler.news();
       continue;
     }
-    const infos = harbour.infos();
+    const infos = scheduler.infos();
     const reasons = infos.map((info) => filter(pod, info));
     const open = infos.filter((_, i) => reasons[i] === undefined);
-    const news = harbour.news();
+    const news = scheduler.news();
     try {
       if (open.length === 0) {
         await tellRefused(ctx, pod, reasons.map(String));
@@ -114,19 +114,19 @@ async function accompany(harbour: Harbour, first: v1.Pod): Promise<void> {
         continue;
       }
       const nodeName = bestOf(scores(pod, open));
-      harbour.seats.set(uid, nodeName);
+      scheduler.assumed.set(uid, nodeName);
       await ctx.client.pods.bind(keyOf(pod), nodeName,
         { uid: pod.metadata.uid });
       tellPlaced(ctx, pod, nodeName);
       return;
     } catch {
-      harbour.seats.delete(uid);
-      harbour.wake();
+      scheduler.assumed.delete(uid);
+      scheduler.wake();
       await ctx.clock.sleep(backoffMs);
       backoffMs = Math.min(2 * backoffMs, 10_000);
     }
   }
-  harbour.seats.delete(uid);
+  scheduler.assumed.delete(uid);
 }
 
 export * from '../../../scheduler-score/solution.ts';

@@ -44,11 +44,11 @@ class Queues {
 export async function run(ctx: ComponentContext): Promise<void> {
   const scheduler = new Scheduler(ctx);
   scheduler.listen();
-  ctx.reconcile(scheduler.bell, 1, () => scheduler.go());
+  ctx.reconcile(scheduler.wakeups, 1, () => scheduler.go());
 }
 
 class Scheduler {
-  readonly bell: Workqueue;
+  readonly wakeups: Workqueue;
   readonly #ctx: ComponentContext;
   readonly #nodes: Informer<v1.Node>;
   readonly #pods: Informer<v1.Pod>;
@@ -57,7 +57,7 @@ class Scheduler {
 
   constructor(ctx: ComponentContext) {
     this.#ctx = ctx;
-    this.bell = ctx.queue('pods');
+    this.wakeups = ctx.queue('pods');
     this.#nodes = ctx.informer(nodes);
     this.#pods = ctx.informer(pods);
   }
@@ -108,7 +108,7 @@ class Scheduler {
       && !this.#assumed.has(uid)) {
       this.#queues.active.set(uid, { key: keyOf(pod), uid, attempts: 0 });
     }
-    this.bell.add('go');
+    this.wakeups.add('go');
   }
 
   #leave({ metadata: { uid } }: v1.Pod): void {
@@ -118,7 +118,7 @@ class Scheduler {
 
   #move(): void {
     this.#queues.wakeParked();
-    this.bell.add('go');
+    this.wakeups.add('go');
   }
 
   #putBack(entry: Entry): void {
@@ -130,7 +130,7 @@ class Scheduler {
     this.#ctx.clock.after(Math.min(ms, 10_000), () => {
       if (!backingOff.delete(entry.uid)) return;
       active.set(entry.uid, entry);
-      this.bell.add('go');
+      this.wakeups.add('go');
     });
   }
 
