@@ -81,8 +81,7 @@ export async function runLoop(
   const podsOn = allPods.indexBy(({ spec }) => spec.nodeName ?? NO_NODE);
   const wakeups = ctx.queue('scheduling');
   const waits = new Waits(ctx.clock, () => wakeups.add(SYNC));
-  /** Pods that were assigned a node but that the informer does not show there
-   *  yet, by UID. */
+  /** Pods assigned to a node that the informer does not show yet, by UID. */
   const booked = new Map<string, { pod: v1.Pod; nodeName: NodeName }>();
 
   allNodes.onAdd(() => waits.end());
