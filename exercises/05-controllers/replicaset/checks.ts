@@ -2,19 +2,18 @@
 // which of them went, whose they are, and what the set says of them.
 
 import {
-  controllerOf, isActive, isFinished, isPodReady, isTerminating, keyOf,
-  matches,
+  controllerOf, isActive, isFinished, isPodReady, isTerminating, keyOf, matches,
 } from '#engine';
 import type { appsv1, Millis, v1 } from '#engine';
-import { fail, pass, seconds } from '#kit';
+import { fail, pass, seconds, storedIn } from '#kit';
 import type { Check, Failure, Run } from '#kit';
+import { removesTheLeast } from './checks/deletions.ts';
 import { FAILURE } from './contract.ts';
 import {
   activeIn, AT_ONCE_MS, coursesIn, createdIn, lastingIn, lately, momentAt,
   NEWS_MS, podsText, refusalsIn, wantedIn,
 } from './journal.ts';
 import type { Change, Course, Moment } from './journal.ts';
-import { removesTheLeast } from './removals.ts';
 
 /** Time from a change to the number that is asked for. */
 const PATIENCE_MS: Millis = 5_000;
@@ -141,12 +140,10 @@ const claimsFairly: Check = {
 
 /** Finds a write to a Pod that is not the set's own to write to. */
 function meddled(run: Run): Failure | undefined {
-  for (const entry of run.of('stored')) {
-    const { resource, by, key, after } = entry;
+  for (const entry of storedIn(run, 'pods')) {
+    const { by, key, after } = entry;
     const before = entry.before as v1.Pod | undefined;
-    if (resource !== 'pods' || by !== run.actor || before === undefined) {
-      continue;
-    }
+    if (by !== run.actor || before === undefined) continue;
     const at = entry.at / 1000;
     const uid = controllerOf(before)?.uid;
     const courses = coursesIn(run).filter((course) =>

@@ -1,12 +1,11 @@
 // Reads out of a run what the checks need: each ReplicaSet over time, with the
 // Pods that are its own, and what the learner's controller asked for.
 
-import {
-  controllerOf, isActive, isTerminating, matches, parseTime,
-} from '#engine';
+import { controllerOf, isActive, isTerminating, matches, parseTime }
+  from '#engine';
 import type { appsv1, Key, Millis, v1 } from '#engine';
-import { dueBy, postponed } from '#kit';
-import type { Run } from '#kit';
+import { deadlineFor, perRun, requestsIn, storedIn } from '#kit';
+import type { Run, StoredEntry } from '#kit';
 
 /** Shows a set and all that matters to it, from `at` to the next moment. */
 export interface Moment {
@@ -29,20 +28,7 @@ export interface Course {
   readonly endedAt: Millis;
 }
 
-export type Stored = ReturnType<typeof storedIn>[number];
-
-function storedIn(run: Run) {
-  return run.of('stored').filter(({ resource }) =>
-    resource === 'pods' || resource === 'replicasets.apps');
-}
-
-const known = new WeakMap<Run, readonly Course[]>();
-
-export function coursesIn(run: Run): readonly Course[] {
-  let courses = known.get(run);
-  if (courses === undefined) known.set(run, courses = readCourses(run));
-  return courses;
-}
+export const coursesIn = perRun(readCourses);
 
 interface Open {
   readonly key: Key;
@@ -56,7 +42,8 @@ function readCourses(run: Run): readonly Course[] {
   const pods = new Map<Key, v1.Pod>();
   const sets = new Map<Key, appsv1.ReplicaSet>();
   const courses = new Map<string, Open>();
-  for (const { resource, key, before, after, at: micros } of storedIn(run)) {
+  const stored = storedIn(run, 'pods', 'replicasets.apps');
+  for (const { resource, key, before, after, at: micros } of stored) {
     const at = micros / 1000;
     const all: Map<Key, unknown> = resource === 'pods' ? pods : sets;
     if (after === undefined) all.delete(key);
@@ -136,7 +123,7 @@ export function lastingIn<T extends string | number>(
     }
     return spans.flatMap(({ what, from }, i) => {
       const to = spans[i + 1]?.from ?? endedAt;
-      const due = Math.max(dueOf(run, from, patience),
+      const due = Math.max(deadlineFor(run, from, patience),
         isRetried ? retryOf(run, from, patience) : 0);
       return what === undefined || to <= due ? []
         : [{ course, what, from, due }];
@@ -145,25 +132,16 @@ export function lastingIn<T extends string | number>(
   return found.sort((a, b) => a.due - b.due)[0];
 }
 
-export function requestsIn(run: Run) {
-  return run.of('request').filter(({ actor }) => actor === run.actor);
-}
-
 /** Creates of Pods that the server refused. */
 export function refusalsIn(run: Run) {
-  return requestsIn(run).filter(({ request: { verb, resource }, code }) =>
-    resource === 'pods' && verb === 'create' && code >= 400);
+  return requestsIn(run, 'pods').filter(({ request: { verb }, code }) =>
+    verb === 'create' && code >= 400);
 }
 
 /** Time between news of a Pod and one request about it. */
 export const AT_ONCE_MS: Millis = 2_000;
 /** Time that a queue lets a key wait after its first failure, and at most. */
 const [RETRY_MS, RETRY_MS_MAX]: readonly Millis[] = [5, 1_000_000];
-
-function dueOf(run: Run, from: Millis, ms: Millis): Millis {
-  return postponed(run, dueBy(run, from, ms),
-    { since: from, ms, requests: requestsIn(run) }).latest;
-}
 
 /** Counts until the next try, which comes after twice as long each time. */
 function retryOf(run: Run, from: Millis, ms: Millis): Millis {
@@ -175,7 +153,7 @@ function retryOf(run: Run, from: Millis, ms: Millis): Millis {
 }
 
 export interface Change {
-  readonly entry: Stored;
+  readonly entry: StoredEntry;
   readonly at: Millis;
   readonly pod: v1.Pod;
   readonly course: Course;
@@ -197,10 +175,10 @@ export function deletedIn(run: Run): readonly Change[] {
 }
 
 function changesIn(
-  run: Run, podIn: (entry: Stored) => Stored['after'],
+  run: Run, podIn: (entry: StoredEntry) => StoredEntry['after'],
 ): readonly Change[] {
-  return run.of('stored').flatMap((entry) => {
-    if (entry.resource !== 'pods' || entry.by !== run.actor) return [];
+  return storedIn(run, 'pods').flatMap((entry) => {
+    if (entry.by !== run.actor) return [];
     const pod = podIn(entry) as v1.Pod | undefined;
     const uid = pod && controllerOf(pod)?.uid;
     const course = coursesIn(run).find(({ moments }) =>

@@ -1,16 +1,14 @@
 // Checks which Pods the learner's controller deletes: no more than are too
 // many, and those that are missed least.
 
-import {
-  conditionOf, isFinished, isPodReady, isTerminating, keyOf, parseTime,
-} from '#engine';
+import { conditionOf, isFinished, isPodReady, isTerminating, keyOf, parseTime }
+  from '#engine';
 import type { Millis, v1 } from '#engine';
-import { fail, pass } from '#kit';
+import { fail, pass, requestsIn } from '#kit';
 import type { Check, Failure, Run } from '#kit';
-import {
-  activeIn, AT_ONCE_MS, deletedIn, lately, momentAt, podsText, requestsIn,
-} from './journal.ts';
-import type { Change, Moment } from './journal.ts';
+import { activeIn, AT_ONCE_MS, deletedIn, lately, momentAt, podsText }
+  from '../journal.ts';
+import type { Change, Moment } from '../journal.ts';
 
 export const removesTheLeast: Check = {
   id: 'removes-the-least',
