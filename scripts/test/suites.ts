@@ -50,9 +50,12 @@ const SPECIAL: readonly Suite[] = [
   REAL_KUBECTL,
   {
     title: 'slow tests of the grader', tier: 'keyed', reads: ['grader'],
-    tests: testsIn('unit/grader', 'decisions/compare', 'earlier',
-      'election-orderings', 'engines', 'fair', 'first-wrong', 'grown-file',
-      'half-done', 'kubelet-witnesses', 'lens', 'witnesses'),
+    tests: [
+      ...testsIn('unit/grader', 'decisions/compare', 'earlier', 'engines',
+        'fair', 'first-wrong', 'grown-file', 'half-done', 'kubelet-witnesses',
+        'lens', 'witnesses'),
+      ...testsIn('unit/exercises', 'raft-election'),
+    ],
   },
   {
     title: 'slow tests of attach', tier: 'keyed', reads: RUNNER,

@@ -3,19 +3,16 @@
 // not a Service's: those of addresses, of Pods, and of the world outside.
 // Real thing: CoreDNS.
 
-import { nodes } from '#engine';
 import type { Component, ComponentContext } from '#engine';
 import { nameServerBy } from '#kit';
 import type { FindService } from '#kit';
-import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
+import { suite } from './cases.ts';
 import type { DnsRecord, Learner } from './contract.ts';
-import { questions } from './questions.ts';
-import type { Given } from './questions.ts';
-import { flawOf, NO_NAME, targetOf, textOf } from './texts.ts';
+import { flawOf, NO_NAME, targetOf } from './messages.ts';
 
 export function harness(learner: Learner): Component {
   return (ctx) => {
-    const ask = ({ question, services, slices }: Given): unknown => {
+    const answer: Learner['answer'] = (question, services, slices) => {
       try {
         return learner.answer(question, services, slices);
       } catch (error) {
@@ -24,27 +21,22 @@ export function harness(learner: Learner): Component {
         throw error;
       }
     };
-    askWhenWanted(ctx, ctx.informer(nodes), questions,
-      (given) => textOf(ask(given) as readonly DnsRecord[]));
-    nameServerBy(finderBy(ask, ctx))(ctx);
+    suite.serve({ answer }, ctx);
+    nameServerBy(finderBy(answer, ctx))(ctx);
   };
 }
 
 /** Tells the client SERVFAIL where the learner's function gives no answer. */
 function finderBy(
-  ask: (given: Given) => unknown,
-  ctx: ComponentContext,
+  answer: Learner['answer'], ctx: ComponentContext,
 ): FindService {
   return ({ name, type }, zone) => {
     try {
-      const given = ask({
-        question: { name, type },
-        services: Object.freeze([...zone.services()]),
-        slices: Object.freeze([...zone.slices()]),
-      });
+      const given = answer({ name, type }, Object.freeze([...zone.services()]),
+        Object.freeze([...zone.slices()]));
       const flaw = flawOf(given);
       if (flaw === undefined) {
-        return given === NO_NAME ? given : (given as DnsRecord[]).map(dataOf);
+        return given === NO_NAME ? given : given.map(dataOf);
       }
       ctx.log(`your answer for ${type} of ${name} is ${flaw}`);
     } catch (error) {

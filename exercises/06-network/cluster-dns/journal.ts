@@ -2,20 +2,19 @@
 // then. It reads the hops that the asking Pod's machine has written.
 
 import type { discoveryv1, Millis, v1 } from '#engine';
-import type { Failure, Run } from '#kit';
-import { LOOKS } from './answers.ts';
-import type { Judged } from './answers.ts';
-import { inWords, NO_NAME, NO_RECORD, SUFFIX, textOf } from './texts.ts';
-import { Zone } from './zone.ts';
-import type { RuleId } from './zone.ts';
+import { storedIn } from '#kit';
+import type { EntryOf, Failure, RuleResults, Run } from '#kit';
+import { inWords, NO_NAME, NO_RECORD, SUFFIX, textOf } from './messages.ts';
+import { LOOKS, Zone } from './model.ts';
+import type { RuleId } from './model.ts';
 
 /** Time from a write until the server has heard of it. */
 const LAG_MS: Millis = 200;
 const SLICES = 'endpointslices.discovery.k8s.io';
 
-type Hop = Extract<Run['entries'][number], { kind: 'routed' }>['hops'][number];
+type Hop = EntryOf<'routed'>['hops'][number];
 
-export function judgeLookups(run: Run): Judged {
+export function judgeLookups(run: Run): RuleResults<RuleId> {
   const failures = new Map<RuleId, Failure>();
   const zonesBetween = zonesOf(run);
   for (const entry of run.of('routed')) {
@@ -57,9 +56,8 @@ function toldIn(hop: Hop): readonly (readonly [string, string])[] {
 
 /** Makes what gives each zone that there was within a span of time. */
 function zonesOf(run: Run): (from: Millis, to: Millis) => readonly Zone[] {
-  const changes = [0, ...run.of('stored')
-    .filter(({ resource }) => resource === 'services' || resource === SLICES)
-    .map(({ at }) => at / 1_000)];
+  const changes =
+    [0, ...storedIn(run, 'services', SLICES).map(({ at }) => at / 1_000)];
   const made = new Map<Millis, Zone>();
   const zoneAt = (at: Millis): Zone => {
     const zone = made.get(at) ?? new Zone({

@@ -3,24 +3,20 @@
 // node's kernel. Node ports, external addresses and affinity are its own work.
 // Real thing: pkg/proxy.
 
-import { nodes } from '#engine';
 import type { Component, ComponentContext, v1 } from '#engine';
 import { compileRules, deepFreeze, kubeProxyBy } from '#kit';
 import type { Action, Compile, ServiceRules } from '#kit';
-import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
+import { suite } from './cases.ts';
 import type { Learner } from './contract.ts';
-import { ANSWER_MAX, questions } from './questions.ts';
-import { addressOf, KEEPS_RULES, tableOf, textOf } from './table.ts';
-import type { Given, Table } from './table.ts';
+import { addressOf, KEEPS_RULES, tableOf } from './driver.ts';
+import type { Given, Table } from './driver.ts';
 
 type Protocol = ServiceRules['protocol'];
 type Port = Pick<v1.ServicePort, 'protocol'>;
 
 export function harness(learner: Learner): Component {
   return (ctx) => {
-    askWhenWanted(ctx, ctx.informer(nodes), questions,
-      (question) => textOf(tableOf(learner, deepFreeze(question))),
-      'all', ANSWER_MAX);
+    suite.serve(learner, ctx);
     kubeProxyBy(compileBy(learner, ctx))(ctx);
   };
 }

@@ -2,29 +2,23 @@
 // and judges the rule that it met by the Service and its slices at that time.
 
 import type { discoveryv1, Key, Millis, v1 } from '#engine';
-import { dueBy } from '#kit';
-import type { Failure, Run } from '#kit';
-import type { Judged } from './answers.ts';
-import { doorsOf } from './doors.ts';
-import type { Door } from './doors.ts';
-import { faultAt, LOOKS, oddFault } from './faults.ts';
-import type { Fault, RuleId } from './faults.ts';
-import { SERVICE_NAME } from './objects.ts';
-import { addressOf, fateOf, KEEPS_RULES } from './table.ts';
-import type { Fate } from './table.ts';
+import { dueBy, storedIn } from '#kit';
+import type { EntryOf, Failure, JournalEntry, RuleResults, Run } from '#kit';
+import { addressOf, fateOf, KEEPS_RULES } from './driver.ts';
+import type { Fate } from './driver.ts';
+import { SERVICE_NAME } from './inputs/objects.ts';
+import { doorsOf, faultAt, LOOKS, oddFault } from './model.ts';
+import type { Door, Fault, RuleId } from './model.ts';
 
 const SLICES = 'endpointslices.discovery.k8s.io';
 /** Time in which a change comes into the rules: the pause between two syncs,
  *  one sync, and the way of the news. */
 const LAG_MS: Millis = 1_200;
 
-type Entry = Run['entries'][number];
-type Routed = Extract<Entry, { kind: 'routed' }>;
-
 /** Packets prove no check: questions do, which leave out no case. */
-export function judgePackets(run: Run): Judged {
+export function judgePackets(run: Run): RuleResults<RuleId> {
   const failures = new Map<RuleId, Failure>();
-  const note = (fault: Fault, entry: Entry, at: Millis, of = ''): void => {
+  const note = (fault: Fault, entry: JournalEntry, at: Millis, of = ''): void => {
     const { suspects: [rule], expected, happened } = fault;
     if (failures.has(rule)) return;
     failures.set(rule, {
@@ -60,7 +54,7 @@ function nodeOf({ actor }: Run): string {
 /** Gives what a request's first connection asked for, and what the rule that it
  *  met does with all such. Standing connections meet no rule. */
 function metBy(
-  { hops }: Routed, node: string,
+  { hops }: EntryOf<'routed'>, node: string,
 ): { address: string; fate: Fate | undefined } | undefined {
   const first = hops.findIndex(({ hop }) => hop === 'sends');
   const [sends, next] = [hops[first], hops[first + 1]];
@@ -94,8 +88,8 @@ interface Change {
  *  long as kube-proxy is away. */
 function changesIn(run: Run): ReadonlyMap<Key, readonly Change[]> {
   const changes = new Map<Key, Change[]>();
-  for (const { resource, before, after, at } of run.of('stored')) {
-    if (resource !== 'services' && resource !== SLICES) continue;
+  const stored = storedIn(run, 'services', SLICES);
+  for (const { resource, before, after, at } of stored) {
     const { namespace, name, labels } = (after ?? before)!.metadata;
     const key = `${namespace}/${
       resource === SLICES ? labels?.[SERVICE_NAME] : name}`;

@@ -5,8 +5,8 @@
 
 import type { Component, ComponentContext } from '#engine';
 import { managerWithElection } from '#kit';
+import { suite } from './cases.ts';
 import type { Context, Learner } from './contract.ts';
-import { playStories } from './stage.ts';
 
 export function harness(learner: Learner): Component {
   const manager = managerWithElection(
@@ -18,7 +18,7 @@ export function harness(learner: Learner): Component {
       }));
   return (ctx) => {
     if (ctx.flags['questions'] === undefined) manager(ctx);
-    else ctx.spawn('questions', () => playStories(learner, ctx));
+    else suite.start(learner, ctx);
   };
 }
 

@@ -1,9 +1,9 @@
 // Judges a run in which the learner's manager and one of the engine's share the
 // Lease of a cluster.
 
-import { fail, pass, seconds } from '#kit';
-import type { EntryOf, Outcome, Run } from '#kit';
 import type { Millis } from '#engine';
+import { fail, pass, seconds, storedIn } from '#kit';
+import type { JournalEntry, Outcome, Run, StoredEntry } from '#kit';
 import type { Lease } from './contract.ts';
 
 const MANAGER = 'kube-controller-manager';
@@ -22,7 +22,7 @@ export function judgeHelm(run: Run): Outcome {
   const leaders = new Set<string>();
   const frozen = new Set<string>();
   let hasLed = false;
-  let second: { at: number; entry: Run['entries'][number] } | undefined;
+  let second: { at: number; entry: JournalEntry } | undefined;
   for (const entry of run.entries) {
     if (second !== undefined && entry.at > second.at) break;
     if (entry.kind === 'says' && entry.text.startsWith(LEADS)
@@ -46,15 +46,11 @@ export function judgeHelm(run: Run): Outcome {
   });
 }
 
-function writesIn(run: Run): readonly EntryOf<'stored'>[] {
-  return run.of('stored').filter(({ resource, key }) =>
-    resource.startsWith('leases') && key === `kube-system/${MANAGER}`);
-}
-
 /** Lists the learner's writes that follow one of the other manager, each with
  *  the time between the two. */
-function takeovers(run: Run): { entry: EntryOf<'stored'>; gap: Millis }[] {
-  const writes = writesIn(run);
+function takeovers(run: Run): { entry: StoredEntry; gap: Millis }[] {
+  const writes = storedIn(run, 'leases.coordination.k8s.io')
+    .filter(({ key }) => key === `kube-system/${MANAGER}`);
   return writes.slice(1).flatMap((entry, i) =>
     (entry.by === run.actor && writes[i]!.by !== run.actor
       ? [{ entry, gap: (entry.at - writes[i]!.at) / 1_000 }] : []));

@@ -4,35 +4,25 @@
 // Real thing: etcd's server/etcdserver/raft.go, which saves and sends.
 
 import { configmaps } from '#engine';
-import type { Component, ComponentContext, Process, v1 } from '#engine';
-import { storeAnswers } from '../../../grader/kit/case-transport.ts';
-import { Recorder } from './answers.ts';
+import type { Component } from '#engine';
+import { suiteOf } from './cases.ts';
 import type { Learner } from './contract.ts';
-import { holdElection } from './council.ts';
-import { explore } from './explore.ts';
-import { ORDERINGS, setupsIn } from './setups.ts';
+import { Recorder } from './driver.ts';
+import { holdElection } from './driver/timed-election.ts';
+import { ORDERINGS, setupsIn } from './inputs.ts';
 
 /** Name of the ConfigMap by which a run asks for an election on the clock. */
 const ELECTION = 'election';
-/** Length of a record that a ConfigMap still holds. */
-export const RECORD_MAX = 900_000;
 
 export function harness(learner: Learner): Component {
   return (ctx) => {
-    ctx.informer(configmaps, { namespace: 'default' }).onAdd((wish) => {
-      const { name } = wish.metadata;
+    ctx.informer(configmaps, { namespace: 'default' }).onAdd((object) => {
+      const { name } = object.metadata;
       if (name === ELECTION) holdElection(new Recorder(learner).ask, ctx);
       if (name !== ORDERINGS) return;
-      ctx.spawn(ORDERINGS, () => record(learner, wish, ctx));
+      // If the search fails, the journal names this process.
+      suiteOf(setupsIn(object)).start(learner,
+        { ...ctx, spawn: (_name, run) => ctx.spawn(ORDERINGS, run) });
     });
   };
-}
-
-function* record(
-  learner: Learner, wish: v1.ConfigMap, ctx: ComponentContext,
-): Process {
-  const recorder = new Recorder(learner);
-  const search = explore(setupsIn(wish), recorder.ask);
-  while (!search.next().done) yield* ctx.clock.sleep(0);
-  yield* storeAnswers(ctx, [recorder], ({ text }) => text, RECORD_MAX);
 }

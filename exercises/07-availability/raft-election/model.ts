@@ -1,9 +1,10 @@
 // Duties of one member, as the task's rules say them: where each input leaves
 // it, and what it has to send.
 
-import type {
-  Input, MemberId, Message, Position, Role, Saved, Seat,
-} from './contract.ts';
+import type { Input, MemberId, Message, Position, Role, Saved, Seat, State }
+  from './contract.ts';
+import type { Answer } from './driver.ts';
+import { actionsText, savedText, stateText } from './messages.ts';
 
 export interface Model extends Saved {
   readonly role: Role;
@@ -66,4 +67,142 @@ export function dutyOf(before: Model, input: Input, seat: Seat): Duty {
     ? { after: { ...now, voters }, sends: [] }
     : toAll({ ...now, role: 'leader', voters: [] },
       { type: 'heartbeat', term });
+}
+
+export type RuleId =
+  | 'majority-elects' | 'saved-before-sent' | 'terms-never-go-back'
+  | 'later-term-deposes' | 'one-vote-a-term' | 'leader-has-the-log'
+  | 'one-leader-a-term';
+
+export interface Fault {
+  readonly rule: RuleId;
+  readonly expected: string;
+  readonly happened: string;
+  /** Tells that a safety property itself is broken, and not only a duty that
+   *  keeps it. */
+  readonly isHarm?: boolean;
+}
+
+export interface Judged {
+  readonly seat: Seat;
+  readonly before: Model;
+  readonly input: Input;
+  readonly duty: Duty;
+  readonly answer: Answer;
+}
+
+function isAt(one: State, other: State): boolean {
+  return one.role === other.role && one.term === other.term;
+}
+
+export function startFault(
+  { id }: Seat, saved: Saved, answer: Answer,
+): Fault | undefined {
+  if (isAt(answer, following(saved))) return undefined;
+  return {
+    rule: answer.term < saved.term ? 'terms-never-go-back'
+      : answer.role === 'leader' ? 'one-leader-a-term' : 'majority-elects',
+    expected: `${id} to start as a follower in term ${saved.term}`,
+    happened: `it is ${stateText(answer)}`,
+  };
+}
+
+export function stepFault(judged: Judged): Fault | undefined {
+  return stateFault(judged) ?? sendFault(judged) ?? diskFault(judged);
+}
+
+function stateFault(judged: Judged): Fault | undefined {
+  const { seat, before, duty: { after }, answer } = judged;
+  if (isAt(answer, after)) return undefined;
+  const stays = isAt(after, before);
+  const votes = after.role === 'candidate' && answer.role === 'leader'
+    ? `, with ${after.voters.length} of ${seat.members.length} votes` : '';
+  return {
+    rule: stateRule(judged),
+    expected: `${seat.id} to ${stays ? 'stay' : 'become'} ${
+      stateText(after)}${votes}`,
+    happened: `it is ${stateText(answer)}`,
+  };
+}
+
+function stateRule({ before, input, duty, answer }: Judged): RuleId {
+  if (answer.term < before.term) return 'terms-never-go-back';
+  if (input.type === 'timeout') return 'majority-elects';
+  if (input.term > before.term) return 'later-term-deposes';
+  if (input.term < before.term) return 'terms-never-go-back';
+  const isRival = answer.role === 'leader' && duty.after.role !== 'leader';
+  return isRival || input.type === 'heartbeat'
+    ? 'one-leader-a-term' : 'majority-elects';
+}
+
+function sendFault(judged: Judged): Fault | undefined {
+  const { seat, duty: { after, sends: due }, answer } = judged;
+  const sent = answer.actions.filter((action) => 'send' in action);
+  const lacks = (all: readonly Send[], one: Send): boolean =>
+    all.every((each) => !isSame(each, one));
+  const extra = sent.find((each) => lacks(due, each) && !(
+    after.role === 'leader' && each.send.type === 'heartbeat'
+    && each.send.term === after.term));
+  if (extra === undefined && !due.some((each) => lacks(sent, each))) {
+    return undefined;
+  }
+  return {
+    rule: sendRule(judged, extra),
+    expected: `a step in which ${seat.id} ${
+      actionsText(due) || 'sends nothing'}`,
+    happened: `it ${actionsText(sent) || 'sends nothing'}`,
+  };
+}
+
+/** Relies on the order of fields that driver.ts and dutyOf share. */
+function isSame(one: Send, other: Send): boolean {
+  return one.to === other.to
+    && JSON.stringify(one.send) === JSON.stringify(other.send);
+}
+
+function sendRule({ seat, before, input }: Judged, extra?: Send): RuleId {
+  const message = extra?.send;
+  const isYes = message?.type === 'voteReply' && message.isGranted;
+  if (input.type !== 'timeout' && input.term < before.term) {
+    return isYes ? 'terms-never-go-back' : 'later-term-deposes';
+  }
+  if (message?.type === 'heartbeat') return 'one-leader-a-term';
+  if (!isYes || input.type !== 'vote' || message.term !== input.term) {
+    return 'majority-elects';
+  }
+  return isBehind(input.last, seat.last)
+    ? 'leader-has-the-log' : 'one-vote-a-term';
+}
+
+/** Follows the disk through a step. It held the model's term and vote before,
+ *  or an earlier step had been at fault. */
+function diskFault(
+  { seat: { id }, before, duty: { after }, answer }: Judged,
+): Fault | undefined {
+  let disk: Saved = before;
+  const unsaved = (when: string): Fault | undefined => (
+    disk.term === after.term && disk.vote === after.vote ? undefined : {
+      rule: 'saved-before-sent',
+      expected: `${savedText(after)} on the disk of ${id} ${when}`,
+      happened: `it holds ${savedText(disk)}`,
+    });
+  for (const action of answer.actions) {
+    const fault = 'save' in action ? takenBack(id, disk, action.save)
+      : unsaved('before it sends');
+    if (fault !== undefined) return fault;
+    if ('save' in action) disk = action.save;
+  }
+  return unsaved('after this step');
+}
+
+function takenBack(id: string, disk: Saved, next: Saved): Fault | undefined {
+  const keepsVote = disk.vote === null || disk.vote === next.vote;
+  if (next.term > disk.term || (next.term === disk.term && keepsVote)) {
+    return undefined;
+  }
+  return {
+    rule: next.term < disk.term ? 'terms-never-go-back' : 'one-vote-a-term',
+    expected: `${id} to keep ${savedText(disk)}`,
+    happened: `it saves ${savedText(next)}`,
+  };
 }

@@ -61,7 +61,9 @@ const absence = fc.record({
   time: fc.integer({ min: 1, max: 6 }),
 }).map((one) => outageSteps(SLOT, one));
 
-function worldsOf({ file, service, asked, pods }: Shop): Arbitrary<GeneratedScenario> {
+function worldsOf(
+  { file, service, asked, pods }: Shop,
+): Arbitrary<GeneratedScenario> {
   const step = fc.constantFrom(...SPECS).map((spec) =>
     `kubectl patch ${service} --type=merge -p '${JSON.stringify({ spec })}'`);
   return fc.record({
@@ -80,4 +82,5 @@ function worldsOf({ file, service, asked, pods }: Shop): Arbitrary<GeneratedScen
   }));
 }
 
-export const worlds: Arbitrary<GeneratedScenario> = fc.oneof(...SHOPS.map(worldsOf));
+export const worlds: Arbitrary<GeneratedScenario> =
+  fc.oneof(...SHOPS.map(worldsOf));

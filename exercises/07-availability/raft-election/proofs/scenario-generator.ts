@@ -5,8 +5,8 @@ import { scenarioOf } from '#kit';
 import type { GeneratedScenario } from '#kit';
 import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
-import { nameOf, ORDERINGS } from '../setups.ts';
-import type { MemberSetup } from '../setups.ts';
+import { nameOf, ORDERINGS } from '../inputs.ts';
+import type { MemberSetup } from '../inputs.ts';
 
 const member = fc.record({
   term: fc.nat(3), vote: fc.option(fc.nat(2).map(nameOf), { freq: 2 }),

@@ -6,12 +6,12 @@
 // therefore takes that step alone, and misses nothing. Such steps clutter a
 // story, so a second search without this short cut finds the shortest one.
 
-import type { Oracle } from './answers.ts';
-import { Member, Post } from './members.ts';
-import type { Local, Move } from './members.ts';
-import type { Fault, RuleId } from './rules.ts';
-import { nameOf } from './setups.ts';
-import type { Setup } from './setups.ts';
+import type { Oracle } from '../driver.ts';
+import { nameOf } from '../inputs.ts';
+import type { Setup } from '../inputs.ts';
+import type { Fault, RuleId } from '../model.ts';
+import { Member, Post } from './member.ts';
+import type { Local, Move } from './member.ts';
 
 export interface Found {
   readonly fault: Fault;

@@ -4,9 +4,9 @@
 
 import { formatTime, keyParts } from '#engine';
 import type { coordinationv1, Millis } from '#engine';
-import type { Lease } from './contract.ts';
-import { identityIn, keyIn, RIVAL } from './story.ts';
-import type { Edit, Happening, Mishap, Story, Target } from './story.ts';
+import type { Lease } from '../contract.ts';
+import { identityIn, keyIn, RIVAL } from '../inputs.ts';
+import type { Edit, Happening, Mishap, Story, Target } from '../inputs.ts';
 
 export type Spec = coordinationv1.LeaseSpec;
 

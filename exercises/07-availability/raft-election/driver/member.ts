@@ -1,16 +1,15 @@
 // States of one member in a scenario, and the moves between them. Each is
 // worked out once, however many orderings pass through it.
 
-import { numberIn } from './answers.ts';
-import type { Answer, Oracle, Question } from './answers.ts';
-import type { Action, Input, MemberId, Saved, Seat } from './contract.ts';
-import { dutyOf, following, isBehind } from './model.ts';
-import type { Model, Send } from './model.ts';
-import { startFault, stepFault } from './rules.ts';
-import type { Fault } from './rules.ts';
-import { nameOf } from './setups.ts';
-import type { MemberSetup, Setup } from './setups.ts';
-import { listed, logText, stateText } from './words.ts';
+import type { Action, Input, MemberId, Saved, Seat } from '../contract.ts';
+import { numberIn } from '../driver.ts';
+import type { Answer, Oracle, Question } from '../driver.ts';
+import { nameOf } from '../inputs.ts';
+import type { MemberSetup, Setup } from '../inputs.ts';
+import { listed, logText, stateText } from '../messages.ts';
+import { dutyOf, following, isBehind, startFault, stepFault }
+  from '../model.ts';
+import type { Fault, Model, Send } from '../model.ts';
 
 /** Message on the network. It stays there, and so may arrive late, often or
  *  never. */

@@ -10,11 +10,11 @@ import type { Question } from '../../../engine/machinery/dns/message.ts';
 import type { DnsRecord }
   from '../../../exercises/06-network/cluster-dns/contract.ts';
 import { questions }
-  from '../../../exercises/06-network/cluster-dns/questions.ts';
+  from '../../../exercises/06-network/cluster-dns/inputs.ts';
 import type { Given }
-  from '../../../exercises/06-network/cluster-dns/questions.ts';
-import { textOf } from '../../../exercises/06-network/cluster-dns/texts.ts';
-import { Zone } from '../../../exercises/06-network/cluster-dns/zone.ts';
+  from '../../../exercises/06-network/cluster-dns/inputs.ts';
+import { textOf } from '../../../exercises/06-network/cluster-dns/messages.ts';
+import { Zone } from '../../../exercises/06-network/cluster-dns/model.ts';
 
 /** Length after which grader/kit/case-transport.ts cuts an answer. */
 const TEXT_MAX = 100;

@@ -47,7 +47,8 @@ export function tableOf(learner: Learner, given: Given): Table | string {
   try {
     return read(learner.compile(given.services, given.slices, given.on), given);
   } catch (error) {
-    return error instanceof Odd ? error.message : `throws ${describeThrown(error)}`;
+    return error instanceof Odd ? error.message
+      : `throws ${describeThrown(error)}`;
   }
 }
 

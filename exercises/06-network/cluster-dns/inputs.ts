@@ -1,7 +1,10 @@
-// Small clusters to ask about: one Service db with one endpoint, and changes of
-// it that each tell some answers from others.
+// Questions that your function is asked without a cluster: names that exist and
+// names that nearly do, about each small cluster of drafts.ts.
 
 import type { discoveryv1, v1 } from '#engine';
+import { combinations, deepFreeze } from '#kit';
+import type { Question } from './contract.ts';
+import { SUFFIX } from './messages.ts';
 
 type Endpoint = discoveryv1.Endpoint;
 type Port = discoveryv1.EndpointPort;
@@ -16,7 +19,7 @@ interface SliceDraft {
   readonly ports?: readonly Port[] | null;
 }
 
-export interface Draft {
+interface Draft {
   readonly namespace: string;
   /** Undefined if the Service db is gone. */
   readonly spec: Partial<v1.Service['spec']> | undefined;
@@ -30,7 +33,7 @@ export interface Draft {
 }
 
 /** Words for a message, and what they change. */
-export type Change = readonly [string, (draft: Draft) => Partial<Draft>];
+type Change = readonly [string, (draft: Draft) => Partial<Draft>];
 
 const SQL: Port = { name: 'sql', protocol: 'TCP', port: 5432 };
 const STATS: Port = { name: 'stats', protocol: 'UDP', port: 8125 };
@@ -48,13 +51,13 @@ function endpoint(
   };
 }
 
-export const PLAIN: Draft = {
+const PLAIN: Draft = {
   namespace: 'shop', spec: undefined, ports: [SQL], hasSlice: true,
   endpoints: [endpoint(2, 'db-0')], slices: [], others: [],
 };
 
 const clusterIP = '10.96.0.7';
-export const KINDS: readonly (readonly [string, Draft['spec']])[] = [
+const KINDS: readonly (readonly [string, Draft['spec']])[] = [
   [`has the cluster IP ${clusterIP}`, { type: 'ClusterIP', clusterIP }],
   ['is headless', { type: 'ClusterIP', clusterIP: 'None' }],
   ['is an ExternalName for db.example.com',
@@ -68,11 +71,12 @@ export const KINDS: readonly (readonly [string, Draft['spec']])[] = [
     { type: 'ClusterIP', clusterIP, externalName: 'db.example.com' }],
 ];
 
-function first(words: string, ...endpoints: readonly Endpoint[]): Change {
+function setEndpoint(words: string, only: Endpoint): Change {
+  const endpoints = [only];
   return [words, () => ({ endpoints })];
 }
 
-function second(words: string, one: Endpoint): Change {
+function addEndpoint(words: string, one: Endpoint): Change {
   return [`10.244.1.3 ${words}`, ({ endpoints }) =>
     ({ endpoints: [...endpoints ?? [], one] })];
 }
@@ -83,10 +87,10 @@ function slice(words: string, more: SliceDraft): Change {
 }
 
 /** Lists of changes; a cluster has at most one of each list. */
-export const CHANGES: readonly (readonly Change[])[] = [[
-  first('db-0 is not ready', endpoint(2, 'db-0', UNREADY)),
-  first('db-0 is terminating, and serves', endpoint(2, 'db-0', ENDING)),
-  first('db-0 has lost its hostname', endpoint(2)),
+const CHANGES: readonly (readonly Change[])[] = [[
+  setEndpoint('db-0 is not ready', endpoint(2, 'db-0', UNREADY)),
+  setEndpoint('db-0 is terminating, and serves', endpoint(2, 'db-0', ENDING)),
+  setEndpoint('db-0 has lost its hostname', endpoint(2)),
   ['its slice has null for endpoints', () => ({ endpoints: null })],
   ['that slice is gone', () => ({ hasSlice: false })],
   ['it has publishNotReadyAddresses, but the slice has db-0 as not ready',
@@ -95,15 +99,15 @@ export const CHANGES: readonly (readonly Change[])[] = [[
       endpoints: [endpoint(2, 'db-0', UNREADY)],
     })],
 ], [
-  second('is db-1', endpoint(3, 'db-1')),
-  second('has no hostname', endpoint(3)),
-  second('is db-1, and not ready', endpoint(3, 'db-1', UNREADY)),
-  second('is db-1, without conditions', endpoint(3, 'db-1', {})),
-  second('is db-1, ready though terminating and not serving',
+  addEndpoint('is db-1', endpoint(3, 'db-1')),
+  addEndpoint('has no hostname', endpoint(3)),
+  addEndpoint('is db-1, and not ready', endpoint(3, 'db-1', UNREADY)),
+  addEndpoint('is db-1, without conditions', endpoint(3, 'db-1', {})),
+  addEndpoint('is db-1, ready though terminating and not serving',
     endpoint(3, 'db-1', { ready: true, serving: false, terminating: true })),
-  second('is called db-0, too', endpoint(3, 'db-0')),
-  second('is db-10', endpoint(3, 'db-10')),
-  second('has the hostname 10-244-1-2', endpoint(3, '10-244-1-2')),
+  addEndpoint('is called db-0, too', endpoint(3, 'db-0')),
+  addEndpoint('is db-10', endpoint(3, 'db-10')),
+  addEndpoint('has the hostname 10-244-1-2', endpoint(3, '10-244-1-2')),
 ], [
   slice('a second slice has db-4', {}),
   slice('a second slice has db-0, too', { endpoints: [endpoint(2, 'db-0')] }),
@@ -177,7 +181,7 @@ function serviceOf(
 
 /** Gives each object a version of its own, made from `serial`, since a right
  *  answer may remember what it has computed for a version. */
-export function objectsOf(draft: Draft, serial: number): Objects {
+function objectsOf(draft: Draft, serial: number): Objects {
   const { namespace, spec, ports, endpoints, hasSlice } = draft;
   let count = serial * 10;
   const meta = (name: string, home = namespace): object => {
@@ -205,4 +209,94 @@ export function objectsOf(draft: Draft, serial: number): Objects {
       addressType: 'IPv4', ports: podPorts, ...rest,
     })),
   } as unknown as Objects;
+}
+
+export interface Given extends Objects {
+  readonly question: Question;
+}
+
+export interface Asked extends Given {
+  /** Cluster in words. */
+  readonly words: string;
+  /** 'first' asks for the type that a name of this form has. The others follow
+   *  it about the same name: for another type, or in capitals. */
+  readonly role: 'first' | 'type' | 'case';
+  /** The first query for this name, which came `offset` cases earlier. */
+  readonly first: Question;
+  readonly offset: number;
+}
+
+/** Labels before the name of db that are asked about in every cluster. */
+const USUAL = [
+  '', 'db-0.', 'db-1.', 'db-4.', '10-244-1-3.', '_sql._tcp.', '_stats._udp.',
+];
+/** Labels that are asked about in clusters with few changes. */
+const ODD = [
+  '10-244-1-2.', 'pod-2.', 'db.', '_tcp.', '_sql.', '_sql._udp.', '_._tcp.',
+  '_stats._tcp.', '_sql-ro._tcp.', '_undefined._tcp.', '_5432._tcp.',
+  'sql.tcp.', 'xsql.xtcp.', '_tcp._sql.', 'x.db-0.', 'db-0.x.',
+  'x._sql._tcp.', '_sql._tcp.db-0.', '_sql._sctp.',
+  // One label is a little off, and all others are right.
+  'db-01.', 'xdb-0.', '10-244-1-23.', 'sql._tcp.', 'xsql._tcp.', '_sql.tcp.',
+  '_sql.xtcp.', '_sq._tcp.', '_sql._tcpx.',
+];
+const TYPES = ['A', 'AAAA', 'SRV', 'CNAME', 'TXT'];
+/** Number of kinds of Service, from the first, that get two changes at once. */
+const MAIN_KINDS = 2;
+
+/** Gives them in the same order each time, those with fewer changes first. */
+export function* questions(): Generator<Asked> {
+  let serial = 0;
+  for (const changes of combinations(CHANGES, 2)) {
+    for (const [i, [kind, spec]] of KINDS.entries()) {
+      const most = i < MAIN_KINDS ? 2 : 1;
+      if (changes.length > most) continue;
+      const isSmall = changes.length < most;
+      const draft = changes.reduce((made: Draft, [, change]) =>
+        ({ ...made, ...change(made) }), { ...PLAIN, spec });
+      const words = [
+        `db ${kind}, with the port sql 5432/TCP and a slice with db-0 at `
+          + '10.244.1.2:6432', ...changes.map(([said]) => said),
+      ].join('; ');
+      serial += 1;
+      const objects = deepFreeze(objectsOf(draft, serial));
+      for (const [name, isDeep] of namesIn(draft, isSmall)) {
+        const queries = [...about(name + SUFFIX, isDeep)];
+        const [first] = queries[0]!;
+        for (const [offset, [question, role]] of queries.entries()) {
+          yield { ...objects, question, words, role, first, offset };
+        }
+      }
+    }
+  }
+}
+
+/** Gives each name, and whether more than its own type is asked of it. */
+function namesIn(
+  { namespace }: Draft, isSmall: boolean,
+): readonly (readonly [string, boolean])[] {
+  const db = `db.${namespace}`;
+  const usual = [...USUAL.map((labels) => labels + db), 'db.island'];
+  const odd = [
+    ...ODD.map((labels) => labels + db), `db-2.${namespace}`, `d.${namespace}`,
+    `${namespace}.db`, `${db}.default`, 'db.default', 'db-0.db.island',
+    '_sql._tcp.db.island', `x${db}`,
+  ];
+  return [
+    ...usual.map((name) => [name, isSmall] as const),
+    ...isSmall ? odd.map((name) => [name, false] as const) : [],
+  ];
+}
+
+function* about(
+  name: string, isDeep: boolean,
+): Generator<readonly [Question, Asked['role']]> {
+  const isOfPort = name.split('.').length > 6;
+  const type = isOfPort ? 'SRV' : 'A';
+  yield [{ name, type }, 'first'];
+  const others = isDeep ? TYPES : isOfPort ? ['A'] : [];
+  for (const other of others.filter((each) => each !== type)) {
+    yield [{ name, type: other }, 'type'];
+  }
+  if (isDeep) yield [{ name: name.toUpperCase(), type }, 'case'];
 }

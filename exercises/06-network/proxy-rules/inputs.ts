@@ -2,11 +2,10 @@
 // questions come first, and each group builds on those before it.
 
 import type { ApiObject, discoveryv1, v1 } from '#engine';
-import type { RuleId } from './faults.ts';
-import {
-  endpoint, LEAVING, MANAGED_BY, READY, service, slice, SPENT, UNREADY,
-} from './objects.ts';
-import type { Given } from './table.ts';
+import type { Given } from './driver.ts';
+import { endpoint, LEAVING, MANAGED_BY, READY, service, slice, SPENT, UNREADY }
+  from './inputs/objects.ts';
+import type { RuleId } from './model.ts';
 
 type Slice = discoveryv1.EndpointSlice;
 type Conditions = discoveryv1.EndpointConditions;
@@ -19,12 +18,10 @@ export interface Question extends Given {
   readonly look?: string;
 }
 
-/** Length of the text of the longest answer that may be right, with room. */
-export const ANSWER_MAX = 1_000;
-
 const HERE = 'node-1';
 const WEB = service('web');
 const LOCAL = service('web', { internalTrafficPolicy: 'Local' });
+const TILL = service('till', { clusterIP: '10.96.0.21' });
 const STATES = [READY, UNREADY, LEAVING, SPENT];
 const [A, B, C] = [endpoint(0), endpoint(1), endpoint(2)];
 /** Conditions in all 27 ways: each is true, false or absent. */
@@ -238,8 +235,7 @@ function* owners(): Generator<Question> {
   yield ask('right-service', [WEB],
     [slice('web', [{ ...A, addresses: [...A.addresses, ...C.addresses] }, B])],
     'which of an endpoint\'s addresses counts');
-  const till = service('till', { clusterIP: '10.96.0.21' });
-  yield ask('right-service', [WEB, till], [own, slice('till', [A])],
+  yield ask('right-service', [WEB, TILL], [own, slice('till', [A])],
     'an endpoint that stands behind two Services');
 }
 
@@ -247,7 +243,6 @@ function* kinds(): Generator<Question> {
   const look = 'which Services have a cluster IP';
   const ports = [{ port: 80, targetPort: 8080, nodePort: 30080 }];
   const name = { type: 'ExternalName', externalName: 'example.org' };
-  const till = service('till', { clusterIP: '10.96.0.21' });
   for (const spec of [
     { clusterIP: 'None' }, { clusterIP: 'None', ports: undefined },
     { ...name, clusterIP: undefined }, { ...name, clusterIP: '' },
@@ -257,7 +252,7 @@ function* kinds(): Generator<Question> {
   ]) {
     const [web, own] = [service('web', spec), slice('web', [A])];
     yield ask('right-service', [web], [own], look);
-    yield ask('right-service', [web, till], [own, slice('till', [B])], look);
+    yield ask('right-service', [web, TILL], [own, slice('till', [B])], look);
   }
 }
 
@@ -324,11 +319,10 @@ function* local(): Generator<Question> {
   const slices = [slice('web', spread), slice('till', spread)];
   yield { ...ask('stays-local', [LOCAL], slices.slice(0, 1)), on: 'node-2' };
   yield ask('stays-local', [LOCAL], []);
-  const till = service('till', { clusterIP: '10.96.0.21' });
   const outer = { type: 'NodePort', externalTrafficPolicy: 'Local' };
   for (const services of [
     [WEB], [service('web', { internalTrafficPolicy: undefined })],
-    [service('web', outer)], [LOCAL, till], [till, LOCAL],
+    [service('web', outer)], [LOCAL, TILL], [TILL, LOCAL],
     [service('web', { ...outer, internalTrafficPolicy: 'Local' })],
   ]) {
     yield ask('stays-local', services, slices.slice(0, services.length),

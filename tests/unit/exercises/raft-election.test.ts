@@ -4,17 +4,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Recorder, replayOf }
-  from '../../../exercises/07-availability/raft-election/answers.ts';
+  from '../../../exercises/07-availability/raft-election/driver.ts';
 import type { Learner, Saved, State }
   from '../../../exercises/07-availability/raft-election/contract.ts';
 import { exploreAtOnce }
-  from '../../../exercises/07-availability/raft-election/explore.ts';
+  from '../../../exercises/07-availability/raft-election/driver/search.ts';
 import { RECORD_MAX }
-  from '../../../exercises/07-availability/raft-election/harness.ts';
+  from '../../../exercises/07-availability/raft-election/cases.ts';
 import { isBehind }
   from '../../../exercises/07-availability/raft-election/model.ts';
 import { setupsIn }
-  from '../../../exercises/07-availability/raft-election/setups.ts';
+  from '../../../exercises/07-availability/raft-election/inputs.ts';
 import * as ours
   from '../../../exercises/07-availability/raft-election/solution.ts';
 

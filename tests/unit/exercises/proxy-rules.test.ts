@@ -2,22 +2,28 @@
 // harness against answers that no kernel could take.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { ownComponent } from '../../../cli/check/own-component.ts';
+import { loadExercise } from '../../../cli/course/exercises.ts';
+import { hop } from '../../../cli/hop.ts';
 import { compileRules } from '../../../engine/seams.ts';
-import { faultsIn } from '../../../exercises/06-network/proxy-rules/answers.ts';
+import { faultsIn, OUTPUT_LIMIT }
+  from '../../../exercises/06-network/proxy-rules/cases.ts';
 import type { Learner, Rule }
   from '../../../exercises/06-network/proxy-rules/contract.ts';
-import { doorsOf } from '../../../exercises/06-network/proxy-rules/doors.ts';
+import { doorsOf } from '../../../exercises/06-network/proxy-rules/model.ts';
 import { compileBy }
   from '../../../exercises/06-network/proxy-rules/harness.ts';
 import { endpoint, service, slice, wordsOf }
-  from '../../../exercises/06-network/proxy-rules/objects.ts';
-import { ANSWER_MAX, questions }
-  from '../../../exercises/06-network/proxy-rules/questions.ts';
+  from '../../../exercises/06-network/proxy-rules/inputs/objects.ts';
+import { questions }
+  from '../../../exercises/06-network/proxy-rules/inputs.ts';
 import * as solution
   from '../../../exercises/06-network/proxy-rules/solution.ts';
 import { tableOf, textOf }
-  from '../../../exercises/06-network/proxy-rules/table.ts';
-import type { Given } from '../../../exercises/06-network/proxy-rules/table.ts';
+  from '../../../exercises/06-network/proxy-rules/driver.ts';
+import type { Given }
+  from '../../../exercises/06-network/proxy-rules/driver.ts';
+import { playTrial } from '../../../grader/judge/trial.ts';
 
 const engine: Learner = {
   compile: (services, slices, name) => compileRules(services, slices, { name })
@@ -35,7 +41,7 @@ const TARGET = { ip: '10.244.1.1', port: 8080, chance: 1 };
 const OTHER = { ...TARGET, ip: '10.244.1.2' };
 
 function toldOf(learner: Learner, given: Given): string[] {
-  const text = textOf(tableOf(learner, given)).slice(0, ANSWER_MAX);
+  const text = textOf(tableOf(learner, given)).slice(0, OUTPUT_LIMIT);
   return faultsIn(text, doorsOf(given))
     .map(({ suspects: [rule], happened }) => `${rule}: ${happened}`);
 }
@@ -129,3 +135,28 @@ test('a port that two protocols share gets a rule for each', () => {
   assert.equal(rules.length, 2);
   assert.deepEqual(rules, compileRules(services, slices, NODE));
 });
+
+/** Known wrong answers, each with a scenario whose connections alone expose the
+ *  mistake and fail the expected check, without the test cases. */
+const SHOWN = [
+  ['equal-chances', 'closing-time'], ['divides-by-zero', 'closing-time'],
+  ['ignores-conditions', 'closing-time'], ['skips-the-empty', 'closing-time'],
+  ['drops-the-terminating', 'closing-time'], ['first-port', 'two-harbours'],
+  ['any-namespace', 'two-harbours'], ['refuses-for-others', 'two-harbours'],
+] as const;
+
+const { exercise, folder, nearMisses } = await loadExercise('proxy-rules');
+
+for (const [name, where] of SHOWN) {
+  test(`${where} shows ${name}`, async () => {
+    const { text, check } = nearMisses.get(name)!;
+    const scenario = exercise.spec.scenarios.find((each) =>
+      each.name === where)!;
+    const { run } = await playTrial(exercise,
+      { scenario, seed: '1', ordering: [] },
+      { slot: await ownComponent(folder, text), hop });
+    const failed = exercise.spec.checks.find(({ id }) =>
+      !exercise.checks.get(id)!.run(run).holds);
+    assert.equal(failed?.id, check);
+  });
+}

@@ -2,11 +2,18 @@
 
 import type { discoveryv1, v1 } from '#engine';
 import type { Answer, DnsRecord, Question } from './contract.ts';
-import type { Objects } from './drafts.ts';
-import { NO_NAME, SUFFIX } from './texts.ts';
+import type { Objects } from './inputs.ts';
+import { NO_NAME, SUFFIX } from './messages.ts';
 
-export type RuleId = 'finds-service' | 'ready-addresses' | 'pod-names'
-  | 'named-ports' | 'gives-alias' | 'name-or-record';
+export const LOOKS = {
+  'finds-service': 'how you read the name, and which Service you take for it',
+  'ready-addresses': 'which slices you read, and which of their endpoints',
+  'pod-names': 'what each endpoint is called, and which ones have a name',
+  'named-ports': 'which port the labels name, and who is its target',
+  'gives-alias': 'what you answer for a Service of the type ExternalName',
+  'name-or-record': 'whether the name has any record, and which type is wanted',
+} as const;
+export type RuleId = keyof typeof LOOKS;
 
 export class Zone {
   /** Records by name, and then by their own text. */

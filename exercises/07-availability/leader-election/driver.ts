@@ -4,14 +4,13 @@
 
 import { ApiError } from '#engine';
 import type { ComponentContext, Millis } from '#engine';
-import { deepFreeze, describeThrown, withinCase } from '#kit';
-import { storeAnswers } from '../../../grader/kit/case-transport.ts';
+import { deepFreeze, describeThrown, runInLockstep, withinCase } from '#kit';
+import type { TimedCase } from '#kit';
 import type { Context, Learner, Lease, Patience } from './contract.ts';
-import { FIELDS, PATIENCE_MS, Server } from './server.ts';
-import type { Request } from './server.ts';
-import { stories } from './stories.ts';
-import { diceOf, identityIn, keyIn } from './story.ts';
-import type { Story } from './story.ts';
+import { FIELDS, PATIENCE_MS, Server } from './driver/server.ts';
+import type { Request } from './driver/server.ts';
+import { diceOf, identityIn, keyIn, stories } from './inputs.ts';
+import type { Story } from './inputs.ts';
 
 /** One thing that a candidate did, or an answer that it `hears`: the cluster's
  *  time, the story's, and what it was. */
@@ -29,22 +28,13 @@ const STEPS_MAX = 5_000;
 const TEXT_MAX = 100;
 const DEFAULT_TIMEOUT_MS = 10_000;
 
+/** Runs the learner's candidate in every script and returns the transcripts. */
 export async function playStories(
   learner: Learner, ctx: ComponentContext,
-): Promise<void> {
-  const stages = stories().map((story, i) => new Stage(story, i));
-  const play = async (from: number, to: number): Promise<void> => {
-    let open = stages.slice(from, to);
-    for (const stage of open) stage.begin(learner, ctx.clock.now());
-    while (open.length > 0) {
-      await ctx.clock.sleep(1);
-      open = open.filter((stage) => stage.advance(ctx.clock.now()));
-    }
-  };
-  await play(0, 1);
-  await play(1, stages.length);
-  ctx.spawn('answers', () =>
-    storeAnswers(ctx, stages, (stage) => stage.transcript, TRANSCRIPT_MAX));
+): Promise<string[]> {
+  const drivers = stories().map((story, i) => new Stage(learner, story, i));
+  await runInLockstep(drivers, ctx);
+  return drivers.map(({ transcript }) => transcript);
 }
 
 interface Due {
@@ -53,9 +43,10 @@ interface Due {
 }
 
 /** Clock, client and work of one story. */
-export class Stage {
+class Stage implements TimedCase {
+  readonly #learner: Learner;
   readonly #story: Story;
-  readonly #question: number;
+  readonly #index: number;
   readonly #server: Server;
   readonly #deeds: string[] = [];
   readonly #agenda = new Set<Due>();
@@ -66,9 +57,10 @@ export class Stage {
   #step: Millis = 0;
   #now: Millis = 0;
 
-  constructor(story: Story, question: number) {
+  constructor(learner: Learner, story: Story, index: number) {
+    this.#learner = learner;
     this.#story = story;
-    this.#question = question;
+    this.#index = index;
     this.#server = new Server(story);
     this.#room = Math.min(story.ends / 8 + 500, TRANSCRIPT_MAX - 1_000);
   }
@@ -77,15 +69,15 @@ export class Stage {
     return `[${this.#deeds.join()}]`;
   }
 
-  begin(learner: Learner, step: Millis): void {
+  begin(step: Millis): void {
     this.#step = step;
     const story = this.#story;
     const work = {
       start: () => this.#note('start'), stop: () => this.#note('stop'),
     };
-    const run = async (): Promise<void> =>
-      learner.lead(keyIn(story), identityIn(story), work, this.#context());
-    withinCase(this.#question, run).then(
+    const run = async (): Promise<void> => this.#learner.lead(
+      keyIn(story), identityIn(story), work, this.#context());
+    withinCase(this.#index, run).then(
       () => this.#note('returns'),
       (error: unknown) => this.#note('throws', cut(describeThrown(error))),
     );
@@ -110,7 +102,7 @@ export class Stage {
     }
     this.#agenda.delete(next);
     try {
-      withinCase(this.#question, next.turn);
+      withinCase(this.#index, next.turn);
     } catch (error) {
       this.#note('throws', cut(describeThrown(error)));
     }

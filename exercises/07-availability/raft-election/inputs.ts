@@ -56,7 +56,7 @@ const LOGS = ENDS.flatMap((theirs) => ENDS.map((ours): Setup => [
   member(10, ours), member(10, { ...theirs, ...ONCE }), member(11, ours),
 ]));
 
-const SETUPS: readonly Setup[] = [
+export const SETUPS: readonly Setup[] = [
   // One candidate among three, four and five.
   [member(0, ONCE), member(0), member(0)],
   [member(0), member(0), member(0), member(0, ONCE)],

@@ -2,7 +2,7 @@
 // them.
 
 import type { discoveryv1, v1 } from '#engine';
-import type { Given } from './table.ts';
+import type { Given } from '../driver.ts';
 
 type Slice = discoveryv1.EndpointSlice;
 type Endpoint = discoveryv1.Endpoint;

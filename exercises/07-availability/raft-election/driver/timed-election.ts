@@ -2,10 +2,10 @@
 // network that loses nothing. The winner opens a counter of the ferry shop.
 
 import type { ComponentContext, Millis, New, v1 } from '#engine';
-import type { Answer, Oracle, Question } from './answers.ts';
-import type { MemberId, Seat } from './contract.ts';
-import { nameOf } from './setups.ts';
-import { stateText } from './words.ts';
+import type { Answer, Oracle, Question } from '../driver.ts';
+import type { MemberId, Seat } from '../contract.ts';
+import { nameOf } from '../inputs.ts';
+import { stateText } from '../messages.ts';
 
 const MEMBERS = [0, 1, 2].map(nameOf);
 /** Members wait between this time and twice as long, as in etcd. */

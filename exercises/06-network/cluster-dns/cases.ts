@@ -1,0 +1,66 @@
+// Holds what a learner's function answered without a cluster against the zone,
+// and gives each wrong answer to the check that it breaks.
+
+import { cases } from '#kit';
+import type { CaseFault } from '#kit';
+import type { Learner } from './contract.ts';
+import { questions } from './inputs.ts';
+import type { Asked, Objects } from './inputs.ts';
+import { inWords, NO_NAME, NO_RECORD, textOf } from './messages.ts';
+import { LOOKS, Zone } from './model.ts';
+import type { RuleId } from './model.ts';
+
+export const suite = cases<Learner, Asked, CaseFault<RuleId>>({
+  inputs: questions,
+  run: (learner, { question, services, slices }) =>
+    textOf(learner.answer(question, services, slices)),
+  missingOutput: '',
+  check(input, output, { index, outputs, broken, proven }) {
+    const { question, role, first, offset, words } = input;
+    const zone = zoneOf(input);
+    // If the first query for a name went wrong, the others show nothing new.
+    if (offset > 0 && outputs[index - offset] !== textOf(zone.answer(first))) {
+      return undefined;
+    }
+    const right = textOf(zone.answer(question));
+    const rule = ruleOf(role, zone.ruleFor(question.name), right, output);
+    // Code that denies every name must not prove any rule.
+    if (output === right && right !== NO_NAME) proven.add(rule);
+    if (output === right || broken.has(rule)) return undefined;
+    return {
+      rule,
+      expected: `${inWords(right)} when asked for ${question.type} of ${
+        question.name} (${words})`,
+      happened: `your answer is ${inWords(output)}`,
+      look: lookOf(rule, right, output),
+      // The records are correct, so do not blame the function that built them.
+      ...rule === 'name-or-record' && { part: '' },
+    };
+  },
+});
+
+/** All queries about one cluster share its `services` array, and so a zone. */
+const zones = new Map<Objects['services'], Zone>();
+
+function zoneOf(cluster: Objects): Zone {
+  const { services } = cluster;
+  if (!zones.has(services)) zones.set(services, new Zone(cluster));
+  return zones.get(services)!;
+}
+
+function lookOf(rule: RuleId, right: string, said: string): string {
+  // Answers with a record of their own may well have found the Service.
+  const isOtherRecord = rule === 'finds-service' && right.startsWith('A ')
+    && /^(?:A|CNAME) /.test(said);
+  return isOtherRecord
+    ? 'which Service you take for the name, and which of its fields you give'
+    : LOOKS[rule];
+}
+
+function ruleOf(
+  role: Asked['role'], rule: RuleId, right: string, said: string,
+): RuleId {
+  if (role === 'case') return 'finds-service';
+  if (right === NO_NAME && said === NO_RECORD) return 'name-or-record';
+  return role === 'type' && rule !== 'gives-alias' ? 'name-or-record' : rule;
+}

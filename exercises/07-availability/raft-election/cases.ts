@@ -1,0 +1,92 @@
+// The test suite, which has a single case: a search of all message orderings.
+// The sandbox outputs a record of the learner's answers, and the check repeats
+// the search from that record.
+
+import type { Process } from '#engine';
+import { cases } from '#kit';
+import type { CaseFault, CaseSuite } from '#kit';
+import type { Learner } from './contract.ts';
+import { Recorder, replayOf } from './driver.ts';
+import type { Move } from './driver/member.ts';
+import { explore, exploreAtOnce } from './driver/search.ts';
+import type { Found } from './driver/search.ts';
+import type { Setup } from './inputs.ts';
+import {
+  actionsText, inputText, logText, savedText, stateText,
+} from './messages.ts';
+import type { RuleId } from './model.ts';
+
+/** The length of the longest record that fits into a ConfigMap. */
+export const RECORD_MAX = 900_000;
+
+const LOOKS: Readonly<Record<RuleId, string>> = {
+  'majority-elects': 'what the task asks of a member in that step',
+  'saved-before-sent':
+    'which changes you save, and where the save stands among the actions',
+  'terms-never-go-back':
+    'the member\'s term, beside that of the message or on the disk',
+  'later-term-deposes':
+    'what you do about a message\'s term, whatever its type and your role',
+  'one-vote-a-term': 'when a vote is noted, and what makes it free again',
+  'leader-has-the-log': 'how you compare the ends of two logs',
+  'one-leader-a-term':
+    'which answers a candidate counts, how many it needs, and when it gives up',
+};
+
+/** Returns the suite that searches these clusters. */
+export function suiteOf(setups: readonly Setup[]): CaseSuite<Learner, RuleId> {
+  return cases<Learner, readonly Setup[], CaseFault<RuleId>>({
+    inputs: () => [setups],
+    *runAll(learner, { clock }): Process<string[]> {
+      const recorder = new Recorder(learner);
+      const search = explore(setups, recorder.ask);
+      while (!search.next().done) yield* clock.sleep(0);
+      return [recorder.text];
+    },
+    outputLimit: RECORD_MAX,
+    check(input, record, { proven }) {
+      const { found, hasElected } = exploreAtOnce(input, replayOf(record));
+      // Members that do nothing violate no safety property, so no rule counts
+      // as proven until a leader has been elected.
+      for (const rule of hasElected ? Object.keys(LOOKS) : []) {
+        proven.add(rule as RuleId);
+      }
+      return [...found.values()].map(faultOf);
+    },
+  });
+}
+
+function moveText({ id, input, done, hasCrashed, to }: Move): string {
+  const crash = input === undefined ? 'crashes and starts again'
+    : 'crashes in the middle of that step and starts again';
+  const deeds = [
+    input && inputText(input), actionsText(done), hasCrashed && crash,
+  ].filter(Boolean).join(', then ');
+  return `${id} ${deeds}${to ? `; it is ${stateText(to.answer)}` : ''}`;
+}
+
+function storyOf({ setup, starts, moves }: Found): string[] {
+  const beginning = setup.map(({ saved, last: end }, i) =>
+    `${starts[i]!.id} starts from ${savedText(saved)}, and has ${
+      logText(end)}`);
+  return [
+    ...beginning, ...moves.map((move, i) => `step ${i + 1}: ${moveText(move)}`),
+  ];
+}
+
+/** Marks no line: a mistake in an election is seldom where it shows. */
+function faultOf(found: Found): CaseFault<RuleId> {
+  const { fault: { rule, expected, happened }, moves } = found;
+  const first = moves.findIndex(({ faults }) => faults.length > 0);
+  const cause = moves[first]?.faults[0];
+  const isEarlier = cause !== undefined && first < moves.length - 1;
+  return {
+    rule, expected, world: { steps: storyOf(found) }, asked: undefined as never,
+    happened: `${moves.length === 0 ? 'at its start'
+      : `in step ${moves.length}`}, ${happened}`,
+    look: isEarlier
+      ? `step ${first + 1}, where the rules ask for ${cause.expected}, and ${
+        cause.happened}`
+      : LOOKS[rule],
+  };
+}
