@@ -10,13 +10,13 @@ import type { Check, Failure, Run } from '#kit';
 import { removesTheLeast } from './checks/deletions.ts';
 import { FAILURE } from './contract.ts';
 import {
-  activeIn, AT_ONCE_MS, coursesIn, createdIn, lastingIn, lately, momentAt,
-  NEWS_MS, podsText, refusalsIn, wantedIn,
+  activeIn, CACHE_LAG_MS, createdIn, historiesIn, overdueIn, podsText,
+  REACTION_MS, recentAt, refusalsIn, snapshotAt, wantedIn,
 } from './journal.ts';
-import type { Change, Course, Moment } from './journal.ts';
+import type { Change, History, Snapshot } from './journal.ts';
 
 /** Time from a change to the number that is asked for. */
-const PATIENCE_MS: Millis = 5_000;
+const CONVERGE_MS: Millis = 5_000;
 /** Doubling the time between two tries, from 5 ms on, means about 12 refusals
  *  in the time in which a scenario refuses all. */
 const REFUSALS_MAX = 30;
@@ -26,27 +26,27 @@ const reachesN: Check = {
   sentence: 'Five seconds after a change a set has as many Pods as it asks '
     + 'for.',
   run(run) {
-    const late = lastingIn(run, PATIENCE_MS, (moment) => {
-      const { length } = activeIn(moment);
-      const wanted = wantedIn(moment);
+    const late = overdueIn(run, CONVERGE_MS, (snapshot) => {
+      const { length } = activeIn(snapshot);
+      const wanted = wantedIn(snapshot);
       // Pods that are over, or another's, are the matter of other checks.
       const isOther = length < wanted
-        && (!moment.own.every(isActive) || moment.others.length > 0);
+        && (!snapshot.own.every(isActive) || snapshot.others.length > 0);
       return length === wanted || isOther ? undefined : wanted;
     });
     if (late === undefined) {
-      return pass(coursesIn(run).some(({ moments }) =>
-        moments.some((moment) => activeIn(moment).length > 0)));
+      return pass(historiesIn(run).some(({ snapshots }) =>
+        snapshots.some((snapshot) => activeIn(snapshot).length > 0)));
     }
-    const { course, what: wanted, due } = late;
-    const { length } = activeIn(momentAt(course, due)!);
+    const { history, what: wanted, due } = late;
+    const { length } = activeIn(snapshotAt(history, due)!);
     return fail({
-      expected: `${course.key} with ${podsText(wanted)} by ${seconds(due)}`,
+      expected: `${history.key} with ${podsText(wanted)} by ${seconds(due)}`,
       happened: `it has ${length}`,
       at: due,
       look: length < wanted ? 'what your function does where Pods are missing'
         : 'what your function does where there are too many',
-      about: [course.key],
+      about: [history.key],
     });
   },
 };
@@ -56,20 +56,20 @@ const neverOvershoots: Check = {
   sentence: 'No Pod is made for a set that has as many as it asks for.',
   run(run) {
     const created = createdIn(run);
-    for (const { entry, at, course } of created) {
-      const before = lately(course, at);
+    for (const { entry, at, history } of created) {
+      const before = recentAt(history, at);
       const most = Math.max(...before.map(wantedIn));
-      const there = activeIn(momentAt(course, at)!);
+      const there = activeIn(snapshotAt(history, at)!);
       // Labels that match again could not be foreseen.
-      const { length } = there.filter((pod) => before.every((moment) =>
-        !isIn(moment.own, pod) || isIn(activeIn(moment), pod)));
+      const { length } = there.filter((pod) => before.every((snapshot) =>
+        !isIn(snapshot.own, pod) || isIn(activeIn(snapshot), pod)));
       if (length <= most) continue;
       return fail({
         expected: most === 0
-          ? `no Pod for ${course.key}, which is being deleted`
-          : `at most ${podsText(most)} of ${course.key}`,
-        happened: `${length}${cacheAge(run, course, at)}`,
-        at, look: lookFor(created, at, course), entries: [entry],
+          ? `no Pod for ${history.key}, which is being deleted`
+          : `at most ${podsText(most)} of ${history.key}`,
+        happened: `${length}${cacheAge(run, history, at)}`,
+        at, look: lookFor(created, at, history), entries: [entry],
       });
     }
     return pass(created.length > 0);
@@ -81,8 +81,8 @@ function isIn(pods: readonly v1.Pod[], { metadata: { uid } }: v1.Pod): boolean {
 }
 
 /** Says how long ago the oldest Pod was made that the learner's cache lacks. */
-function cacheAge(run: Run, course: Course, at: Millis): string {
-  const unseen = createdIn(run).find((made) => made.course === course
+function cacheAge(run: Run, history: History, at: Millis): string {
+  const unseen = createdIn(run).find((made) => made.history === history
     && made.at < at && !run.of('saw').some((saw) =>
     saw.actor === run.actor && saw.at / 1000 <= at
       && saw.resource === 'pods' && saw.key === keyOf(made.pod)));
@@ -91,28 +91,30 @@ function cacheAge(run: Run, course: Course, at: Millis): string {
 }
 
 function lookFor(
-  created: readonly Change[], at: Millis, course: Course,
+  created: readonly Change[], at: Millis, history: History,
 ): string {
   const first = created.find((made) =>
-    made.course === course && made.at >= at - NEWS_MS)!;
+    made.history === history && made.at >= at - CACHE_LAG_MS)!;
   return first.at === at ? 'what your function counts'
     : `your creates at ${seconds(first.at)} and ${seconds(at)}`;
 }
 
-const countsTheLiving: Check = {
+const countsActivePods: Check = {
   id: 'counts-the-living',
   sentence: 'A Pod that is leaving, or finished, is replaced at once.',
   run(run) {
-    const late = lastingIn(run, AT_ONCE_MS, (moment) => {
-      const over = moment.own.find((pod) => !isActive(pod));
-      return over !== undefined && activeIn(moment).length < wantedIn(moment)
+    const late = overdueIn(run, REACTION_MS, (snapshot) => {
+      const over = snapshot.own.find((pod) => !isActive(pod));
+      return over !== undefined
+        && activeIn(snapshot).length < wantedIn(snapshot)
         ? keyOf(over) : undefined;
     });
     if (late === undefined) {
-      return pass(coursesIn(run).some(({ moments }) =>
-        moments.some((moment) => moment.own.some((pod) => !isActive(pod)))));
+      return pass(historiesIn(run).some(({ snapshots }) =>
+        snapshots.some((snapshot) =>
+          snapshot.own.some((pod) => !isActive(pod)))));
     }
-    const { course, what: key, from, due } = late;
+    const { history, what: key, from, due } = late;
     const pod = run.objectAt<v1.Pod>('pods', key, due);
     const isLeaving = pod !== undefined && isTerminating(pod);
     return fail({
@@ -120,7 +122,7 @@ const countsTheLiving: Check = {
       happened: `${isLeaving ? 'it is leaving' : 'it is finished'} since ${
         seconds(from)}, and nobody is in its place`,
       at: due, look: 'which Pods you count, and what you wait for',
-      about: [course.key],
+      about: [history.key],
     });
   },
 };
@@ -130,35 +132,36 @@ const claimsFairly: Check = {
   sentence: 'A set adopts Pods that match and are nobody\'s, lets go of those '
     + 'that no longer match, and leaves all others alone.',
   run(run) {
-    const failure = meddled(run) ?? unclaimed(run) ?? miscounted(run);
+    const failure = foreignWrite(run) ?? unclaimed(run) ?? miscounted(run);
     return failure === undefined
-      ? pass(coursesIn(run).some(({ moments }) =>
-        moments.some(({ strays }) => strays.length > 0)))
+      ? pass(historiesIn(run).some(({ snapshots }) =>
+        snapshots.some(({ orphans }) => orphans.length > 0)))
       : fail(failure);
   },
 };
 
 /** Finds a write to a Pod that is not the set's own to write to. */
-function meddled(run: Run): Failure | undefined {
+function foreignWrite(run: Run): Failure | undefined {
   for (const entry of storedIn(run, 'pods')) {
     const { by, key, after } = entry;
     const before = entry.before as v1.Pod | undefined;
     if (by !== run.actor || before === undefined) continue;
     const at = entry.at / 1000;
     const uid = controllerOf(before)?.uid;
-    const courses = coursesIn(run).filter((course) =>
-      lately(course, at).some(({ own, strays, set }) =>
-        set.metadata.uid === uid || [...own, ...strays].some((pod) =>
+    const histories = historiesIn(run).filter((history) =>
+      recentAt(history, at).some(({ own, orphans, set }) =>
+        set.metadata.uid === uid || [...own, ...orphans].some((pod) =>
           pod.metadata.uid === before.metadata.uid)));
-    const isLetGo = after !== undefined && !isTerminating(after);
-    const isMisfit = courses.length > 0 && !isLetGo
-      && !courses.some((course) => lately(course, at + 1).some(({ set }) =>
-        matches(set.spec.selector, before)));
-    if (courses.length > 0 && !isMisfit) continue;
+    const isReleased = after !== undefined && !isTerminating(after);
+    const isMisfit = histories.length > 0 && !isReleased
+      && !histories.some((history) =>
+        recentAt(history, at + 1).some(({ set }) =>
+          matches(set.spec.selector, before)));
+    if (histories.length > 0 && !isMisfit) continue;
     return {
       expected: isMisfit ? `${key} let go: it no longer matches`
         : `${key} left alone${isFinished(before) ? ': it is finished' : ''}`,
-      happened: isLetGo ? 'changed' : 'deleted', at,
+      happened: isReleased ? 'changed' : 'deleted', at,
       look: 'whose Pod it is', entries: [entry],
     };
   }
@@ -166,45 +169,45 @@ function meddled(run: Run): Failure | undefined {
 }
 
 function unclaimed(run: Run): Failure | undefined {
-  const late = lastingIn(run, AT_ONCE_MS, ({ set, own, strays }) => {
-    if (strays[0] !== undefined) return `adopt ${keyOf(strays[0])}`;
+  const late = overdueIn(run, REACTION_MS, ({ set, own, orphans }) => {
+    if (orphans[0] !== undefined) return `adopt ${keyOf(orphans[0])}`;
     const misfit = own.find((pod) =>
       isActive(pod) && !matches(set.spec.selector, pod));
     return misfit && `release ${keyOf(misfit)}`;
   });
   if (late === undefined) return undefined;
-  const { course, what, from, due } = late;
+  const { history, what, from, due } = late;
   const [verb, key = ''] = what.split(' ');
   return {
-    expected: verb === 'adopt' ? `${key} adopted by ${course.key}`
-      : `${key} without an owner: ${course.key} no longer selects it`,
+    expected: verb === 'adopt' ? `${key} adopted by ${history.key}`
+      : `${key} without an owner: ${history.key} no longer selects it`,
     happened: verb === 'adopt' ? `nobody's since ${seconds(from)}`
       : `still owned, ${seconds(due - from)} later`,
     at: due, look: 'what the selector says, and what the owner reference',
-    about: [course.key, key],
+    about: [history.key, key],
   };
 }
 
 /** Finds a set that has too few, where another's Pods match as well. */
 function miscounted(run: Run): Failure | undefined {
-  const late = lastingIn(run, PATIENCE_MS, (moment) => {
-    const isOther = moment.others.length > 0 && moment.own.every(isActive);
-    return isOther && activeIn(moment).length < wantedIn(moment)
-      ? wantedIn(moment) : undefined;
+  const late = overdueIn(run, CONVERGE_MS, (snapshot) => {
+    const isOther = snapshot.others.length > 0 && snapshot.own.every(isActive);
+    return isOther && activeIn(snapshot).length < wantedIn(snapshot)
+      ? wantedIn(snapshot) : undefined;
   });
   if (late === undefined) return undefined;
-  const { course, what: wanted, due } = late;
-  const { others, ...moment } = momentAt(course, due)!;
+  const { history, what: wanted, due } = late;
+  const { others, ...snapshot } = snapshotAt(history, due)!;
   return {
-    expected: `${course.key} with ${podsText(wanted)} of its own by ${
+    expected: `${history.key} with ${podsText(wanted)} of its own by ${
       seconds(due)}`,
-    happened: `it has ${activeIn({ ...moment, others }).length}; ${
+    happened: `it has ${activeIn({ ...snapshot, others }).length}; ${
       keyOf(others[0]!)} matches, too, and is another's`,
-    at: due, look: 'whose Pods you count', about: [course.key],
+    at: due, look: 'whose Pods you count', about: [history.key],
   };
 }
 
-const echoes: Check = {
+const reportsStatus: Check = {
   id: 'echoes',
   sentence: 'A set says how many Pods it has and what keeps it from more, and '
     + 'is not refused the same again and again.',
@@ -219,24 +222,24 @@ const echoes: Check = {
         entries: [tooMany],
       });
     }
-    const late = lastingIn(run, AT_ONCE_MS, (moment) =>
-      untrueIn(moment, refusals.map(({ at }) => at / 1000)), false);
-    if (late === undefined) return pass(coursesIn(run).length > 0);
-    const { course, what, due } = late;
+    const late = overdueIn(run, REACTION_MS, (snapshot) =>
+      wrongStatusIn(snapshot, refusals.map(({ at }) => at / 1000)), false);
+    if (late === undefined) return pass(historiesIn(run).length > 0);
+    const { history, what, due } = late;
     const [expected, happened] = what.split(' | ');
     return fail({
-      expected: `${expected} in the status of ${course.key}`,
+      expected: `${expected} in the status of ${history.key}`,
       happened: happened!, at: due, look: 'what you write, and when',
-      about: [course.key],
+      about: [history.key],
     });
   },
 };
 
-function untrueIn(
-  moment: Moment, refusedAt: readonly Millis[],
+function wrongStatusIn(
+  snapshot: Snapshot, refusedAt: readonly Millis[],
 ): string | undefined {
-  const { set } = moment;
-  const active = activeIn(moment);
+  const { set } = snapshot;
+  const active = activeIn(snapshot);
   const ready = active.filter(isPodReady).length;
   const status: Partial<appsv1.ReplicaSetStatus> = set.status;
   const fields = [
@@ -251,8 +254,8 @@ function untrueIn(
   const condition = status.conditions?.find(({ type, status: is }) =>
     type === FAILURE.type && is === 'True');
   const isSaid = condition !== undefined;
-  const isShort = active.length < wantedIn(moment);
-  const isRefused = isShort && refusedAt.some((at) => at <= moment.at);
+  const isShort = active.length < wantedIn(snapshot);
+  const isRefused = isShort && refusedAt.some((at) => at <= snapshot.at);
   if (isSaid && isRefused && !condition.message) {
     return `a message in the condition ${FAILURE.type} | none`;
   }
@@ -262,6 +265,6 @@ function untrueIn(
 }
 
 export const checks: readonly Check[] = [
-  reachesN, neverOvershoots, countsTheLiving, claimsFairly, removesTheLeast,
-  echoes,
+  reachesN, neverOvershoots, countsActivePods, claimsFairly, removesTheLeast,
+  reportsStatus,
 ];

@@ -8,7 +8,7 @@ import { deadlineFor, perRun, requestsIn, storedIn } from '#kit';
 import type { Run, StoredEntry } from '#kit';
 
 /** Shows a set and all that matters to it, from `at` to the next moment. */
-export interface Moment {
+export interface Snapshot {
   readonly at: Millis;
   /** Time by the server's clock, to the second. */
   readonly date: Millis;
@@ -16,32 +16,32 @@ export interface Moment {
   /** Pods whose controller it is, finished and leaving ones too. */
   readonly own: readonly v1.Pod[];
   /** Pods of its namespace that match and are nobody's. */
-  readonly strays: readonly v1.Pod[];
+  readonly orphans: readonly v1.Pod[];
   /** Pods that match and are another's. */
   readonly others: readonly v1.Pod[];
 }
 
 /** Follows a set from its creation to its end. */
-export interface Course {
+export interface History {
   readonly key: Key;
-  readonly moments: readonly Moment[];
+  readonly snapshots: readonly Snapshot[];
   readonly endedAt: Millis;
 }
 
-export const coursesIn = perRun(readCourses);
+export const historiesIn = perRun(readHistories);
 
-interface Open {
+interface OpenHistory {
   readonly key: Key;
   /** Time that the server's clock showed at 0. */
   readonly epoch: Millis;
-  readonly moments: Moment[];
+  readonly snapshots: Snapshot[];
   endedAt: Millis;
 }
 
-function readCourses(run: Run): readonly Course[] {
+function readHistories(run: Run): readonly History[] {
   const pods = new Map<Key, v1.Pod>();
   const sets = new Map<Key, appsv1.ReplicaSet>();
-  const courses = new Map<string, Open>();
+  const histories = new Map<string, OpenHistory>();
   const stored = storedIn(run, 'pods', 'replicasets.apps');
   for (const { resource, key, before, after, at: micros } of stored) {
     const at = micros / 1000;
@@ -49,7 +49,7 @@ function readCourses(run: Run): readonly Course[] {
     if (after === undefined) all.delete(key);
     else all.set(key, after);
     if (resource !== 'pods' && after === undefined) {
-      courses.get(before!.metadata.uid)!.endedAt = at;
+      histories.get(before!.metadata.uid)!.endedAt = at;
     }
     const { namespace } = (after ?? before)!.metadata;
     const there = [...pods.values()].filter(({ metadata }) =>
@@ -57,48 +57,50 @@ function readCourses(run: Run): readonly Course[] {
     for (const [setKey, set] of sets) {
       if (set.metadata.namespace !== namespace) continue;
       const { uid, creationTimestamp } = set.metadata;
-      const course = courses.get(uid) ?? {
-        key: setKey, moments: [], endedAt: run.endedAt,
+      const history = histories.get(uid) ?? {
+        key: setKey, snapshots: [], endedAt: run.endedAt,
         epoch: parseTime(creationTimestamp) - at,
       };
-      courses.set(uid, course);
-      const date = course.epoch + at;
-      course.moments.push({ at, date, set, ...familyOf(set, there) });
+      histories.set(uid, history);
+      const date = history.epoch + at;
+      history.snapshots.push({ at, date, set, ...classifyPods(set, there) });
     }
   }
-  return [...courses.values()];
+  return [...histories.values()];
 }
 
-function familyOf(
+function classifyPods(
   set: appsv1.ReplicaSet, there: readonly v1.Pod[],
-): Pick<Moment, 'own' | 'strays' | 'others'> {
+): Pick<Snapshot, 'own' | 'orphans' | 'others'> {
   const { uid } = set.metadata;
   const isOwn = (pod: v1.Pod): boolean => controllerOf(pod)?.uid === uid;
   const alike = there.filter((pod) =>
     !isOwn(pod) && isActive(pod) && matches(set.spec.selector, pod));
   return {
     own: there.filter(isOwn),
-    strays: alike.filter((pod) => controllerOf(pod) === undefined),
+    orphans: alike.filter((pod) => controllerOf(pod) === undefined),
     others: alike.filter((pod) => controllerOf(pod) !== undefined),
   };
 }
 
-export function wantedIn({ set }: Moment): number {
+export function wantedIn({ set }: Snapshot): number {
   return isTerminating(set) ? 0 : set.spec.replicas ?? 1;
 }
 
 /** Finds the Pods that count. */
-export function activeIn({ set, own }: Moment): readonly v1.Pod[] {
+export function activeIn({ set, own }: Snapshot): readonly v1.Pod[] {
   return own.filter((pod) => isActive(pod) && matches(set.spec.selector, pod));
 }
 
-export function momentAt({ moments }: Course, at: Millis): Moment | undefined {
-  return moments.findLast((moment) => moment.at <= at);
+export function snapshotAt(
+  { snapshots }: History, at: Millis,
+): Snapshot | undefined {
+  return snapshots.findLast((snapshot) => snapshot.at <= at);
 }
 
 /** Says what is amiss, and since when. */
-export interface Lasting<T> {
-  readonly course: Course;
+export interface Overdue<T> {
+  readonly history: History;
   readonly what: T;
   readonly from: Millis;
   /** Time by which it should have been over. */
@@ -108,25 +110,26 @@ export interface Lasting<T> {
 /** Finds the first thing amiss that lasts longer than the learner's controller
  *  may need. `amissIn` gives a value that is equal as long as it is the same
  *  fault. `isRetried` says whether a refused create excuses it. */
-export function lastingIn<T extends string | number>(
+export function overdueIn<T extends string | number>(
   run: Run,
   patience: Millis,
-  amissIn: (moment: Moment) => T | undefined,
+  problemIn: (snapshot: Snapshot) => T | undefined,
   isRetried = true,
-): Lasting<T> | undefined {
-  const found = coursesIn(run).flatMap((course): Lasting<T>[] => {
-    const { moments, endedAt } = course;
+): Overdue<T> | undefined {
+  const found = historiesIn(run).flatMap((history): Overdue<T>[] => {
+    const { snapshots, endedAt } = history;
     const spans: { what: T | undefined; from: Millis }[] = [];
-    for (const moment of moments) {
-      const what = isTerminating(moment.set) ? undefined : amissIn(moment);
-      if (spans.at(-1)?.what !== what) spans.push({ what, from: moment.at });
+    for (const snapshot of snapshots) {
+      const what =
+        isTerminating(snapshot.set) ? undefined : problemIn(snapshot);
+      if (spans.at(-1)?.what !== what) spans.push({ what, from: snapshot.at });
     }
     return spans.flatMap(({ what, from }, i) => {
       const to = spans[i + 1]?.from ?? endedAt;
       const due = Math.max(deadlineFor(run, from, patience),
         isRetried ? retryOf(run, from, patience) : 0);
       return what === undefined || to <= due ? []
-        : [{ course, what, from, due }];
+        : [{ history, what, from, due }];
     });
   });
   return found.sort((a, b) => a.due - b.due)[0];
@@ -139,7 +142,7 @@ export function refusalsIn(run: Run) {
 }
 
 /** Time between news of a Pod and one request about it. */
-export const AT_ONCE_MS: Millis = 2_000;
+export const REACTION_MS: Millis = 2_000;
 /** Time that a queue lets a key wait after its first failure, and at most. */
 const [RETRY_MS, RETRY_MS_MAX]: readonly Millis[] = [5, 1_000_000];
 
@@ -156,7 +159,7 @@ export interface Change {
   readonly entry: StoredEntry;
   readonly at: Millis;
   readonly pod: v1.Pod;
-  readonly course: Course;
+  readonly history: History;
 }
 
 /** Pods of a set that the learner's controller made. */
@@ -181,20 +184,23 @@ function changesIn(
     if (entry.by !== run.actor) return [];
     const pod = podIn(entry) as v1.Pod | undefined;
     const uid = pod && controllerOf(pod)?.uid;
-    const course = coursesIn(run).find(({ moments }) =>
-      moments[0]!.set.metadata.uid === uid);
-    return pod === undefined || course === undefined ? []
-      : [{ entry, at: entry.at / 1000, pod, course }];
+    const history = historiesIn(run).find(({ snapshots }) =>
+      snapshots[0]!.set.metadata.uid === uid);
+    return pod === undefined || history === undefined ? []
+      : [{ entry, at: entry.at / 1000, pod, history }];
   });
 }
 
 /** Age that a cache may have. */
-export const NEWS_MS: Millis = 1_000;
+export const CACHE_LAG_MS: Millis = 1_000;
 
 /** Gives the state just before, and those that a cache may still have shown. */
-export function lately({ moments }: Course, at: Millis): readonly Moment[] {
-  const before = moments.filter((moment) => moment.at < at);
-  const first = before.findLastIndex((moment) => moment.at <= at - NEWS_MS);
+export function recentAt(
+  { snapshots }: History, at: Millis,
+): readonly Snapshot[] {
+  const before = snapshots.filter((snapshot) => snapshot.at < at);
+  const first = before.findLastIndex((snapshot) =>
+    snapshot.at <= at - CACHE_LAG_MS);
   return before.slice(Math.max(first, 0));
 }
 

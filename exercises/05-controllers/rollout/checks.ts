@@ -5,15 +5,15 @@ import type { Millis } from '#engine';
 import { deadlineFor, fail, pass, seconds } from '#kit';
 import type { Check, Failure, Run } from '#kit';
 import { suite } from './cases.ts';
-import { standingAt, stepsIn, turnedAwayIn, turnsIn } from './journal.ts';
+import { changeTimesIn, outageIn, stateAt, stepsIn } from './journal.ts';
 import type { Step } from './journal.ts';
 import { faultIn, limitsOf, moveIn } from './model.ts';
 import type { RuleId } from './model.ts';
 
 /** Time from a change of a set's status until the controller hears of it. */
-const NEWS_MS: Millis = 200;
+const CACHE_LAG_MS: Millis = 200;
 /** Time from one step to the next where the bounds allow one. */
-const PATIENCE_MS: Millis = 3_000;
+const STEP_MS: Millis = 3_000;
 
 const SENTENCES: readonly (readonly [RuleId, string])[] = [
   ['never-too-many', 'There are never more Pods than are wanted and maxSurge '
@@ -31,7 +31,7 @@ export const checks = SENTENCES.map(([id, sentence]): Check => suite.extend({
   id, sentence,
   run(run) {
     const failure = id === 'moves-on' ? standstill(run)
-      : (id === 'nobody-turned-away' ? turnedAway(run) : undefined)
+      : (id === 'nobody-turned-away' ? outage(run) : undefined)
         ?? wrongStep(run, id);
     return failure === undefined ? pass(false) : fail(failure);
   },
@@ -56,7 +56,7 @@ function wrongStep(run: Run, rule: RuleId): Failure | undefined {
 
 /** Gives the step's update with Pods that were available a moment before. */
 function earlier(run: Run, { at, deployment, now }: Step): Step['now'] {
-  const before = standingAt(run, deployment, at - NEWS_MS)?.now;
+  const before = stateAt(run, deployment, at - CACHE_LAG_MS)?.now;
   const { newSet, oldSets } = now;
   if (before?.oldSets.length !== oldSets.length) return now;
   return {
@@ -68,19 +68,19 @@ function earlier(run: Run, { at, deployment, now }: Step): Step['now'] {
 }
 
 function standstill(run: Run): Failure | undefined {
-  for (const [key, turns] of turnsIn(run)) {
+  for (const [key, times] of changeTimesIn(run)) {
     let since: Millis | undefined;
-    for (const [i, at] of turns.entries()) {
-      const to = turns[i + 1] ?? run.endedAt;
+    for (const [i, at] of times.entries()) {
+      const to = times[i + 1] ?? run.endedAt;
       const hasStepped = stepsIn(run).some((step) =>
         step.at === at && step.deployment === key);
-      const standing = standingAt(run, key, at);
-      const move = standing && moveIn(standing.now);
+      const state = stateAt(run, key, at);
+      const move = state && moveIn(state.now);
       if (move === undefined) since = undefined;
       else if (hasStepped) since = at;
       else since ??= at;
       if (move === undefined || since === undefined) continue;
-      const latest = deadlineFor(run, since, PATIENCE_MS);
+      const latest = deadlineFor(run, since, STEP_MS);
       if (latest >= to) continue;
       return {
         expected: `${move.expected}, of ${key} by ${seconds(latest)}`,
@@ -92,8 +92,8 @@ function standstill(run: Run): Failure | undefined {
   return undefined;
 }
 
-function turnedAway(run: Run): Failure | undefined {
-  const found = turnedAwayIn(run);
+function outage(run: Run): Failure | undefined {
+  const found = outageIn(run);
   if (found === undefined || limitsOf(found.step.now).least === 0) {
     return undefined;
   }

@@ -11,7 +11,7 @@ import { suite } from './cases.ts';
 import type { Learner, Rollout, Sizes } from './contract.ts';
 import { describeRollout, formatSizes } from './inputs.ts';
 
-const SHARE = '25%';
+const DEFAULT_BOUND = '25%';
 
 export function harness(learner: Learner): Component {
   const controller = deploymentControllerWith({
@@ -32,7 +32,7 @@ export function rolloutOf(
   newSet: SetNow,
   oldSets: readonly SetNow[],
 ): Rollout {
-  const { maxSurge = SHARE, maxUnavailable = SHARE } =
+  const { maxSurge = DEFAULT_BOUND, maxUnavailable = DEFAULT_BOUND } =
     strategy?.rollingUpdate ?? {};
   return { replicas, maxSurge, maxUnavailable, newSet, oldSets };
 }

@@ -88,10 +88,11 @@ export function formatSizes(sizes: Sizes | undefined): string {
 export function describeRollout(
   { replicas, maxSurge, maxUnavailable, newSet, oldSets }: Rollout,
 ): string {
-  const inWords = (each: SetNow, which: string): string =>
+  const describeSet = (each: SetNow, which: string): string =>
     `${each.available} of ${each.replicas} ${which}`;
   return `${replicas} wanted, maxSurge ${maxSurge}, maxUnavailable ${
     maxUnavailable}; available: ${[
-    inWords(newSet, 'new'), ...oldSets.map((set) => inWords(set, 'old')),
+    describeSet(newSet, 'new'),
+    ...oldSets.map((set) => describeSet(set, 'old')),
   ].join(', ')}`;
 }

@@ -1,9 +1,7 @@
 // Reads out of a run each size that the learner's step has led to, and how the
 // update stood then.
 
-import {
-  conditionOf, controllerOf, isTerminating, matches,
-} from '#engine';
+import { conditionOf, controllerOf, isTerminating, matches } from '#engine';
 import type { appsv1, Key, Millis, v1 } from '#engine';
 import { perRun } from '#kit';
 import type { Run, StoredEntry } from '#kit';
@@ -13,7 +11,7 @@ const SETS = 'replicasets.apps';
 const DEPLOYMENTS = 'deployments.apps';
 const REVISION = 'deployment.kubernetes.io/revision';
 const DESIRED = 'deployment.kubernetes.io/desired-replicas';
-const SHARE = '25%';
+const DEFAULT_BOUND = '25%';
 
 /** One set gets another size, because the learner's step said so. */
 export interface Step {
@@ -37,9 +35,9 @@ function stepFrom(run: Run, entry: StoredEntry): Step[] {
   if (from === sizeOf(set) || isScaled(before, set)) return [];
   const at = entry.at / 1000;
   const deployment = ownerOf(set);
-  const standing = standingAt(run, deployment, at);
-  if (standing === undefined) return [];
-  const { now, sets } = standing;
+  const state = stateAt(run, deployment, at);
+  if (state === undefined) return [];
+  const { now, sets } = state;
   const sizes = [now.newSet, ...now.oldSets].map(({ replicas }) => replicas);
   const changed = sets.findIndex((each) =>
     each?.metadata.uid === set.metadata.uid);
@@ -69,21 +67,21 @@ function sizeOf({ spec }: appsv1.ReplicaSet): number {
   return spec.replicas ?? 1;
 }
 
-interface Standing {
+interface RolloutState {
   readonly now: Rollout;
   /** New set, if there is one yet, and then the old ones. */
   readonly sets: readonly (appsv1.ReplicaSet | undefined)[];
 }
 
 /** Says how an update stands; undefined where nobody asks the learner. */
-export function standingAt(
+export function stateAt(
   run: Run, key: Key, at: Millis,
-): Standing | undefined {
+): RolloutState | undefined {
   const deployment = run.objectAt<appsv1.Deployment>(DEPLOYMENTS, key, at);
   if (deployment === undefined || isTerminating(deployment)) return undefined;
   const { spec: { paused, replicas = 1, strategy = {} } } = deployment;
   if (paused === true || strategy.type === 'Recreate') return undefined;
-  const { maxSurge = SHARE, maxUnavailable = SHARE } =
+  const { maxSurge = DEFAULT_BOUND, maxUnavailable = DEFAULT_BOUND } =
     strategy.rollingUpdate ?? {};
   const all = run.objectsAt<appsv1.ReplicaSet>(SETS, at)
     .filter((set) => ownerOf(set) === key);
@@ -109,18 +107,18 @@ function setNow(set: appsv1.ReplicaSet): SetNow {
 }
 
 /** Times at which an update stood otherwise than before, by Deployment. */
-export function turnsIn(run: Run): ReadonlyMap<Key, readonly Millis[]> {
-  const turns = new Map<Key, Millis[]>();
+export function changeTimesIn(run: Run): ReadonlyMap<Key, readonly Millis[]> {
+  const times = new Map<Key, Millis[]>();
   for (const { resource, key, before, after, at } of run.of('stored')) {
     const set = (after ?? before) as appsv1.ReplicaSet;
     const isSet = resource === SETS;
     if (!isSet && resource !== DEPLOYMENTS) continue;
     const owner = isSet ? ownerOf(set) : key;
-    const known = turns.get(owner);
-    if (known === undefined) turns.set(owner, [at / 1000]);
+    const known = times.get(owner);
+    if (known === undefined) times.set(owner, [at / 1000]);
     else known.push(at / 1000);
   }
-  return turns;
+  return times;
 }
 
 // ---- passengers ----
@@ -131,7 +129,7 @@ function routedIn(run: Run) {
   return run.of('routed');
 }
 
-export interface TurnedAway {
+export interface Outage {
   /** Request of the passenger who came first. */
   readonly entry: Routed;
   readonly at: Millis;
@@ -141,7 +139,7 @@ export interface TurnedAway {
 
 /** Finds passengers who met nobody because of an update. Where a machine or a
  *  program has failed, no update is to blame. */
-export function turnedAwayIn(run: Run): TurnedAway | undefined {
+export function outageIn(run: Run): Outage | undefined {
   for (const entry of routedIn(run)) {
     if (entry.outcome !== 'refused' || entry.endpoint !== undefined) continue;
     const step = stepBehind(run, entry);

@@ -64,12 +64,12 @@ function servingIn(sets: readonly SetNow[], sizes: readonly number[]): number {
 
 /** Finds the first rule that an answer breaks. */
 export function faultIn(now: Rollout, sizes: Sizes): Fault | undefined {
-  return oddIn(now, sizes) ?? grownIn(now, sizes) ?? tooManyIn(now, sizes)
+  return invalidIn(now, sizes) ?? grownIn(now, sizes) ?? tooManyIn(now, sizes)
     ?? tooFewIn(now, sizes) ?? wrongOnesIn(now, sizes)
     ?? standstillIn(now, sizes);
 }
 
-function oddIn({ oldSets }: Rollout, sizes: Sizes): Fault | undefined {
+function invalidIn({ oldSets }: Rollout, sizes: Sizes): Fault | undefined {
   const all = [sizes.newSet, ...sizes.oldSets];
   if (all.length === oldSets.length + 1
     && all.every((size) => Number.isInteger(size) && size >= 0)) {

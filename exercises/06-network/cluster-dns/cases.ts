@@ -4,19 +4,19 @@
 import { cases } from '#kit';
 import type { CaseFault } from '#kit';
 import type { Learner } from './contract.ts';
-import { questions } from './inputs.ts';
-import type { Asked, Objects } from './inputs.ts';
-import { inWords, NO_NAME, NO_RECORD, textOf } from './messages.ts';
+import { inputs } from './inputs.ts';
+import type { Case, Objects } from './inputs.ts';
+import { NO_NAME, NO_RECORD, spelledOut, textOf } from './messages.ts';
 import { LOOKS, Zone } from './model.ts';
 import type { RuleId } from './model.ts';
 
-export const suite = cases<Learner, Asked, CaseFault<RuleId>>({
-  inputs: questions,
+export const suite = cases<Learner, Case, CaseFault<RuleId>>({
+  inputs,
   run: (learner, { question, services, slices }) =>
     textOf(learner.answer(question, services, slices)),
   missingOutput: '',
   check(input, output, { index, outputs, broken, proven }) {
-    const { question, role, first, offset, words } = input;
+    const { question, role, first, offset, description } = input;
     const zone = zoneOf(input);
     // If the first query for a name went wrong, the others show nothing new.
     if (offset > 0 && outputs[index - offset] !== textOf(zone.answer(first))) {
@@ -29,9 +29,9 @@ export const suite = cases<Learner, Asked, CaseFault<RuleId>>({
     if (output === right || broken.has(rule)) return undefined;
     return {
       rule,
-      expected: `${inWords(right)} when asked for ${question.type} of ${
-        question.name} (${words})`,
-      happened: `your answer is ${inWords(output)}`,
+      expected: `${spelledOut(right)} when asked for ${question.type} of ${
+        question.name} (${description})`,
+      happened: `your answer is ${spelledOut(output)}`,
       look: lookOf(rule, right, output),
       // The records are correct, so do not blame the function that built them.
       ...rule === 'name-or-record' && { part: '' },
@@ -48,19 +48,19 @@ function zoneOf(cluster: Objects): Zone {
   return zones.get(services)!;
 }
 
-function lookOf(rule: RuleId, right: string, said: string): string {
+function lookOf(rule: RuleId, right: string, actual: string): string {
   // Answers with a record of their own may well have found the Service.
   const isOtherRecord = rule === 'finds-service' && right.startsWith('A ')
-    && /^(?:A|CNAME) /.test(said);
+    && /^(?:A|CNAME) /.test(actual);
   return isOtherRecord
     ? 'which Service you take for the name, and which of its fields you give'
     : LOOKS[rule];
 }
 
 function ruleOf(
-  role: Asked['role'], rule: RuleId, right: string, said: string,
+  role: Case['role'], rule: RuleId, right: string, actual: string,
 ): RuleId {
   if (role === 'case') return 'finds-service';
-  if (right === NO_NAME && said === NO_RECORD) return 'name-or-record';
+  if (right === NO_NAME && actual === NO_RECORD) return 'name-or-record';
   return role === 'type' && rule !== 'gives-alias' ? 'name-or-record' : rule;
 }

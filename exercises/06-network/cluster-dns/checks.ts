@@ -3,7 +3,7 @@
 
 import { ruleChecks } from '#kit';
 import { suite } from './cases.ts';
-import { judgeLookups } from './journal.ts';
+import { evaluateLookups } from './journal.ts';
 
 export const checks = ruleChecks({
   'finds-service': 'The name of a Service, in its own namespace and in any '
@@ -18,4 +18,4 @@ export const checks = ruleChecks({
     + 'type is asked for.',
   'name-or-record': 'A name without any record does not exist, and one '
     + 'without a record of the type asked for has an empty answer.',
-}, (run) => (suite.ranIn(run) ? suite.results(run) : judgeLookups(run)));
+}, (run) => (suite.ranIn(run) ? suite.results(run) : evaluateLookups(run)));

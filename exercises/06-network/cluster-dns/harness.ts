@@ -8,7 +8,7 @@ import { nameServerBy } from '#kit';
 import type { FindService } from '#kit';
 import { suite } from './cases.ts';
 import type { DnsRecord, Learner } from './contract.ts';
-import { flawOf, NO_NAME, targetOf } from './messages.ts';
+import { NO_NAME, problemWith, targetOf } from './messages.ts';
 
 export function harness(learner: Learner): Component {
   return (ctx) => {
@@ -34,11 +34,11 @@ function finderBy(
     try {
       const given = answer({ name, type }, Object.freeze([...zone.services()]),
         Object.freeze([...zone.slices()]));
-      const flaw = flawOf(given);
-      if (flaw === undefined) {
+      const problem = problemWith(given);
+      if (problem === undefined) {
         return given === NO_NAME ? given : given.map(dataOf);
       }
-      ctx.log(`your answer for ${type} of ${name} is ${flaw}`);
+      ctx.log(`your answer for ${type} of ${name} is ${problem}`);
     } catch (error) {
       // Servers would tell the client alone, and nobody would see the line.
       ctx.spawn('a question', () => { throw error; });

@@ -39,7 +39,7 @@ const SQL: Port = { name: 'sql', protocol: 'TCP', port: 5432 };
 const STATS: Port = { name: 'stats', protocol: 'UDP', port: 8125 };
 const READY = { ready: true, serving: true, terminating: false };
 const UNREADY = { ready: false, serving: false, terminating: false };
-const ENDING = { ready: false, serving: true, terminating: true };
+const DRAINING = { ready: false, serving: true, terminating: true };
 
 function endpoint(
   last: number, hostname?: string, conditions: Endpoint['conditions'] = READY,
@@ -71,25 +71,25 @@ const KINDS: readonly (readonly [string, Draft['spec']])[] = [
     { type: 'ClusterIP', clusterIP, externalName: 'db.example.com' }],
 ];
 
-function setEndpoint(words: string, only: Endpoint): Change {
+function setEndpoint(description: string, only: Endpoint): Change {
   const endpoints = [only];
-  return [words, () => ({ endpoints })];
+  return [description, () => ({ endpoints })];
 }
 
-function addEndpoint(words: string, one: Endpoint): Change {
-  return [`10.244.1.3 ${words}`, ({ endpoints }) =>
+function addEndpoint(description: string, one: Endpoint): Change {
+  return [`10.244.1.3 ${description}`, ({ endpoints }) =>
     ({ endpoints: [...endpoints ?? [], one] })];
 }
 
-function slice(words: string, more: SliceDraft): Change {
+function slice(description: string, more: SliceDraft): Change {
   const endpoints = [endpoint(4, 'db-4')];
-  return [words, () => ({ slices: [{ of: 'db', endpoints, ...more }] })];
+  return [description, () => ({ slices: [{ of: 'db', endpoints, ...more }] })];
 }
 
 /** Lists of changes; a cluster has at most one of each list. */
 const CHANGES: readonly (readonly Change[])[] = [[
   setEndpoint('db-0 is not ready', endpoint(2, 'db-0', UNREADY)),
-  setEndpoint('db-0 is terminating, and serves', endpoint(2, 'db-0', ENDING)),
+  setEndpoint('db-0 is terminating, and serves', endpoint(2, 'db-0', DRAINING)),
   setEndpoint('db-0 has lost its hostname', endpoint(2)),
   ['its slice has null for endpoints', () => ({ endpoints: null })],
   ['that slice is gone', () => ({ hasSlice: false })],
@@ -211,13 +211,13 @@ function objectsOf(draft: Draft, serial: number): Objects {
   } as unknown as Objects;
 }
 
-export interface Given extends Objects {
+export interface Arguments extends Objects {
   readonly question: Question;
 }
 
-export interface Asked extends Given {
+export interface Case extends Arguments {
   /** Cluster in words. */
-  readonly words: string;
+  readonly description: string;
   /** 'first' asks for the type that a name of this form has. The others follow
    *  it about the same name: for another type, or in capitals. */
   readonly role: 'first' | 'type' | 'case';
@@ -231,7 +231,7 @@ const USUAL = [
   '', 'db-0.', 'db-1.', 'db-4.', '10-244-1-3.', '_sql._tcp.', '_stats._udp.',
 ];
 /** Labels that are asked about in clusters with few changes. */
-const ODD = [
+const UNUSUAL = [
   '10-244-1-2.', 'pod-2.', 'db.', '_tcp.', '_sql.', '_sql._udp.', '_._tcp.',
   '_stats._tcp.', '_sql-ro._tcp.', '_undefined._tcp.', '_5432._tcp.',
   'sql.tcp.', 'xsql.xtcp.', '_tcp._sql.', 'x.db-0.', 'db-0.x.',
@@ -245,7 +245,7 @@ const TYPES = ['A', 'AAAA', 'SRV', 'CNAME', 'TXT'];
 const MAIN_KINDS = 2;
 
 /** Gives them in the same order each time, those with fewer changes first. */
-export function* questions(): Generator<Asked> {
+export function* inputs(): Generator<Case> {
   let serial = 0;
   for (const changes of combinations(CHANGES, 2)) {
     for (const [i, [kind, spec]] of KINDS.entries()) {
@@ -254,17 +254,17 @@ export function* questions(): Generator<Asked> {
       const isSmall = changes.length < most;
       const draft = changes.reduce((made: Draft, [, change]) =>
         ({ ...made, ...change(made) }), { ...PLAIN, spec });
-      const words = [
+      const description = [
         `db ${kind}, with the port sql 5432/TCP and a slice with db-0 at `
-          + '10.244.1.2:6432', ...changes.map(([said]) => said),
+          + '10.244.1.2:6432', ...changes.map(([text]) => text),
       ].join('; ');
       serial += 1;
       const objects = deepFreeze(objectsOf(draft, serial));
       for (const [name, isDeep] of namesIn(draft, isSmall)) {
-        const queries = [...about(name + SUFFIX, isDeep)];
+        const queries = [...queriesFor(name + SUFFIX, isDeep)];
         const [first] = queries[0]!;
         for (const [offset, [question, role]] of queries.entries()) {
-          yield { ...objects, question, words, role, first, offset };
+          yield { ...objects, question, description, role, first, offset };
         }
       }
     }
@@ -278,9 +278,9 @@ function namesIn(
   const db = `db.${namespace}`;
   const usual = [...USUAL.map((labels) => labels + db), 'db.island'];
   const odd = [
-    ...ODD.map((labels) => labels + db), `db-2.${namespace}`, `d.${namespace}`,
-    `${namespace}.db`, `${db}.default`, 'db.default', 'db-0.db.island',
-    '_sql._tcp.db.island', `x${db}`,
+    ...UNUSUAL.map((labels) => labels + db), `db-2.${namespace}`,
+    `d.${namespace}`, `${namespace}.db`, `${db}.default`, 'db.default',
+    'db-0.db.island', '_sql._tcp.db.island', `x${db}`,
   ];
   return [
     ...usual.map((name) => [name, isSmall] as const),
@@ -288,9 +288,9 @@ function namesIn(
   ];
 }
 
-function* about(
+function* queriesFor(
   name: string, isDeep: boolean,
-): Generator<readonly [Question, Asked['role']]> {
+): Generator<readonly [Question, Case['role']]> {
   const isOfPort = name.split('.').length > 6;
   const type = isOfPort ? 'SRV' : 'A';
   yield [{ name, type }, 'first'];

@@ -4,7 +4,7 @@
 import type { discoveryv1, Millis, v1 } from '#engine';
 import { storedIn } from '#kit';
 import type { EntryOf, Failure, RuleResults, Run } from '#kit';
-import { inWords, NO_NAME, NO_RECORD, SUFFIX, textOf } from './messages.ts';
+import { NO_NAME, NO_RECORD, spelledOut, SUFFIX, textOf } from './messages.ts';
 import { LOOKS, Zone } from './model.ts';
 import type { RuleId } from './model.ts';
 
@@ -14,24 +14,24 @@ const SLICES = 'endpointslices.discovery.k8s.io';
 
 type Hop = EntryOf<'routed'>['hops'][number];
 
-export function judgeLookups(run: Run): RuleResults<RuleId> {
+export function evaluateLookups(run: Run): RuleResults<RuleId> {
   const failures = new Map<RuleId, Failure>();
   const zonesBetween = zonesOf(run);
   for (const entry of run.of('routed')) {
     const [at, until] = [entry.sentAt / 1_000, entry.at / 1_000];
-    for (const [name, said] of entry.hops.flatMap(toldIn)) {
+    for (const [name, actual] of entry.hops.flatMap(answersIn)) {
       const zones = zonesBetween(at - LAG_MS, until);
       const rights = zones.map((zone) =>
         textOf(zone.answer({ name, type: 'A' })));
       // Programs are told where an alias leads, which is the server's work.
-      const isRight = rights.some((right) => right === said
-        || (right.startsWith('CNAME') && said !== NO_NAME));
-      const rule = said === NO_RECORD && rights[0] === NO_NAME
+      const isRight = rights.some((right) => right === actual
+        || (right.startsWith('CNAME') && actual !== NO_NAME));
+      const rule = actual === NO_RECORD && rights[0] === NO_NAME
         ? 'name-or-record' : zones[0]!.ruleFor(name);
       if (isRight || failures.has(rule)) continue;
       failures.set(rule, {
-        expected: `${inWords(rights[0]!)} when asked for A of ${name}`,
-        happened: `${entry.client} were told ${said}`,
+        expected: `${spelledOut(rights[0]!)} when asked for A of ${name}`,
+        happened: `${entry.client} were told ${actual}`,
         at, look: LOOKS[rule], entries: [entry],
       });
     }
@@ -41,7 +41,7 @@ export function judgeLookups(run: Run): RuleResults<RuleId> {
 
 /** Gives each name that the learner's function has answered, with the text of
  *  its answer for A. */
-function toldIn(hop: Hop): readonly (readonly [string, string])[] {
+function answersIn(hop: Hop): readonly (readonly [string, string])[] {
   if (hop.hop !== 'asks') return [];
   const found = textOf(
     hop.addresses.map((address) => ({ type: 'A', address })));

@@ -13,7 +13,7 @@ const NAME = /^[\w.-]{1,253}$/;
 const ADDRESS = /^[\w.:]{1,45}$/;
 
 /** Says what is amiss with something that is no answer at all. */
-export function flawOf(given: unknown): string | undefined {
+export function problemWith(given: unknown): string | undefined {
   if (given === NO_NAME) return undefined;
   if (!Array.isArray(given)) {
     return describeMissing(given) ?? `neither a list nor '${NO_NAME}'`;
@@ -32,8 +32,8 @@ function isRecord(given: unknown): boolean {
 
 /** Gives 'A 10.244.1.2, A 10.244.1.3', whatever the order of the records. */
 export function textOf(given: Answer): string {
-  const flaw = flawOf(given);
-  if (flaw !== undefined || given === NO_NAME) return flaw ?? NO_NAME;
+  const problem = problemWith(given);
+  if (problem !== undefined || given === NO_NAME) return problem ?? NO_NAME;
   return given.map(recordText).sort().join(', ') || NO_RECORD;
 }
 
@@ -51,6 +51,6 @@ export function targetOf({ target }: { readonly target: string }): string {
   return target.toLowerCase().replace(/\.$/, '');
 }
 
-export function inWords(text: string): string {
+export function spelledOut(text: string): string {
   return text.replaceAll(SHORT, SUFFIX) || 'nothing';
 }

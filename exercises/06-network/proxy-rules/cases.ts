@@ -5,14 +5,14 @@ import { cases, deepFreeze } from '#kit';
 import type { CaseFault } from '#kit';
 import type { Learner } from './contract.ts';
 import { tableOf, textOf } from './driver.ts';
-import type { Fate } from './driver.ts';
-import { questions } from './inputs.ts';
-import type { Question } from './inputs.ts';
-import { wordsOf } from './inputs/objects.ts';
-import { doorsOf, faultAt, LOOKS, oddFault } from './model.ts';
-import type { Door, Fault, RuleId } from './model.ts';
+import type { Routing } from './driver.ts';
+import { inputs } from './inputs.ts';
+import type { Case } from './inputs.ts';
+import { describeCase } from './inputs/objects.ts';
+import { faultAt, frontendsOf, invalidFault, LOOKS } from './model.ts';
+import type { Fault, Frontend, RuleId } from './model.ts';
 
-type Fates = Readonly<Record<string, Fate>>;
+type Routings = Readonly<Record<string, Routing>>;
 
 const LEFT_OVER = 'where that address comes from: no slice of this call has '
   + 'it, but your compile may have kept it from an earlier one';
@@ -20,13 +20,13 @@ const LEFT_OVER = 'where that address comes from: no slice of this call has '
 /** Outputs are cut to this length, which is ample for any correct one. */
 export const OUTPUT_LIMIT = 1_000;
 
-export const suite = cases<Learner, Question, CaseFault<RuleId>>({
-  inputs: questions,
+export const suite = cases<Learner, Case, CaseFault<RuleId>>({
+  inputs,
   run: (learner, input) => textOf(tableOf(learner, deepFreeze(input))),
   outputLimit: OUTPUT_LIMIT,
   missingOutput: 'gives no answer',
   check(input, output, { broken, proven }) {
-    const ports = doorsOf(input);
+    const ports = frontendsOf(input);
     const faults = faultsIn(output, ports);
     if (faults.length === 0 && ports.length > 0) proven.add(input.about);
     const failed = new Set(broken);
@@ -37,7 +37,7 @@ export const suite = cases<Learner, Question, CaseFault<RuleId>>({
       const look = isLeftOver(fault, input) ? LEFT_OVER
         : rule === input.about ? input.look : undefined;
       return {
-        rule, expected: `${fault.expected} (${wordsOf(input)})`,
+        rule, expected: `${fault.expected} (${describeCase(input)})`,
         happened: fault.happened, look: look ?? LOOKS[rule],
         // An exception names its own line, so no other line is marked.
         ...output.startsWith('throws ') && { asked: undefined as never },
@@ -53,8 +53,8 @@ export const suite = cases<Learner, Question, CaseFault<RuleId>>({
 });
 
 function hasForwarded(outputs: readonly string[]): boolean {
-  return [...questions()].some((input, i) => {
-    const ports = doorsOf(input);
+  return [...inputs()].some((input, i) => {
+    const ports = frontendsOf(input);
     return ports.some(({ wanted }) => typeof wanted !== 'string')
       && faultsIn(outputs[i] ?? '', ports).length === 0;
   });
@@ -62,44 +62,47 @@ function hasForwarded(outputs: readonly string[]): boolean {
 
 /** Tells whether connections go to an address that no slice of the question
  *  has, so that nothing else in the message would explain it. */
-function isLeftOver({ stranger }: Fault, { slices }: Question): boolean {
-  return stranger !== undefined && !slices.some(({ endpoints }) =>
-    endpoints?.some(({ addresses }) => addresses.includes(stranger)));
+function isLeftOver({ foreign }: Fault, { slices }: Case): boolean {
+  return foreign !== undefined && !slices.some(({ endpoints }) =>
+    endpoints?.some(({ addresses }) => addresses.includes(foreign)));
 }
 
 /** Takes a fault for a consequence if a smaller question has shown a mistake
  *  that explains it. Else it is about what the question adds. */
 function blamed(
-  { suspects, isSure }: Fault, { about }: Question,
+  { suspects, isSure }: Fault, { about }: Case,
   failed: ReadonlySet<RuleId>,
 ): RuleId {
   if (isSure) return suspects[0];
   return suspects.find((rule) => failed.has(rule)) ?? about;
 }
 
-export function faultsIn(text: string, doors: readonly Door[]): Fault[] {
-  if (/^(gives|throws) /.test(text)) return [oddFault(text)];
-  const fates = fatesIn(text);
-  if (fates === undefined) {
-    return [oddFault('gives far more targets than these slices call for')];
+export function faultsIn(
+  text: string, frontends: readonly Frontend[],
+): Fault[] {
+  if (/^(gives|throws) /.test(text)) return [invalidFault(text)];
+  const routings = parseRoutings(text);
+  if (routings === undefined) {
+    return [invalidFault('gives far more targets than these slices call for')];
   }
-  return doors.flatMap((door) => faultAt(door, fates[door.address]) ?? []);
+  return frontends.flatMap((frontend) =>
+    faultAt(frontend, routings[frontend.address]) ?? []);
 }
 
 /** Reads an answer, which comes out of the learner's realm and may be any text.
  *  One that was too long has lost its end. */
-function fatesIn(text: string): Fates | undefined {
+function parseRoutings(text: string): Routings | undefined {
   try {
-    const fates = JSON.parse(text) as unknown;
-    return isRecordOf(fates, isFate) ? fates as Fates : undefined;
+    const routings = JSON.parse(text) as unknown;
+    return isRecordOf(routings, isRouting) ? routings as Routings : undefined;
   } catch {
     return undefined;
   }
 }
 
-function isFate(fate: unknown): boolean {
-  return fate === 'reject' || fate === 'drop'
-    || isRecordOf(fate, Number.isFinite);
+function isRouting(routing: unknown): boolean {
+  return routing === 'reject' || routing === 'drop'
+    || isRecordOf(routing, Number.isFinite);
 }
 
 function isRecordOf(value: unknown, fits: (each: unknown) => boolean): boolean {

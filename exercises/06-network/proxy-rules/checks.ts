@@ -3,7 +3,7 @@
 
 import { ruleChecks } from '#kit';
 import { suite } from './cases.ts';
-import { judgePackets } from './journal.ts';
+import { evaluatePackets } from './journal.ts';
 
 export const checks = ruleChecks({
   'right-service': 'Each port of a Service with a cluster IP has one rule, '
@@ -20,4 +20,4 @@ export const checks = ruleChecks({
     + 'are terminating and still serving.',
   'stays-local': 'Under a Local policy connections stay on this node, and are '
     + 'dropped if only other nodes could take them.',
-}, (run) => (suite.ranIn(run) ? suite.results(run) : judgePackets(run)));
+}, (run) => (suite.ranIn(run) ? suite.results(run) : evaluatePackets(run)));

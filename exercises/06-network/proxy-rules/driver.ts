@@ -6,7 +6,7 @@ import { describeMissing, describeThrown } from '#kit';
 import type { Learner, Rule, Target } from './contract.ts';
 
 /** Arguments of one call of compile. */
-export interface Given {
+export interface Arguments {
   readonly services: readonly v1.Service[];
   readonly slices: readonly discoveryv1.EndpointSlice[];
   readonly on: NodeName;
@@ -16,13 +16,13 @@ export interface Given {
 export type Table = ReadonlyMap<string, Rule['to']>;
 /** Shares of all connections, by the 'ip:port' that gets them. */
 export type Shares = Readonly<Record<string, number>>;
-export type Fate = Shares | 'reject' | 'drop';
+export type Routing = Shares | 'reject' | 'drop';
 
 /** Beginning of the line in which kube-proxy logs an answer that is none. */
 export const KEEPS_RULES = 'keeps its rules, because compile ';
 /** Beginnings of the complaints about a chance and about a port. */
-export const ODD_CHANCE = 'gives the chance ';
-export const ODD_PORT = 'gives the port ';
+export const BAD_CHANCE = 'gives the chance ';
+export const BAD_PORT = 'gives the port ';
 
 const PORT_MAX = 65_535;
 const TEXT_MAX = 45;
@@ -30,7 +30,7 @@ const TEXT_MAX = 45;
 const REPEATS_MAX = 10;
 
 /** Complaint about an answer, as the end of a sentence about compile. */
-class Odd extends Error {}
+class InvalidRules extends Error {}
 
 export function addressOf({ ip, port }: Pick<Target, 'ip' | 'port'>): string {
   return `${ip}:${port}`;
@@ -43,18 +43,18 @@ export function clusterIPOf({ spec }: v1.Service): string | undefined {
 
 /** Asks the learner. Text in the place of a table says what compile does that
  *  no kernel could take: 'gives two rules for 10.96.0.20:80'. */
-export function tableOf(learner: Learner, given: Given): Table | string {
+export function tableOf(learner: Learner, given: Arguments): Table | string {
   try {
     return read(learner.compile(given.services, given.slices, given.on), given);
   } catch (error) {
-    return error instanceof Odd ? error.message
+    return error instanceof InvalidRules ? error.message
       : `throws ${describeThrown(error)}`;
   }
 }
 
-function read(answer: unknown, { services, slices }: Given): Table {
+function read(answer: unknown, { services, slices }: Arguments): Table {
   if (!Array.isArray(answer)) {
-    throw new Odd(`gives ${describeMissing(answer) ?? shown(answer)
+    throw new InvalidRules(`gives ${describeMissing(answer) ?? shown(answer)
     } in the place of a list of rules`);
   }
   const portsAt = new Map(services.map((service) =>
@@ -67,14 +67,17 @@ function read(answer: unknown, { services, slices }: Given): Table {
     const { ip, port, to } = fieldsOf(rule, 'rule');
     const ports = typeof ip === 'string' ? portsAt.get(ip) : undefined;
     if (typeof ip !== 'string' || ports === undefined) {
-      throw new Odd(`gives a rule for ${shown(ip)}, which is no cluster IP`);
+      throw new InvalidRules(
+        `gives a rule for ${shown(ip)}, which is no cluster IP`);
     }
     if (typeof port !== 'number' || !ports.some((each) => each.port === port)) {
-      throw new Odd(`${ODD_PORT}${shown(port)} to a rule for ${ip
+      throw new InvalidRules(`${BAD_PORT}${shown(port)} to a rule for ${ip
       }, whose Service has no such port`);
     }
     const address = addressOf({ ip, port });
-    if (table.has(address)) throw new Odd(`gives two rules for ${address}`);
+    if (table.has(address)) {
+      throw new InvalidRules(`gives two rules for ${address}`);
+    }
     table.set(address, actionIn(to, address, most));
   }
   return table;
@@ -83,12 +86,12 @@ function read(answer: unknown, { services, slices }: Given): Table {
 function actionIn(to: unknown, address: string, most: number): Rule['to'] {
   if (to === 'reject' || to === 'drop') return to;
   if (!Array.isArray(to)) {
-    throw new Odd(`gives ${shown(to)} as the "to" of ${address
+    throw new InvalidRules(`gives ${shown(to)} as the "to" of ${address
     }, where a list, "reject" or "drop" belongs`);
   }
   const { length } = to;
   if (length > most) {
-    throw new Odd(`gives ${length} targets for ${address
+    throw new InvalidRules(`gives ${length} targets for ${address
     }, far more than there are endpoints`);
   }
   return Array.from({ length }, (_, i) => targetIn(to[i]));
@@ -97,15 +100,15 @@ function actionIn(to: unknown, address: string, most: number): Rule['to'] {
 function targetIn(target: unknown): Target {
   const { ip, port, chance } = fieldsOf(target, 'target');
   if (typeof ip !== 'string' || ip === '' || ip.length > TEXT_MAX) {
-    throw new Odd(`gives ${shown(ip)} in the place of a target's ip`);
+    throw new InvalidRules(`gives ${shown(ip)} in the place of a target's ip`);
   }
   if (typeof port !== 'number' || !Number.isInteger(port) || port < 1
     || port > PORT_MAX) {
-    throw new Odd(`${ODD_PORT}${shown(port)} to the target ${ip
+    throw new InvalidRules(`${BAD_PORT}${shown(port)} to the target ${ip
     }, where a whole number from 1 to ${PORT_MAX} belongs`);
   }
   if (typeof chance !== 'number' || !(chance >= 0 && chance <= 1)) {
-    throw new Odd(`${ODD_CHANCE}${shown(chance)} to the target ${ip
+    throw new InvalidRules(`${BAD_CHANCE}${shown(chance)} to the target ${ip
     }, where a number from 0 to 1 belongs`);
   }
   return { ip, port, chance };
@@ -113,7 +116,7 @@ function targetIn(target: unknown): Target {
 
 function fieldsOf(value: unknown, what: string): Record<string, unknown> {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    throw new Odd(`gives ${shown(value)} in the place of a ${what}`);
+    throw new InvalidRules(`gives ${shown(value)} in the place of a ${what}`);
   }
   return value as Record<string, unknown>;
 }
@@ -128,7 +131,7 @@ function shown(value: unknown): string {
 
 /** Follows all connections down the list of targets. Shares are rounded and
  *  sorted, so that lists which do the same have one text. */
-export function fateOf(to: Rule['to']): Fate {
+export function routingOf(to: Rule['to']): Routing {
   if (typeof to === 'string') return to;
   const shares = new Map<string, number>();
   let left = 1;
@@ -147,5 +150,5 @@ export function fateOf(to: Rule['to']): Fate {
 export function textOf(table: Table | string): string {
   if (typeof table === 'string') return table;
   return JSON.stringify(Object.fromEntries([...table.keys()].sort()
-    .map((address) => [address, fateOf(table.get(address)!)])));
+    .map((address) => [address, routingOf(table.get(address)!)])));
 }

@@ -9,7 +9,7 @@ import type { Action, Compile, ServiceRules } from '#kit';
 import { suite } from './cases.ts';
 import type { Learner } from './contract.ts';
 import { addressOf, KEEPS_RULES, tableOf } from './driver.ts';
-import type { Given, Table } from './driver.ts';
+import type { Arguments, Table } from './driver.ts';
 
 type Protocol = ServiceRules['protocol'];
 type Port = Pick<v1.ServicePort, 'protocol'>;
@@ -53,7 +53,9 @@ export function compileBy(
 
 /** Leaves out the ports of other protocols, so that an address and a number
  *  name one rule: a name server has port 53 twice. */
-function narrowed({ services, slices, on }: Given, wanted: Protocol): Given {
+function narrowed(
+  { services, slices, on }: Arguments, wanted: Protocol,
+): Arguments {
   const fits = ({ protocol = 'TCP' }: Port): boolean => protocol === wanted;
   const only = <T extends { readonly ports?: readonly Port[] }>(has: T): T =>
     (has.ports?.every(fits) === false
@@ -68,7 +70,9 @@ function narrowed({ services, slices, on }: Given, wanted: Protocol): Given {
 }
 
 /** Gives the names of Pods by their addresses, for traces and pictures. */
-function podsIn({ slices }: Given): ReadonlyMap<string | undefined, string> {
+function podsIn(
+  { slices }: Arguments,
+): ReadonlyMap<string | undefined, string> {
   return new Map(slices.flatMap(({ endpoints }) => endpoints ?? [])
     .flatMap(({ addresses, targetRef }) => (targetRef?.name === undefined ? []
       : [[addresses[0], targetRef.name] as const])));

@@ -2,15 +2,16 @@
 // questions come first, and each group builds on those before it.
 
 import type { ApiObject, discoveryv1, v1 } from '#engine';
-import type { Given } from './driver.ts';
-import { endpoint, LEAVING, MANAGED_BY, READY, service, slice, SPENT, UNREADY }
-  from './inputs/objects.ts';
+import type { Arguments } from './driver.ts';
+import {
+  DRAINING, endpoint, MANAGED_BY, READY, service, slice, STOPPED, UNREADY,
+} from './inputs/objects.ts';
 import type { RuleId } from './model.ts';
 
 type Slice = discoveryv1.EndpointSlice;
 type Conditions = discoveryv1.EndpointConditions;
 
-export interface Question extends Given {
+export interface Case extends Arguments {
   /** Check that a right answer proves, and that a wrong one breaks unless it
    *  shows another mistake. */
   readonly about: RuleId;
@@ -22,7 +23,7 @@ const HERE = 'node-1';
 const WEB = service('web');
 const LOCAL = service('web', { internalTrafficPolicy: 'Local' });
 const TILL = service('till', { clusterIP: '10.96.0.21' });
-const STATES = [READY, UNREADY, LEAVING, SPENT];
+const STATES = [READY, UNREADY, DRAINING, STOPPED];
 const [A, B, C] = [endpoint(0), endpoint(1), endpoint(2)];
 /** Conditions in all 27 ways: each is true, false or absent. */
 const CONDITIONS: readonly Conditions[] = tuples([true, false, undefined], 3)
@@ -34,7 +35,7 @@ const CONDITIONS: readonly Conditions[] = tuples([true, false, undefined], 3)
 
 /** Gives them in the same order each time. No two objects have the same
  *  version, so that a compile may remember what it has made of one. */
-export function* questions(): Generator<Question> {
+export function* inputs(): Generator<Case> {
   let version = 0;
   const stamped = <T extends ApiObject>(object: T, suffix = ''): T => {
     const { name, namespace } = object.metadata;
@@ -44,8 +45,8 @@ export function* questions(): Generator<Question> {
     return { ...object, metadata: { ...object.metadata, ...own } };
   };
   for (const group of [
-    plain, conditions, ports, severalSlices, twins, owners, kinds, lookalikes,
-    bystanders, local, mixed,
+    plain, conditions, ports, severalSlices, duplicates, owners, kinds,
+    keyCollisions, irrelevantMetadata, local, mixed,
   ]) {
     for (const { services, slices, ...rest } of group()) {
       yield {
@@ -56,10 +57,10 @@ export function* questions(): Generator<Question> {
   }
 }
 
-function ask(
+function caseOf(
   about: RuleId, services: readonly v1.Service[], slices: readonly Slice[],
   look?: string,
-): Question {
+): Case {
   return { about, services, slices, on: HERE, ...look && { look } };
 }
 
@@ -72,20 +73,20 @@ function range(length: number): number[] {
   return Array.from({ length }, (_, i) => i);
 }
 
-function* plain(): Generator<Question> {
-  yield ask('right-service', [WEB], [slice('web', [A])]);
+function* plain(): Generator<Case> {
+  yield caseOf('right-service', [WEB], [slice('web', [A])]);
   for (const count of [3, 2, 4, 5, 7, 16]) {
-    yield ask('fair-shares', [WEB],
+    yield caseOf('fair-shares', [WEB],
       [slice('web', range(count).map((i) => endpoint(i)))]);
   }
-  yield ask('fair-shares', [service('web', { sessionAffinity: 'ClientIP' })],
+  yield caseOf('fair-shares', [service('web', { sessionAffinity: 'ClientIP' })],
     [slice('web', [A, B])]);
-  yield ask('refuses-at-once', [WEB], [slice('web', [])]);
-  yield ask('refuses-at-once', [WEB], []);
-  yield ask('right-service', [], []);
+  yield caseOf('refuses-at-once', [WEB], [slice('web', [])]);
+  yield caseOf('refuses-at-once', [WEB], []);
+  yield caseOf('right-service', [], []);
 }
 
-function* conditions(): Generator<Question> {
+function* conditions(): Generator<Case> {
   const lists = [
     [UNREADY, READY], ...[1, 2, 3].flatMap((count) => tuples(STATES, count)),
     ...CONDITIONS.map((each) => [each]),
@@ -96,14 +97,14 @@ function* conditions(): Generator<Question> {
     const about = list.some(({ ready }) => ready !== false) ? 'ready-only'
       : list.some(({ terminating }) => terminating) ? 'last-resort'
         : 'refuses-at-once';
-    yield ask(about, [WEB],
+    yield caseOf(about, [WEB],
       [slice('web', list.map((each, i) => endpoint(i, each)))]);
   }
   // Controllers heed this field when they write a slice, and kube-proxy does
   // not: it believes the slice.
   const all = service('web', { publishNotReadyAddresses: true });
   for (const ready of [true, false]) {
-    yield ask('ready-only', [all],
+    yield caseOf('ready-only', [all],
       [slice('web', [A, endpoint(1, { ...UNREADY, ready })])]);
   }
 }
@@ -117,7 +118,7 @@ function portsAt(numbers: Readonly<Record<string, number>>) {
   };
 }
 
-function* ports(): Generator<Question> {
+function* ports(): Generator<Case> {
   const one = service('web', { ports: [HTTP] });
   const two = service('web', { ports: [HTTP, ADMIN] });
   const udp = { name: 'http', port: 8080, protocol: 'UDP' } as const;
@@ -144,12 +145,12 @@ function* ports(): Generator<Question> {
     [WEB, slice('web', [A], { ports: [{ name: '' }] }), slice('web', [B])],
   ];
   for (const [each, ...slices] of cases) {
-    yield ask('right-port', [each], slices);
+    yield caseOf('right-port', [each], slices);
   }
   const [bare, whole] = [{ name: 'admin' }, { name: 'http', port: 8080 }];
   for (const each of [one, two]) {
     for (const ports of [[bare, whole], [whole, bare]]) {
-      yield ask('right-port', [each], [slice('web', [A], { ports })],
+      yield caseOf('right-port', [each], [slice('web', [A], { ports })],
         'a port without a number, beside which the slice\'s others count');
     }
   }
@@ -157,31 +158,31 @@ function* ports(): Generator<Question> {
   const named = service('web', { ports: [{ ...HTTP, name: '' }] });
   for (const each of [WEB, named]) {
     for (const port of [{ port: 8080 }, { name: '', port: 8080 }]) {
-      yield ask('right-port', [each], [slice('web', [A], { ports: [port] })],
+      yield caseOf('right-port', [each], [slice('web', [A], { ports: [port] })],
         look);
     }
   }
 }
 
-function* severalSlices(): Generator<Question> {
+function* severalSlices(): Generator<Case> {
   const of = (...lists: readonly discoveryv1.Endpoint[][]): Slice[] =>
     lists.map((list) => slice('web', list.map((each) => ({ ...each }))));
   for (const slices of [of([A], [B]), of([A, B], [C]), of([A], [], [B, C])]) {
-    yield ask('right-service', [WEB], slices, 'all slices of the Service');
+    yield caseOf('right-service', [WEB], slices, 'all slices of the Service');
   }
   const twice = 'an endpoint that is in two slices';
-  const [X, Y] = [endpoint(0, LEAVING), endpoint(1, LEAVING)];
+  const [X, Y] = [endpoint(0, DRAINING), endpoint(1, DRAINING)];
   for (const slices of [
     of([A, B], [A]), of([A], [B], [A, C]), of([A], [A]), of([X, Y], [X]),
   ]) {
-    yield ask('fair-shares', [WEB], slices, twice);
+    yield caseOf('fair-shares', [WEB], slices, twice);
   }
-  for (const state of [READY, LEAVING]) {
+  for (const state of [READY, DRAINING]) {
     const [near, next] = [endpoint(0, state, HERE), endpoint(1, state, HERE)];
-    yield ask('fair-shares', [LOCAL], of([near, next], [near]), twice);
+    yield caseOf('fair-shares', [LOCAL], of([near, next], [near]), twice);
   }
   for (const [first, second] of tuples(STATES, 2)) {
-    yield ask([first, second].includes(READY) ? 'ready-only' : 'last-resort',
+    yield caseOf([first, second].includes(READY) ? 'ready-only' : 'last-resort',
       [WEB], of([endpoint(0, first)], [endpoint(1, second)]),
       'who is ready in any of the slices');
   }
@@ -191,16 +192,16 @@ function* severalSlices(): Generator<Question> {
       slice('web', lack), slice('web', lack, { ports: lack }),
       slice('web', [B], { ports: lack }),
     ]) {
-      yield ask('right-service', [WEB], [empty], look);
-      yield ask('right-service', [WEB], [empty, slice('web', [A])], look);
+      yield caseOf('right-service', [WEB], [empty], look);
+      yield caseOf('right-service', [WEB], [empty, slice('web', [A])], look);
     }
-    yield ask('right-service', [service('web', { ports: lack })], [], look);
+    yield caseOf('right-service', [service('web', { ports: lack })], [], look);
   }
 }
 
 /** Asks what makes two entries one endpoint. Pods on their node's network share
  *  an address, and a Pod that comes again under its name has a new one. */
-function* twins(): Generator<Question> {
+function* duplicates(): Generator<Case> {
   const look = 'what makes two entries the same: address and port alone';
   const pod = (name: string, at: discoveryv1.Endpoint): discoveryv1.Endpoint =>
     ({ ...at, targetRef: { kind: 'Pod', namespace: 'default', name } });
@@ -208,38 +209,38 @@ function* twins(): Generator<Question> {
     pod('web-2', A), pod('web-0', C), A, pod('web-0', endpoint(0, {})),
     pod('web-0', endpoint(0, READY, HERE)),
   ]) {
-    yield ask('fair-shares', [WEB], [
+    yield caseOf('fair-shares', [WEB], [
       slice('web', [pod('web-0', A), pod('web-1', B)]), slice('web', [other]),
     ], look);
   }
 }
 
-function* owners(): Generator<Question> {
+function* owners(): Generator<Case> {
   for (const key of ['till', 'ferry/web', 'web-all', 'we']) {
     const pair = [WEB, service(key, { clusterIP: '10.96.0.21' })];
     const slices = [slice(key, [B]), slice('web', [A])];
-    yield ask('right-service', [WEB], slices);
-    yield ask('right-service', pair, slices);
-    yield ask('right-service', pair, slices.toReversed());
-    yield ask('right-service', pair, slices.slice(0, 1));
+    yield caseOf('right-service', [WEB], slices);
+    yield caseOf('right-service', pair, slices);
+    yield caseOf('right-service', pair, slices.toReversed());
+    yield caseOf('right-service', pair, slices.slice(0, 1));
   }
   const other = (address: string, addressType: string): Slice =>
     slice('web', [{ ...B, addresses: [address] }], { addressType });
-  for (const stranger of [
+  for (const foreign of [
     slice('', [B]), other('fd00::2', 'IPv6'), other('web.example', 'FQDN'),
-  ]) yield ask('right-service', [WEB], [stranger, slice('web', [A])]);
+  ]) yield caseOf('right-service', [WEB], [foreign, slice('web', [A])]);
   const own = slice('web', [A]);
-  yield ask('right-service', [WEB],
+  yield caseOf('right-service', [WEB],
     [{ ...own, metadata: { ...own.metadata, name: 'by-hand' } }],
     'the label of a slice, whose own name may be any');
-  yield ask('right-service', [WEB],
+  yield caseOf('right-service', [WEB],
     [slice('web', [{ ...A, addresses: [...A.addresses, ...C.addresses] }, B])],
     'which of an endpoint\'s addresses counts');
-  yield ask('right-service', [WEB, TILL], [own, slice('till', [A])],
+  yield caseOf('right-service', [WEB, TILL], [own, slice('till', [A])],
     'an endpoint that stands behind two Services');
 }
 
-function* kinds(): Generator<Question> {
+function* kinds(): Generator<Case> {
   const look = 'which Services have a cluster IP';
   const ports = [{ port: 80, targetPort: 8080, nodePort: 30080 }];
   const name = { type: 'ExternalName', externalName: 'example.org' };
@@ -251,38 +252,38 @@ function* kinds(): Generator<Question> {
     { selector: undefined }, { externalIPs: ['192.0.2.1'] },
   ]) {
     const [web, own] = [service('web', spec), slice('web', [A])];
-    yield ask('right-service', [web], [own], look);
-    yield ask('right-service', [web, TILL], [own, slice('till', [B])], look);
+    yield caseOf('right-service', [web], [own], look);
+    yield caseOf('right-service', [web, TILL], [own, slice('till', [B])], look);
   }
 }
 
 /** Asks about pairs that get the same key if their parts are joined by a dash,
  *  which a name may hold, or by nothing. */
-function* lookalikes(): Generator<Question> {
+function* keyCollisions(): Generator<Case> {
   const look = 'keys of two parts, which may run together into the same text';
   const second = { clusterIP: '10.96.0.21' };
   for (const [one, other] of [
     ['ferry/night-web', 'ferry-night/web'], ['sea/sidebar', 'seaside/bar'],
     ['night-ferry/web', 'ferry/web-night'], ['seaside/bar', 'side/barsea'],
   ] as const) {
-    yield ask('right-service', [service(one), service(other, second)],
+    yield caseOf('right-service', [service(one), service(other, second)],
       [slice(one, [A]), slice(other, [B])], look);
   }
-  yield ask('right-service', [
+  yield caseOf('right-service', [
     service('web', { ports: [{ ...HTTP, name: 'admin-http' }] }),
     service('web-admin', { ...second, ports: [HTTP] }),
   ], [
     slice('web', [A], portsAt({ 'admin-http': 8080 })),
     slice('web-admin', [B], portsAt({ http: 8080 })),
   ], look);
-  yield ask('fair-shares', [WEB], [
+  yield caseOf('fair-shares', [WEB], [
     slice('web', [A], portsAt({ '': 18_080 })), slice('web', [endpoint(10)]),
   ], look);
 }
 
 /** Asks about metadata that changes no rule. A finalizer may hold a Service or
  *  a slice for long after its deletion, and anybody may write slices. */
-function* bystanders(): Generator<Question> {
+function* irrelevantMetadata(): Generator<Case> {
   const having = <T extends ApiObject>(
     object: T, more: Partial<ApiObject['metadata']>,
   ): T => ({ ...object, metadata: { ...object.metadata, ...more } });
@@ -291,15 +292,15 @@ function* bystanders(): Generator<Question> {
     deletionTimestamp: '2026-12-01T00:00:00Z', finalizers: ['example.org/hold'],
   };
   const look = 'objects that are being deleted, which count while they exist';
-  yield ask('right-service', [having(WEB, held)], [own], look);
-  yield ask('right-service', [WEB], [having(own, held)], look);
+  yield caseOf('right-service', [having(WEB, held)], [own], look);
+  yield caseOf('right-service', [WEB], [having(own, held)], look);
   const labels = { ...own.metadata.labels, [MANAGED_BY]: 'example.org' };
-  yield ask('right-service', [WEB],
+  yield caseOf('right-service', [WEB],
     [having(own, { labels }), slice('web', [B])],
     'all slices of the Service, whoever has written them');
 }
 
-function* local(): Generator<Question> {
+function* local(): Generator<Case> {
   const among = (nodes: readonly string[]) => STATES.flatMap((state) =>
     nodes.map((node) => [state, node] as const));
   const lists = [
@@ -312,20 +313,20 @@ function* local(): Generator<Question> {
     [[READY, 'node-10'], [READY, HERE]] as const,
   ];
   for (const list of lists) {
-    yield ask('stays-local', [LOCAL], [slice('web',
+    yield caseOf('stays-local', [LOCAL], [slice('web',
       list.map(([state, node], i) => endpoint(i, state, node)))]);
   }
   const spread = [endpoint(0, READY, HERE), B];
   const slices = [slice('web', spread), slice('till', spread)];
-  yield { ...ask('stays-local', [LOCAL], slices.slice(0, 1)), on: 'node-2' };
-  yield ask('stays-local', [LOCAL], []);
+  yield { ...caseOf('stays-local', [LOCAL], slices.slice(0, 1)), on: 'node-2' };
+  yield caseOf('stays-local', [LOCAL], []);
   const outer = { type: 'NodePort', externalTrafficPolicy: 'Local' };
   for (const services of [
     [WEB], [service('web', { internalTrafficPolicy: undefined })],
     [service('web', outer)], [LOCAL, TILL], [TILL, LOCAL],
     [service('web', { ...outer, internalTrafficPolicy: 'Local' })],
   ]) {
-    yield ask('stays-local', services, slices.slice(0, services.length),
+    yield caseOf('stays-local', services, slices.slice(0, services.length),
       'which Services keep connections on their node');
   }
 }
@@ -333,7 +334,7 @@ function* local(): Generator<Question> {
 const MIXED = 150;
 
 /** Mixes all of the above, for mistakes that need two things at once. */
-function* mixed(): Generator<Question> {
+function* mixed(): Generator<Case> {
   let state = 1;
   const pick = <T>(values: readonly T[]): T => {
     state = state * 48_271 % 2_147_483_647;
@@ -356,7 +357,7 @@ function* mixed(): Generator<Question> {
     const isLocal = services.some(({ spec }) =>
       spec.internalTrafficPolicy === 'Local');
     yield {
-      ...ask(isLocal ? 'stays-local' : 'right-port', services, slices,
+      ...caseOf(isLocal ? 'stays-local' : 'right-port', services, slices,
         'each port by itself, with the endpoints of all its slices'),
       on: pick(nodes),
     };

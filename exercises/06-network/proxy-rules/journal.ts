@@ -4,11 +4,11 @@
 import type { discoveryv1, Key, Millis, v1 } from '#engine';
 import { dueBy, storedIn } from '#kit';
 import type { EntryOf, Failure, JournalEntry, RuleResults, Run } from '#kit';
-import { addressOf, fateOf, KEEPS_RULES } from './driver.ts';
-import type { Fate } from './driver.ts';
+import { addressOf, KEEPS_RULES, routingOf } from './driver.ts';
+import type { Routing } from './driver.ts';
 import { SERVICE_NAME } from './inputs/objects.ts';
-import { doorsOf, faultAt, LOOKS, oddFault } from './model.ts';
-import type { Door, Fault, RuleId } from './model.ts';
+import { faultAt, frontendsOf, invalidFault, LOOKS } from './model.ts';
+import type { Fault, Frontend, RuleId } from './model.ts';
 
 const SLICES = 'endpointslices.discovery.k8s.io';
 /** Time in which a change comes into the rules: the pause between two syncs,
@@ -16,9 +16,11 @@ const SLICES = 'endpointslices.discovery.k8s.io';
 const LAG_MS: Millis = 1_200;
 
 /** Packets prove no check: questions do, which leave out no case. */
-export function judgePackets(run: Run): RuleResults<RuleId> {
+export function evaluatePackets(run: Run): RuleResults<RuleId> {
   const failures = new Map<RuleId, Failure>();
-  const note = (fault: Fault, entry: JournalEntry, at: Millis, of = ''): void => {
+  const note = (
+    fault: Fault, entry: JournalEntry, at: Millis, of = '',
+  ): void => {
     const { suspects: [rule], expected, happened } = fault;
     if (failures.has(rule)) return;
     failures.set(rule, {
@@ -26,22 +28,23 @@ export function judgePackets(run: Run): RuleResults<RuleId> {
       entries: [entry],
     });
   };
-  const odd = run.of('says').find(({ actor, text }) =>
+  const invalid = run.of('says').find(({ actor, text }) =>
     actor === run.actor && text.startsWith(KEEPS_RULES));
-  if (odd !== undefined) {
-    note(oddFault(odd.text.slice(KEEPS_RULES.length)), odd, odd.at / 1000);
+  if (invalid !== undefined) {
+    note(invalidFault(invalid.text.slice(KEEPS_RULES.length)),
+      invalid, invalid.at / 1000);
   }
   const changes = changesIn(run);
   for (const entry of run.of('routed')) {
     // Rules grow old after an answer that was none: no second mistake.
-    if (odd !== undefined && entry.at >= odd.at) break;
+    if (invalid !== undefined && entry.at >= invalid.at) break;
     const at = entry.sentAt / 1000;
-    const met = metBy(entry, nodeOf(run));
+    const met = ruleHitBy(entry, nodeOf(run));
     const isSettled = (changes.get(entry.service) ?? []).every(({ from, to }) =>
       entry.at / 1000 < from || at > to);
     if (met === undefined || !isSettled) continue;
-    const door = doorAt(run, entry.service, met.address, at);
-    const fault = door && faultAt(door, met.fate);
+    const frontend = frontendAt(run, entry.service, met.address, at);
+    const fault = frontend && faultAt(frontend, met.routing);
     if (fault) note(fault, entry, at, ` (Service ${entry.service})`);
   }
   return { failures, proven: new Set() };
@@ -53,29 +56,30 @@ function nodeOf({ actor }: Run): string {
 
 /** Gives what a request's first connection asked for, and what the rule that it
  *  met does with all such. Standing connections meet no rule. */
-function metBy(
+function ruleHitBy(
   { hops }: EntryOf<'routed'>, node: string,
-): { address: string; fate: Fate | undefined } | undefined {
+): { address: string; routing: Routing | undefined } | undefined {
   const first = hops.findIndex(({ hop }) => hop === 'sends');
   const [sends, next] = [hops[first], hops[first + 1]];
   if (sends?.hop !== 'sends' || sends.node !== node) return undefined;
   const address = addressOf(sends);
   if (next?.hop === 'lost' && next.why === 'no route') {
-    return { address, fate: undefined };
+    return { address, routing: undefined };
   }
   if (next?.hop !== 'rule') return undefined;
   const { cluster, local = cluster } = next.rules;
-  return { address, fate: fateOf(next.part === 'local' ? local : cluster) };
+  const action = next.part === 'local' ? local : cluster;
+  return { address, routing: routingOf(action) };
 }
 
-function doorAt(
+function frontendAt(
   run: Run, key: Key, address: string, at: Millis,
-): Door | undefined {
+): Frontend | undefined {
   const service = run.objectAt<v1.Service>('services', key, at);
-  return service && doorsOf({
+  return service && frontendsOf({
     services: [service], on: nodeOf(run),
     slices: run.objectsAt<discoveryv1.EndpointSlice>(SLICES, at),
-  }).find((door) => door.address === address);
+  }).find((frontend) => frontend.address === address);
 }
 
 /** Times from a write until it has to be in the rules. */

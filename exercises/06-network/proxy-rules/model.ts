@@ -2,33 +2,35 @@
 // new connection at each.
 
 import type { discoveryv1, v1 } from '#engine';
-import { addressOf, clusterIPOf, ODD_CHANCE, ODD_PORT } from './driver.ts';
-import type { Fate, Given, Shares } from './driver.ts';
-import { conditionWords, SERVICE_NAME } from './inputs/objects.ts';
+import { addressOf, BAD_CHANCE, BAD_PORT, clusterIPOf } from './driver.ts';
+import type { Arguments, Routing, Shares } from './driver.ts';
+import { describeConditions, SERVICE_NAME } from './inputs/objects.ts';
 
 /** Endpoint behind a door. */
-export interface Behind {
+export interface Backend {
   readonly conditions: discoveryv1.EndpointConditions;
   readonly node: string | undefined;
   /** 'leaving': not ready, but terminating and still serving. */
-  readonly standing: 'ready' | 'leaving' | 'out';
+  readonly readiness: 'ready' | 'leaving' | 'out';
   /** False if the policy is Local, and the endpoint is on another node. */
-  readonly isNear: boolean;
+  readonly isEligible: boolean;
 }
 
-export interface Door {
+export interface Frontend {
   /** 'ip:port' that clients ask for. */
   readonly address: string;
   readonly isLocal: boolean;
   /** Endpoints that have this port, by their 'ip:port'. */
-  readonly behind: ReadonlyMap<string, Behind>;
+  readonly backends: ReadonlyMap<string, Backend>;
   /** Addresses of all endpoints of the Service, whatever their ports. */
   readonly ips: ReadonlySet<string>;
   /** Keys of `behind` that share the connections; never an empty list. */
   readonly wanted: readonly string[] | 'reject' | 'drop';
 }
 
-export function doorsOf({ services, slices, on }: Given): readonly Door[] {
+export function frontendsOf(
+  { services, slices, on }: Arguments,
+): readonly Frontend[] {
   return services.flatMap((service) => {
     const ip = clusterIPOf(service);
     if (ip === undefined) return [];
@@ -37,10 +39,10 @@ export function doorsOf({ services, slices, on }: Given): readonly Door[] {
       .map(({ addresses }) => addresses[0]!));
     const isLocal = service.spec.internalTrafficPolicy === 'Local';
     return (service.spec.ports ?? []).map(({ name = '', port }) => {
-      const behind = new Map(own.flatMap((slice) =>
-        behindIn(slice, name, isLocal ? on : undefined)));
+      const backends = new Map(own.flatMap((slice) =>
+        backendsIn(slice, name, isLocal ? on : undefined)));
       const address = addressOf({ ip, port });
-      return { address, isLocal, behind, ips, wanted: wantedOf(behind) };
+      return { address, isLocal, backends, ips, wanted: wantedOf(backends) };
     });
   });
 }
@@ -53,29 +55,29 @@ function isSliceOf(
     && metadata.labels?.[SERVICE_NAME] === name;
 }
 
-function behindIn(
+function backendsIn(
   { ports, endpoints }: discoveryv1.EndpointSlice,
   portName: string,
   onlyOn: string | undefined,
-): (readonly [string, Behind])[] {
+): (readonly [string, Backend])[] {
   const port = ports?.find(({ name = '' }) => name === portName)?.port;
   if (port === undefined) return [];
   return (endpoints ?? []).map(({ addresses, conditions, nodeName: node }) => {
     const { ready = true, serving = true, terminating = false } = conditions;
     return [addressOf({ ip: addresses[0]!, port }), {
-      conditions, node, isNear: onlyOn === undefined || node === onlyOn,
-      standing: ready ? 'ready' : serving && terminating ? 'leaving' : 'out',
+      conditions, node, isEligible: onlyOn === undefined || node === onlyOn,
+      readiness: ready ? 'ready' : serving && terminating ? 'leaving' : 'out',
     }];
   });
 }
 
-function wantedOf(behind: Door['behind']): Door['wanted'] {
+function wantedOf(backends: Frontend['backends']): Frontend['wanted'] {
   for (const best of ['ready', 'leaving']) {
-    const found = [...behind].filter(([, { standing, isNear }]) =>
-      isNear && standing === best);
+    const found = [...backends].filter(([, { readiness, isEligible }]) =>
+      isEligible && readiness === best);
     if (found.length > 0) return found.map(([address]) => address);
   }
-  return [...behind.values()].some(({ standing }) => standing !== 'out')
+  return [...backends.values()].some(({ readiness }) => readiness !== 'out')
     ? 'drop' : 'reject';
 }
 
@@ -100,7 +102,7 @@ export interface Fault {
   readonly expected: string;
   readonly happened: string;
   /** Address that gets connections, although it is not the Service's. */
-  readonly stranger?: string;
+  readonly foreign?: string;
 }
 
 /** Distance from an equal share that passes: a tenth of a percentage point. */
@@ -109,9 +111,9 @@ const TOLERANCE = 0.001;
 const NAMED_MAX = 3;
 
 /** Gives the fault of an answer that is no table. */
-export function oddFault(complaint: string): Fault {
-  const rule = complaint.startsWith(ODD_CHANCE) ? 'fair-shares'
-    : complaint.startsWith(ODD_PORT) ? 'right-port' : 'right-service';
+export function invalidFault(complaint: string): Fault {
+  const rule = complaint.startsWith(BAD_CHANCE) ? 'fair-shares'
+    : complaint.startsWith(BAD_PORT) ? 'right-port' : 'right-service';
   return {
     suspects: [rule], isSure: true, expected: 'rules that a kernel can take',
     happened: `your compile ${complaint}`,
@@ -119,12 +121,14 @@ export function oddFault(complaint: string): Fault {
 }
 
 /** `fate` is undefined where the door has no rule. */
-export function faultAt(door: Door, fate: Fate | undefined): Fault | undefined {
-  const found = fate === undefined ? lackAt(door)
-    : typeof fate === 'string' || Object.keys(fate).length === 0
-      ? nobodyAt(door, fate)
-      : strangerAt(door, fate) ?? unfairAt(door, fate);
-  return found && { ...found, expected: wantedWords(door) };
+export function faultAt(
+  frontend: Frontend, routing: Routing | undefined,
+): Fault | undefined {
+  const found = routing === undefined ? missingRuleAt(frontend)
+    : typeof routing === 'string' || Object.keys(routing).length === 0
+      ? noTargetAt(frontend, routing)
+      : wrongTargetAt(frontend, routing) ?? unfairAt(frontend, routing);
+  return found && { ...found, expected: describeWanted(frontend) };
 }
 
 type Found = Omit<Fault, 'expected'>;
@@ -133,7 +137,7 @@ function sure(rule: RuleId, happened: string): Found {
   return { suspects: [rule], isSure: true, happened };
 }
 
-function lackAt({ wanted }: Door): Found {
+function missingRuleAt({ wanted }: Frontend): Found {
   const happened = 'there is no rule for them';
   if (typeof wanted !== 'string') {
     return { suspects: ['right-service'], isSure: false, happened };
@@ -144,15 +148,15 @@ function lackAt({ wanted }: Door): Found {
 
 /** Judges a rule that sends to nobody. No target at all is as good as a drop:
  *  no client can tell the two apart. */
-function nobodyAt(door: Door, fate: Fate): Found | undefined {
-  const { wanted, isLocal } = door;
-  if (wanted === (fate === 'reject' ? 'reject' : 'drop')) return undefined;
-  const happened = fate === 'reject' ? 'they are refused'
-    : `${fate === 'drop' ? 'they are dropped' : 'no target takes them'
+function noTargetAt(frontend: Frontend, routing: Routing): Found | undefined {
+  const { wanted, isLocal } = frontend;
+  if (wanted === (routing === 'reject' ? 'reject' : 'drop')) return undefined;
+  const happened = routing === 'reject' ? 'they are refused'
+    : `${routing === 'drop' ? 'they are dropped' : 'no target takes them'
     }, so clients wait in vain`;
   if (wanted === 'drop') return sure('stays-local', happened);
   if (wanted !== 'reject') {
-    return { suspects: causesAt(door), isSure: false, happened };
+    return { suspects: causesAt(frontend), isSure: false, happened };
   }
   return isLocal
     ? { suspects: ['refuses-at-once'], isSure: false, happened }
@@ -160,46 +164,46 @@ function nobodyAt(door: Door, fate: Fate): Found | undefined {
 }
 
 /** Names the checks that decide who is chosen at this door. */
-function causesAt({ wanted, behind, isLocal }: Door): Fault['suspects'] {
-  const rule = behind.get(wanted[0]!)?.standing === 'leaving'
+function causesAt({ wanted, backends, isLocal }: Frontend): Fault['suspects'] {
+  const rule = backends.get(wanted[0]!)?.readiness === 'leaving'
     ? 'last-resort' : 'ready-only';
   return isLocal ? ['stays-local', rule] : [rule];
 }
 
 /** Finds somebody who gets connections and should get none. */
-function strangerAt(door: Door, shares: Shares): Found | undefined {
-  const { wanted, behind, ips, isLocal } = door;
+function wrongTargetAt(frontend: Frontend, shares: Shares): Found | undefined {
+  const { wanted, backends, ips, isLocal } = frontend;
   const chosen = typeof wanted === 'string' ? [] : wanted;
   const address = Object.keys(shares).find((each) => !chosen.includes(each));
   if (address === undefined) return undefined;
   const goes = `${percent(shares[address]!)} go to ${address}`;
-  const found = behind.get(address);
+  const found = backends.get(address);
   if (found === undefined) {
     const ip = address.slice(0, address.lastIndexOf(':'));
     return ips.has(ip)
       ? sure('right-port', `${goes}, which no slice lists for this port`)
       : {
         ...sure('right-service', `${goes}, which is not this Service's`),
-        stranger: ip,
+        foreign: ip,
       };
   }
-  const { isNear, node = 'no node', conditions } = found;
-  if (!isNear) return sure('stays-local', `${goes}, which is on ${node}`);
-  const isLast = behind.get(chosen[0] ?? '')?.standing !== 'ready'
+  const { isEligible, node = 'no node', conditions } = found;
+  if (!isEligible) return sure('stays-local', `${goes}, which is on ${node}`);
+  const isLast = backends.get(chosen[0] ?? '')?.readiness !== 'ready'
     && (conditions.terminating === true || conditions.serving !== false);
   return {
     suspects: [isLast ? 'last-resort' : 'ready-only'], isSure: !isLocal,
-    happened: `${goes} (${conditionWords(conditions)})`,
+    happened: `${goes} (${describeConditions(conditions)})`,
   };
 }
 
 /** Judges shares that go to none but the wanted. */
-function unfairAt(door: Door, shares: Shares): Found | undefined {
-  const wanted = door.wanted as readonly string[];
+function unfairAt(frontend: Frontend, shares: Shares): Found | undefined {
+  const wanted = frontend.wanted as readonly string[];
   const left = wanted.find((address) => shares[address] === undefined);
   if (left !== undefined) {
     return {
-      suspects: ['fair-shares', ...causesAt(door)], isSure: false,
+      suspects: ['fair-shares', ...causesAt(frontend)], isSure: false,
       happened: `${left} gets none`,
     };
   }
@@ -215,7 +219,7 @@ function unfairAt(door: Door, shares: Shares): Found | undefined {
     : `${got}, and no target takes the other ${percent(lost)}`);
 }
 
-function wantedWords({ address, wanted }: Door): string {
+function describeWanted({ address, wanted }: Frontend): string {
   const head = `connections to ${address} to`;
   if (wanted === 'reject') return `${head} be refused`;
   if (wanted === 'drop') return `${head} be dropped`;

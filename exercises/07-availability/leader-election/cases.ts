@@ -5,50 +5,51 @@ import type { Millis } from '#engine';
 import { cases } from '#kit';
 import type { CaseFault, FailedCase } from '#kit';
 import type { Learner } from './contract.ts';
-import { playStories, TRANSCRIPT_MAX } from './driver.ts';
-import type { Deed } from './driver.ts';
-import { stories, storyWords, timeWords } from './inputs.ts';
-import type { Story } from './inputs.ts';
+import { runScripts, TRANSCRIPT_MAX } from './driver.ts';
+import type { Call } from './driver.ts';
+import { describeScript, formatSeconds, scripts } from './inputs.ts';
+import type { Script } from './inputs.ts';
 import { Monitor } from './model.ts';
-import type { Complaint, RuleId } from './model.ts';
+import type { RuleId, Violation } from './model.ts';
 
 interface TimedFault extends CaseFault<RuleId> {
   /** The script's time at which the rule was broken. */
   readonly when: Millis;
 }
 
-type Failed = FailedCase<Story, TimedFault>;
+type Failed = FailedCase<Script, TimedFault>;
 
 interface Found {
-  readonly complaint: Complaint;
+  readonly violation: Violation;
   /** Time within the story. */
   readonly when: Millis;
   /** Candidate's deed that broke the rule; absent if it failed to act. */
-  readonly deed?: Deed;
+  readonly call?: Call;
 }
 
 const SHARED = 'what your calls of lead share: the same story went well while '
   + 'it was the first and only one';
 const DATES = 'where you go by a date, which only its own machine believes';
-const NO_ACCOUNT: Complaint = [
+const NO_TRANSCRIPT: Violation = [
   'takes-over', 'a candidate that can be followed through the story',
   'left no account', 'what keeps it from waiting',
 ];
 
-export const suite = cases<Learner, Story, TimedFault>({
+export const suite = cases<Learner, Script, TimedFault>({
   scenario: 'questions',
-  inputs: stories,
-  runAll: playStories,
+  inputs: scripts,
+  runAll: runScripts,
   outputLimit: TRANSCRIPT_MAX,
-  check(story, transcript, { index, proven }) {
-    const found = faultIn(story, transcript, proven);
+  check(script, transcript, { index, proven }) {
+    const found = faultIn(script, transcript, proven);
     if (found === undefined) return undefined;
-    const { complaint: [rule, expected, happened, look], when, deed } = found;
+    const { violation: [rule, expected, happened, look], when, call } = found;
     return {
-      rule, look, when, expected: `${expected} (${storyWords(story, when)})`,
-      happened: `at ${timeWords(when)} of that story you ${happened}`,
+      rule, look, when,
+      expected: `${expected} (${describeScript(script, when)})`,
+      happened: `at ${formatSeconds(when)} of that story you ${happened}`,
       // If the candidate failed to act, there is no line to blame.
-      ...deed ? placeOf(deed, index) : { asked: undefined as never },
+      ...call ? placeOf(call, index) : { asked: undefined as never },
     };
   },
   review(failed, { proven }) {
@@ -76,39 +77,40 @@ function blamingDates(failed: readonly Failed[]): Failed[] {
 
 /** The number of scripted events up to the failure. */
 function sizeOf({ input, fault }: Failed): number {
-  return input.happenings.filter(({ at }) => at <= fault.when).length;
+  return input.events.filter(({ at }) => at <= fault.when).length;
 }
 
-function isSkewed({ happenings }: Story, when: Millis): boolean {
-  return happenings.some(({ is, at }) => is === 'skew' && at <= when);
+function isSkewed({ events }: Script, when: Millis): boolean {
+  return events.some(({ is, at }) => is === 'skew' && at <= when);
 }
 
-function placeOf([at, , what]: Deed, asked: number) {
-  const call = typeof what === 'object' ? what.verb : what;
-  return { asked, step: { call, at: at + 0.5 } };
+function placeOf([at, , what]: Call, asked: number) {
+  const verb = typeof what === 'object' ? what.verb : what;
+  return { asked, step: { call: verb, at: at + 0.5 } };
 }
 
 function faultIn(
-  story: Story, text: string, proven: Set<RuleId>,
+  script: Script, text: string, proven: Set<RuleId>,
 ): Found | undefined {
-  const monitor = new Monitor(story);
+  const monitor = new Monitor(script);
   try {
-    const deeds = JSON.parse(text) as readonly Deed[];
-    for (const [i, deed] of deeds.entries()) {
-      const [, when, what] = deed;
+    const calls = JSON.parse(text) as readonly Call[];
+    for (const [i, call] of calls.entries()) {
+      const [, when, what] = call;
       const [due = 0, missed] = monitor.overdue(when) ?? [];
-      if (missed !== undefined) return { complaint: missed, when: due };
-      const complaint = monitor.follow(deed, deeds[i + 1]);
-      if (complaint !== undefined) return { complaint, when, deed };
-      if (what === 'over' && when === story.ends) return undefined;
+      if (missed !== undefined) return { violation: missed, when: due };
+      const violation = monitor.follow(call, calls[i + 1]);
+      if (violation !== undefined) return { violation, when, call };
+      if (what === 'over' && when === script.ends) return undefined;
     }
   } catch {
     // Transcripts come out of the learner's realm, and may be any text.
   } finally {
     for (const rule of monitor.proven) proven.add(rule);
-    if (monitor.proven.has('one-at-the-helm') && isSkewed(story, story.ends)) {
+    if (monitor.proven.has('one-at-the-helm')
+      && isSkewed(script, script.ends)) {
       proven.add('own-clock');
     }
   }
-  return { complaint: NO_ACCOUNT, when: 0 };
+  return { violation: NO_TRANSCRIPT, when: 0 };
 }

@@ -4,7 +4,7 @@
 import { FOLLOWS_RECORDING, pass } from '#kit';
 import type { Check } from '#kit';
 import { suite } from './cases.ts';
-import { judgeHelm, judgeTakeover } from './journal.ts';
+import { checkOneLeader, checkTakeover } from './journal.ts';
 import type { RuleId } from './model.ts';
 
 const SENTENCES: Readonly<Record<RuleId, string>> = {
@@ -28,13 +28,14 @@ const SENTENCES: Readonly<Record<RuleId, string>> = {
 export const checks: readonly Check[] = [
   ...Object.entries(SENTENCES).map(([id, sentence]) => suite.extend({
     id, sentence,
-    run: (run) => (id === 'one-at-the-helm' ? judgeHelm(run) : pass(false)),
+    run: (run) =>
+      (id === 'one-at-the-helm' ? checkOneLeader(run) : pass(false)),
   })),
   {
     id: FOLLOWS_RECORDING,
     sentence: 'A killed manager is replaced as in the recording '
       + 'leader-election.',
     run: (run) =>
-      (run.scenario === 'leader-crashes' ? judgeTakeover(run) : pass(false)),
+      (run.scenario === 'leader-crashes' ? checkTakeover(run) : pass(false)),
   },
 ];

@@ -7,14 +7,14 @@ import type { ComponentContext, Millis } from '#engine';
 import { deepFreeze, describeThrown, runInLockstep, withinCase } from '#kit';
 import type { TimedCase } from '#kit';
 import type { Context, Learner, Lease, Patience } from './contract.ts';
-import { FIELDS, PATIENCE_MS, Server } from './driver/server.ts';
+import { FIELDS, Server, TIMEOUT_MS } from './driver/server.ts';
 import type { Request } from './driver/server.ts';
-import { diceOf, identityIn, keyIn, stories } from './inputs.ts';
-import type { Story } from './inputs.ts';
+import { identityIn, keyIn, scripts, seededRandom } from './inputs.ts';
+import type { Script } from './inputs.ts';
 
 /** One thing that a candidate did, or an answer that it `hears`: the cluster's
  *  time, the story's, and what it was. */
-export type Deed = readonly [
+export type Call = readonly [
   step: Millis, at: Millis,
   what: Request | 'hears' | 'start' | 'stop' | 'returns' | 'throws' | 'spins'
     | 'over',
@@ -29,27 +29,27 @@ const TEXT_MAX = 100;
 const DEFAULT_TIMEOUT_MS = 10_000;
 
 /** Runs the learner's candidate in every script and returns the transcripts. */
-export async function playStories(
+export async function runScripts(
   learner: Learner, ctx: ComponentContext,
 ): Promise<string[]> {
-  const drivers = stories().map((story, i) => new Stage(learner, story, i));
+  const drivers = scripts().map((script, i) => new Driver(learner, script, i));
   await runInLockstep(drivers, ctx);
   return drivers.map(({ transcript }) => transcript);
 }
 
-interface Due {
+interface Timer {
   readonly at: Millis;
   readonly turn: () => void;
 }
 
 /** Clock, client and work of one story. */
-class Stage implements TimedCase {
+class Driver implements TimedCase {
   readonly #learner: Learner;
-  readonly #story: Story;
+  readonly #script: Script;
   readonly #index: number;
   readonly #server: Server;
-  readonly #deeds: string[] = [];
-  readonly #agenda = new Set<Due>();
+  readonly #calls: string[] = [];
+  readonly #timers = new Set<Timer>();
   /** Characters left. A story's share follows from its length, so that all
    *  transcripts fit into one ConfigMap. */
   #room: number;
@@ -57,26 +57,26 @@ class Stage implements TimedCase {
   #step: Millis = 0;
   #now: Millis = 0;
 
-  constructor(learner: Learner, story: Story, index: number) {
+  constructor(learner: Learner, script: Script, index: number) {
     this.#learner = learner;
-    this.#story = story;
+    this.#script = script;
     this.#index = index;
-    this.#server = new Server(story);
-    this.#room = Math.min(story.ends / 8 + 500, TRANSCRIPT_MAX - 1_000);
+    this.#server = new Server(script);
+    this.#room = Math.min(script.ends / 8 + 500, TRANSCRIPT_MAX - 1_000);
   }
 
   get transcript(): string {
-    return `[${this.#deeds.join()}]`;
+    return `[${this.#calls.join()}]`;
   }
 
   begin(step: Millis): void {
     this.#step = step;
-    const story = this.#story;
+    const script = this.#script;
     const work = {
       start: () => this.#note('start'), stop: () => this.#note('stop'),
     };
     const run = async (): Promise<void> => this.#learner.lead(
-      keyIn(story), identityIn(story), work, this.#context());
+      keyIn(script), identityIn(script), work, this.#context());
     withinCase(this.#index, run).then(
       () => this.#note('returns'),
       (error: unknown) => this.#note('throws', cut(describeThrown(error))),
@@ -87,20 +87,20 @@ class Stage implements TimedCase {
   advance(step: Millis): boolean {
     this.#step = step;
     this.#steps += 1;
-    let next: Due | undefined;
-    for (const due of this.#agenda) {
+    let next: Timer | undefined;
+    for (const due of this.#timers) {
       if (next === undefined || due.at < next.at) next = due;
     }
     const at = next === undefined ? Infinity
       : Math.max(this.#now, this.#server.thawed(Math.ceil(next.at)));
     const isSpinning = this.#steps > STEPS_MAX;
-    this.#now = Math.min(at, this.#story.ends);
+    this.#now = Math.min(at, this.#script.ends);
     if (next === undefined || at > this.#now || isSpinning || this.#room < 0) {
       this.#note(isSpinning ? 'spins' : 'over');
       this.#room = -1;
       return false;
     }
-    this.#agenda.delete(next);
+    this.#timers.delete(next);
     try {
       withinCase(this.#index, next.turn);
     } catch (error) {
@@ -110,22 +110,22 @@ class Stage implements TimedCase {
   }
 
   #context(): Context {
-    const { seed } = this.#story;
+    const { seed } = this.#script;
     const origin = seed % 3 === 1 ? 0 : 7_200_000;
     const after = (ms: Millis, turn: () => void): { cancel(): void } => {
       const due = { at: this.#now + wholeMs(ms), turn };
-      this.#agenda.add(due);
-      return { cancel: () => void this.#agenda.delete(due) };
+      this.#timers.add(due);
+      return { cancel: () => void this.#timers.delete(due) };
     };
     return {
       client: {
         leases: {
-          get: (key, options) => this.#send(options, key === keyIn(this.#story)
+          get: (key, options) => this.#send(options, key === keyIn(this.#script)
             ? { verb: 'get' } : { verb: 'get', odd: 'the key' }),
           create: (lease, options) =>
-            this.#send(options, this.#inShort('create', lease)),
+            this.#send(options, this.#summarize('create', lease)),
           update: (lease, options) =>
-            this.#send(options, this.#inShort('update', lease)),
+            this.#send(options, this.#summarize('update', lease)),
         },
       },
       clock: {
@@ -134,7 +134,7 @@ class Stage implements TimedCase {
         sleep: (ms) => new Promise((resolve) => after(ms, resolve)),
         after,
       },
-      random: { next: diceOf(seed) },
+      random: { next: seededRandom(seed) },
       // Lines of hundreds of candidates at once would tell nobody anything.
       log: () => {},
     };
@@ -142,7 +142,7 @@ class Stage implements TimedCase {
 
   #send(options: Patience | undefined, short: Request): Promise<Lease> {
     const ms = wholeMs(options?.timeoutMs ?? DEFAULT_TIMEOUT_MS);
-    const request = ms === PATIENCE_MS ? short : { ...short, ms };
+    const request = ms === TIMEOUT_MS ? short : { ...short, ms };
     this.#note(request);
     const { at, lease, reason } = this.#server.serve(this.#now, request);
     return new Promise((resolve, reject) => {
@@ -156,11 +156,11 @@ class Stage implements TimedCase {
         }
       };
       // Answers come before the timers of their instant.
-      this.#agenda.add({ at: at - 0.5, turn });
+      this.#timers.add({ at: at - 0.5, turn });
     });
   }
 
-  #inShort(verb: 'create' | 'update', given: unknown): Request {
+  #summarize(verb: 'create' | 'update', given: unknown): Request {
     const lease = (copyOf(given) ?? {}) as Partial<Lease>;
     const on = lease.metadata?.resourceVersion;
     const request = { verb, ...on !== undefined && { on: cut(String(on)) } };
@@ -177,11 +177,11 @@ class Stage implements TimedCase {
     return { ...request, set, ...odd !== undefined && { odd } };
   }
 
-  #note(what: Deed[2], ...error: [string?]): void {
+  #note(what: Call[2], ...error: [string?]): void {
     if (this.#room < 0) return;
     const text = JSON.stringify([this.#step, this.#now, what, ...error]);
     this.#room -= text.length + 1;
-    this.#deeds.push(text);
+    this.#calls.push(text);
   }
 }
 

@@ -20,7 +20,7 @@ export const EDITS = {
 } as const;
 
 /** Fates of a request, with their words. */
-export const MISHAPS = {
+export const REQUEST_FAULTS = {
   lost: 'gets lost',
   unanswered: 'is done, and its answer gets lost',
   slow: 'is answered 3 s late',
@@ -32,14 +32,14 @@ export const MISHAPS = {
 } as const;
 
 export type Edit = keyof typeof EDITS;
-export type Mishap = keyof typeof MISHAPS;
+export type RequestFault = keyof typeof REQUEST_FAULTS;
 export type Target = 'read' | 'write' | 'request';
 
-export type Happening = { readonly at: Millis } & (
+export type ScriptEvent = { readonly at: Millis } & (
   | { readonly is: 'edit'; readonly edit: Edit }
   /** Hits the next such request, or with `until` each one up to then. */
   | {
-    readonly is: 'mishap'; readonly mishap: Mishap; readonly of: Target;
+    readonly is: 'mishap'; readonly mishap: RequestFault; readonly of: Target;
     readonly until?: Millis;
   }
   /** Begins at its time, or with `of` once the next such request is sent. */
@@ -50,14 +50,14 @@ export type Happening = { readonly at: Millis } & (
 
 /** Lease at the begin: one of FIRSTS, or the rival's with this duration in
  *  seconds. */
-export type First = keyof typeof FIRSTS | number;
+export type InitialLease = keyof typeof INITIAL_LEASES | number;
 
-export interface Story {
-  readonly first: First;
+export interface Script {
+  readonly first: InitialLease;
   /** Time up to which the rival renews every 2 s, while it is the holder. */
   readonly aliveUntil: Millis;
   /** Ordered by time. */
-  readonly happenings: readonly Happening[];
+  readonly events: readonly ScriptEvent[];
   /** Time that an answer takes. */
   readonly latency: Millis;
   readonly ends: Millis;
@@ -65,16 +65,16 @@ export interface Story {
   readonly seed: number;
 }
 
-export function identityIn({ seed }: Story): string {
+export function identityIn({ seed }: Script): string {
   return seed % 2 === 0 ? 'ada' : 'be';
 }
 
-export function keyIn({ seed }: Story): string {
+export function keyIn({ seed }: Script): string {
   return seed % 3 === 0 ? 'kube-system/kube-scheduler' : 'ferry/helm';
 }
 
 /** Gives numbers from 0 to 1, of which a fifth are at one of the ends. */
-export function diceOf(seed: number): () => number {
+export function seededRandom(seed: number): () => number {
   let state = seed * 7_919 + 13;
   return () => {
     state = state * 48_271 % 2_147_483_647;
@@ -83,47 +83,48 @@ export function diceOf(seed: number): () => number {
   };
 }
 
-export function timeWords(ms: Millis): string {
+export function formatSeconds(ms: Millis): string {
   return `${ms / 1_000} s`;
 }
 
-const FIRSTS = {
+const INITIAL_LEASES = {
   none: 'no Lease', free: 'a Lease whose name is empty',
   nameless: 'a Lease without a name',
   blank: 'a Lease with an empty spec', own: 'a Lease with your name',
 } as const;
 
 /** Tells what has happened up to a time. */
-export function storyWords(story: Story, until: Millis): string {
-  const { first, aliveUntil, happenings } = story;
+export function describeScript(script: Script, until: Millis): string {
+  const { first, aliveUntil, events } = script;
   const life = aliveUntil === 0 ? 'is silent'
-    : `renews until ${timeWords(aliveUntil)}`;
+    : `renews until ${formatSeconds(aliveUntil)}`;
   return [
-    typeof first === 'string' ? FIRSTS[first]
+    typeof first === 'string' ? INITIAL_LEASES[first]
       : `${RIVAL} holds a Lease of ${first} s, and ${life}`,
-    ...happenings.filter(({ at }) => at <= until).map(happeningWords),
+    ...events.filter(({ at }) => at <= until).map(describeEvent),
   ].join('; ');
 }
 
-function happeningWords(each: Happening): string {
-  const at = timeWords(each.at);
+function describeEvent(each: ScriptEvent): string {
+  const at = formatSeconds(each.at);
   switch (each.is) {
     case 'edit': return `at ${at} ${EDITS[each.edit]}`;
     case 'mishap': return `${each.until === undefined
       ? `the first ${each.of} from ${at} on`
-      : `from ${at} to ${timeWords(each.until)} each ${each.of}`} ${
-      MISHAPS[each.mishap]}`;
-    case 'freeze': return `you freeze for ${timeWords(each.ms)} ${
+      : `from ${at} to ${formatSeconds(each.until)} each ${each.of}`} ${
+      REQUEST_FAULTS[each.mishap]}`;
+    case 'freeze': return `you freeze for ${formatSeconds(each.ms)} ${
       each.of === undefined ? `at ${at}`
         : `after your first ${each.of} from ${at} on`}`;
     case 'skew': return `at ${at} ${each.isOwn ? 'your' : `${RIVAL}'s`} date `
       + `is set ${each.by < 0 ? 'back' : 'forwards'} by ${
-        timeWords(Math.abs(each.by))}`;
+        formatSeconds(Math.abs(each.by))}`;
   }
 }
 
-type Plot = readonly [
-  first: First, aliveUntil: Millis, ends: Millis, ...happenings: Happening[],
+type Outline = readonly [
+  first: InitialLease, aliveUntil: Millis, ends: Millis,
+  ...events: ScriptEvent[],
 ];
 
 const S = 1_000;
@@ -131,21 +132,21 @@ const HOUR = 3_600 * S;
 const MIXTURES = 45;
 const LATENCIES = [10, 30, 250];
 const ALL_EDITS = Object.keys(EDITS) as Edit[];
-const ALL_MISHAPS = Object.keys(MISHAPS) as Mishap[];
+const ALL_FAULTS = Object.keys(REQUEST_FAULTS) as RequestFault[];
 
-const edit = (at: Millis, what: Edit): Happening =>
+const edit = (at: Millis, what: Edit): ScriptEvent =>
   ({ is: 'edit', at, edit: what });
-const once = (at: Millis, of: Target, mishap: Mishap): Happening =>
+const once = (at: Millis, of: Target, mishap: RequestFault): ScriptEvent =>
   ({ is: 'mishap', at, of, mishap });
 const each = (
-  at: Millis, until: Millis, of: Target, mishap: Mishap,
-): Happening => ({ is: 'mishap', at, until, of, mishap });
-const freeze = (at: Millis, ms: Millis, of?: Target): Happening =>
+  at: Millis, until: Millis, of: Target, mishap: RequestFault,
+): ScriptEvent => ({ is: 'mishap', at, until, of, mishap });
+const freeze = (at: Millis, ms: Millis, of?: Target): ScriptEvent =>
   ({ is: 'freeze', at, ms, ...of && { of } });
-const skew = (at: Millis, by: Millis, isOwn: boolean): Happening =>
+const skew = (at: Millis, by: Millis, isOwn: boolean): ScriptEvent =>
   ({ is: 'skew', at, by, isOwn });
 
-function* calm(): Generator<Plot> {
+function* withoutFaults(): Generator<Outline> {
   const firsts = ['none', 'free', 'nameless', 'blank', 'own'] as const;
   for (const first of firsts) yield [first, 0, 16 * S];
   for (const seconds of [15, 5, 30]) yield [seconds, 0, (seconds + 12) * S];
@@ -155,10 +156,10 @@ function* calm(): Generator<Plot> {
   yield ['none', 0, 70 * S];
 }
 
-function* toStandby(): Generator<Plot> {
+function* toStandby(): Generator<Outline> {
   for (const what of ALL_EDITS) yield [15, 0, 42 * S, edit(9 * S, what)];
   yield [15, 0, 60 * S, ...[10, 20, 30].map((s) => edit(s * S, 'renews'))];
-  for (const mishap of ALL_MISHAPS) {
+  for (const mishap of ALL_FAULTS) {
     yield ['none', 0, 16 * S, once(0, 'write', mishap)];
     yield [15, 0, mishap === 'overtaken' ? 48 * S : 33 * S,
       once(0, 'write', mishap)];
@@ -188,12 +189,12 @@ function* toStandby(): Generator<Plot> {
   }
 }
 
-function* toLeader(): Generator<Plot> {
+function* toLeader(): Generator<Outline> {
   for (const what of ['takes', 'releases', 'labels', 'deletes'] as const) {
     yield ['free', 0, 28 * S, edit(3 * S, what)];
   }
   yield ['free', 0, 20 * S, edit(3 * S, 'shortens'), edit(7 * S, 'recounts')];
-  for (const mishap of ALL_MISHAPS) {
+  for (const mishap of ALL_FAULTS) {
     yield ['free', 0, 18 * S, once(3 * S, 'write', mishap)];
     if (mishap === 'overtaken') continue;
     yield ['free', 0, 28 * S, each(3 * S, 28 * S, 'write', mishap)];
@@ -231,7 +232,7 @@ function* toLeader(): Generator<Plot> {
     freeze(3 * S, 15 * S, 'write')];
 }
 
-function* skewed(): Generator<Plot> {
+function* skewed(): Generator<Outline> {
   for (const by of [HOUR, -HOUR]) {
     yield [15, 10 * S, 38 * S, skew(0, by, false)];
     yield [15, 24 * S, 50 * S, skew(5 * S, by, false)];
@@ -243,14 +244,14 @@ function* skewed(): Generator<Plot> {
   }
 }
 
-function* mixed(): Generator<Plot> {
-  const dice = diceOf(1);
+function* mixed(): Generator<Outline> {
+  const random = seededRandom(1);
   const pick = <T>(all: readonly T[]): T =>
-    all[Math.floor(dice() * all.length)]!;
-  const happening = (): Happening => {
-    const at = Math.floor(dice() * 50) * S / 2;
+    all[Math.floor(random() * all.length)]!;
+  const randomEvent = (): ScriptEvent => {
+    const at = Math.floor(random() * 50) * S / 2;
     const of = pick(['read', 'write', 'request'] as const);
-    const mishap = pick(ALL_MISHAPS);
+    const mishap = pick(ALL_FAULTS);
     const hit = mishap === 'overtaken' ? 'write' : of;
     return pick([
       edit(at, pick(ALL_EDITS)), once(at, hit, mishap),
@@ -260,17 +261,17 @@ function* mixed(): Generator<Plot> {
   };
   for (let i = 0; i < MIXTURES; i += 1) {
     yield [pick(['none', 'own', 5, 5, 15]), pick([0, 6 * S]), 40 * S,
-      happening(), happening(), happening()];
+      randomEvent(), randomEvent(), randomEvent()];
   }
 }
 
 /** Begins with one story twice: it is played alone, and among the others. */
-export function stories(): readonly Story[] {
-  const plots: Plot[] = [[5, 4 * S, 22 * S],
-    ...calm(), ...toStandby(), ...toLeader(), ...skewed(), ...mixed()];
-  const all = plots.map(([first, aliveUntil, ends, ...happenings], seed) => ({
+export function scripts(): readonly Script[] {
+  const outlines: Outline[] = [[5, 4 * S, 22 * S],
+    ...withoutFaults(), ...toStandby(), ...toLeader(), ...skewed(), ...mixed()];
+  const all = outlines.map(([first, aliveUntil, ends, ...events], seed) => ({
     first, aliveUntil, ends, seed,
-    happenings: happenings.toSorted((a, b) => a.at - b.at),
+    events: events.toSorted((a, b) => a.at - b.at),
     latency: LATENCIES[Math.floor(seed / 2) % LATENCIES.length]!,
   }));
   return [all[0]!, ...all];

@@ -18,7 +18,7 @@ export const GAP_MS = { least: 15_000, most: 24_000 } as const;
 
 /** Finds an instant at which two managers work. One that is frozen does not,
  *  and may stop in the instant of its thaw. */
-export function judgeHelm(run: Run): Outcome {
+export function checkOneLeader(run: Run): Outcome {
   const leaders = new Set<string>();
   const frozen = new Set<string>();
   let hasLed = false;
@@ -57,7 +57,7 @@ function takeovers(run: Run): { entry: StoredEntry; gap: Millis }[] {
 }
 
 /** Holds a run in which the other manager is killed against the recording. */
-export function judgeTakeover(run: Run): Outcome {
+export function checkTakeover(run: Run): Outcome {
   const expected = `your name in the Lease ${GAP_MS.least / 1_000} to ${
     GAP_MS.most / 1_000} s after the last renewal, as after ${
     (RECORDED.taken - RECORDED.renewed).toFixed(1)} s in the recording, and `

@@ -3,17 +3,17 @@
 
 import type { Millis } from '#engine';
 import type { Lease } from './contract.ts';
-import type { Deed } from './driver.ts';
-import { FIELDS, PATIENCE_MS, Server, specOf } from './driver/server.ts';
+import type { Call } from './driver.ts';
+import { FIELDS, Server, specOf, TIMEOUT_MS } from './driver/server.ts';
 import type { Answer, Request, Spec } from './driver/server.ts';
-import { identityIn, timeWords } from './inputs.ts';
-import type { Story } from './inputs.ts';
+import { formatSeconds, identityIn } from './inputs.ts';
+import type { Script } from './inputs.ts';
 
 export type RuleId = 'one-at-the-helm' | 'takes-over' | 'steps-down'
   | 'asks-before-acting' | 'own-clock' | 'swap-not-set' | 'stays-at-the-helm'
   | 'keeps-the-record';
 
-export type Complaint = readonly [
+export type Violation = readonly [
   rule: RuleId, expected: string, happened: string, look: string,
 ];
 
@@ -23,12 +23,12 @@ const LEASE_SECONDS = 15;
  *  of the try so far, each of which may stand for the present. */
 function writeFault(
   request: Request, basis: Lease, identity: string, dates: readonly string[],
-): Complaint | undefined {
+): Violation | undefined {
   const { verb, on, odd } = request;
   const version = basis.metadata.resourceVersion as string | undefined;
   const [wanted, sent] = [
-    writeWords(version === undefined ? 'create' : 'update', version),
-    writeWords(verb, on),
+    describeWrite(version === undefined ? 'create' : 'update', version),
+    describeWrite(verb, on),
   ];
   if (wanted !== sent) {
     return ['swap-not-set', wanted, `sent ${sent}`,
@@ -42,8 +42,9 @@ function writeFault(
   const allowed = allowedIn(basis.spec, verb === 'create', identity, dates);
   const field = FIELDS.find((each) => !allowed[each].includes(spec[each]));
   if (field === undefined) return undefined;
-  return ['keeps-the-record', `${field} ${valueWords(allowed[field].at(-1))}`,
-    `wrote ${valueWords(spec[field])}`,
+  return ['keeps-the-record',
+    `${field} ${describeValue(allowed[field].at(-1))}`,
+    `wrote ${describeValue(spec[field])}`,
     'what a renewal keeps, and what a new holder sets'];
 }
 
@@ -61,13 +62,13 @@ function allowedIn(
   };
 }
 
-function writeWords(verb: string, version: string | undefined): string {
+function describeWrite(verb: string, version: string | undefined): string {
   if (verb === 'create') return 'a create';
   return version === undefined ? 'an update without a version'
     : `an update on version ${version}`;
 }
 
-function valueWords(value: unknown): string {
+function describeValue(value: unknown): string {
   return value === undefined ? 'nothing' : JSON.stringify(value);
 }
 
@@ -78,7 +79,7 @@ const RETRY_MS = 2_000;
 const RETRY_MAX_MS = 4_400;
 const RETURN_MS = 10_000;
 /** Slack for rounding. */
-const HAIR_MS = 2;
+const SLACK_MS = 2;
 
 /** Next thing that the candidate has to do. */
 type Next = { readonly since: Millis } & (
@@ -86,7 +87,7 @@ type Next = { readonly since: Millis } & (
     readonly isFast: boolean }
   /** Begins a try after a wait. `refusal` says why it may not write now. */
   | { readonly is: 'try'; readonly wait: readonly [Millis, Millis];
-    readonly stored?: Lease | undefined; readonly refusal?: Complaint }
+    readonly stored?: Lease | undefined; readonly refusal?: Violation }
   | { readonly is: 'read' }
   | { readonly is: 'write'; readonly basis: Lease; readonly why: string;
     readonly rule: RuleId; readonly isTakeover?: true }
@@ -108,22 +109,22 @@ export class Monitor {
   /** Time up to which it may stop although its time is not up. */
   #mayStopUntil: Millis = -1;
 
-  constructor(story: Story) {
-    this.#server = new Server(story);
-    this.#identity = identityIn(story);
+  constructor(script: Script) {
+    this.#server = new Server(script);
+    this.#identity = identityIn(script);
   }
 
   /** Finds a duty that was due before `now`, and gives its time, too. */
-  overdue(now: Millis): readonly [Millis, Complaint] | undefined {
+  overdue(now: Millis): readonly [Millis, Violation] | undefined {
     return [this.#dueNext(), this.#dueStop(), this.#dueReturn()]
       .filter((due) => due !== undefined).toSorted(([a], [b]) => a - b)
-      .find(([at]) => now > at + HAIR_MS);
+      .find(([at]) => now > at + SLACK_MS);
   }
 
   /** `then` is the following deed, which shows what a candidate has chosen
    *  where it is free. */
-  follow(deed: Deed, then: Deed | undefined): Complaint | undefined {
-    const [, at, what, error] = deed;
+  follow(call: Call, then: Call | undefined): Violation | undefined {
+    const [, at, what, error] = call;
     if (typeof what === 'object') return this.#sends(at, what);
     if (what === 'hears') this.#hears(at, then?.[1] === at ? then[2] : 'over');
     if (what === 'start') return this.#starts(at);
@@ -151,12 +152,12 @@ export class Monitor {
     return this.#phase === 'leads' ? 'stays-at-the-helm' : 'takes-over';
   }
 
-  #dueNext(): readonly [Millis, Complaint] | undefined {
+  #dueNext(): readonly [Millis, Violation] | undefined {
     const next = this.#next;
     if (next.is === 'answer' || this.#phase.startsWith('has')) return undefined;
     const at = next.is === 'try'
       ? this.#server.thawed(next.since + next.wait[1]) : next.since;
-    if (at + HAIR_MS >= this.#timeIsUp) return undefined;
+    if (at + SLACK_MS >= this.#timeIsUp) return undefined;
     if (next.is === 'start') {
       return [at, ['takes-over', 'work.start() once the write has succeeded',
         'did not start', 'what follows a try that has succeeded']];
@@ -165,27 +166,27 @@ export class Monitor {
       return [at, [next.rule, `a write at once, as ${next.why}`, 'sent none',
         'when you may have the Lease']];
     }
-    return [at, [this.#paceRule, nextWords(next), 'sent nothing',
+    return [at, [this.#paceRule, describeNext(next), 'sent nothing',
       'how long you wait, and what ends your loop']];
   }
 
-  #dueStop(): readonly [Millis, Complaint] | undefined {
+  #dueStop(): readonly [Millis, Violation] | undefined {
     if (this.#phase !== 'leads') return undefined;
     const last = this.#timeIsUp + GRACE_MS;
     const at = this.#server.thawed(last);
     return [at, this.#tooLate(at > last, 'worked on')];
   }
 
-  #dueReturn(): readonly [Millis, Complaint] | undefined {
+  #dueReturn(): readonly [Millis, Violation] | undefined {
     if (this.#phase !== 'has stopped') return undefined;
     return [this.#server.thawed(this.#stoppedAt + RETURN_MS), ['steps-down',
       'lead to return within 10 s of work.stop()', 'had not returned',
       'what your function still waits for']];
   }
 
-  #tooLate(hasThawed: boolean, happened: string): Complaint {
+  #tooLate(hasThawed: boolean, happened: string): Violation {
     const since = `your last good write was sent at ${
-      timeWords(this.#renewedAt)}`;
+      formatSeconds(this.#renewedAt)}`;
     return hasThawed
       ? ['asks-before-acting', `work.stop() first at the thaw, as ${since}`,
         happened, 'whether you look at the clock after each wait']
@@ -193,14 +194,14 @@ export class Monitor {
         'from when you count, and what you wait for meanwhile'];
   }
 
-  #starts(at: Millis): Complaint | undefined {
+  #starts(at: Millis): Violation | undefined {
     const next = this.#next;
     if (next.is !== 'start') {
       const isLate = this.#phase === 'stands by' && next.is === 'try'
         && next.stored !== undefined;
       return isLate
         ? ['asks-before-acting', 'no start on a write that was sent at '
-          + timeWords(this.#renewedAt), 'called work.start()',
+          + formatSeconds(this.#renewedAt), 'called work.start()',
         'how old an answer may be after a freeze']
         : ['one-at-the-helm', 'work.start() once, after a write has succeeded',
           'called it', 'what you take for a success'];
@@ -210,34 +211,35 @@ export class Monitor {
     return undefined;
   }
 
-  #stops(at: Millis): Complaint | undefined {
+  #stops(at: Millis): Violation | undefined {
     if (this.#phase !== 'leads') {
       return ['steps-down', 'work.stop() once, after work.start()', 'called it',
         'which of your timers and loops can come to it'];
     }
     // Leaders that give up too soon, but for want of renewals, are in time.
-    if (at > this.#renewedAt + PATIENCE_MS) {
+    if (at > this.#renewedAt + TIMEOUT_MS) {
       this.proven.add(at > this.#timeIsUp + GRACE_MS
         ? 'asks-before-acting' : 'steps-down');
     }
-    if (at < this.#timeIsUp - HAIR_MS && at > this.#mayStopUntil) {
-      return ['stays-at-the-helm', `work until ${timeWords(this.#timeIsUp)}, `
-        + '10 s after your last good write was sent', 'called work.stop()',
-      'what makes you give up, and from when you count'];
+    if (at < this.#timeIsUp - SLACK_MS && at > this.#mayStopUntil) {
+      return ['stays-at-the-helm',
+        `work until ${formatSeconds(this.#timeIsUp)}, `
+          + '10 s after your last good write was sent', 'called work.stop()',
+        'what makes you give up, and from when you count'];
     }
     this.#phase = 'has stopped';
     this.#stoppedAt = at;
     return undefined;
   }
 
-  #sends(at: Millis, request: Request): Complaint | undefined {
+  #sends(at: Millis, request: Request): Violation | undefined {
     const next = this.#next;
     const did = `sent a ${request.verb === 'get' ? 'read' : 'write'}`;
     if (this.#phase.startsWith('has')) {
       return ['steps-down', 'no request after work.stop()', did,
         'which of your loops and tries goes on'];
     }
-    if (at > this.#timeIsUp + GRACE_MS + HAIR_MS) {
+    if (at > this.#timeIsUp + GRACE_MS + SLACK_MS) {
       return this.#tooLate(true, did);
     }
     if (next.is === 'try') this.#dates = [];
@@ -256,7 +258,7 @@ export class Monitor {
   }
 
   /** Says whether a read or a write has its turn now. */
-  #turnFault(at: Millis, request: Request, did: string): Complaint | undefined {
+  #turnFault(at: Millis, request: Request, did: string): Violation | undefined {
     const next = this.#next;
     const isRead = request.verb === 'get';
     if (next.is === 'answer' || next.is === 'start') {
@@ -268,36 +270,36 @@ export class Monitor {
         'when you may have the Lease']
         : writeFault(request, next.basis, this.#identity, this.#dates);
     }
-    const unread: Complaint = ['swap-not-set', 'a read first', did,
+    const unread: Violation = ['swap-not-set', 'a read first', did,
       'how a try begins, and which Lease you hand to its write'];
     if (next.is === 'read') return isRead ? undefined : unread;
     const waited = at - next.since;
     if (!isRead && waited === 0 && next.refusal) return next.refusal;
     const basis = this.#phase === 'leads' ? next.stored : undefined;
     if (!isRead && basis === undefined) return unread;
-    if (waited < next.wait[0] - HAIR_MS) {
-      return [this.#paceRule, nextWords(next),
-        `${did} after ${timeWords(waited)}`, 'how long you wait'];
+    if (waited < next.wait[0] - SLACK_MS) {
+      return [this.#paceRule, describeNext(next),
+        `${did} after ${formatSeconds(waited)}`, 'how long you wait'];
     }
     return isRead ? undefined
       : writeFault(request, basis!, this.#identity, this.#dates);
   }
 
-  #requestFault(at: Millis, request: Request): Complaint | undefined {
-    const { ms = PATIENCE_MS, odd } = request;
+  #requestFault(at: Millis, request: Request): Violation | undefined {
+    const { ms = TIMEOUT_MS, odd } = request;
     if (odd !== undefined) {
       return ['takes-over', 'a read of the key that you were given',
         'read another', 'what you hand to get'];
     }
-    if (ms === PATIENCE_MS
-      || (ms < PATIENCE_MS && at + ms >= this.#timeIsUp - HAIR_MS)) {
+    if (ms === TIMEOUT_MS
+      || (ms < TIMEOUT_MS && at + ms >= this.#timeIsUp - SLACK_MS)) {
       return undefined;
     }
     return ['stays-at-the-helm', 'a time-out of 5 s',
-      `gave a request ${timeWords(ms)}`, 'the timeoutMs of each request'];
+      `gave a request ${formatSeconds(ms)}`, 'the timeoutMs of each request'];
   }
 
-  #hears(at: Millis, then: Deed[2]): void {
+  #hears(at: Millis, then: Call[2]): void {
     const next = this.#next;
     if (next.is !== 'answer' || this.#phase.startsWith('has')) return;
     const { to, answer: { lease, reason }, since, isFast } = next;
@@ -314,9 +316,9 @@ export class Monitor {
     else this.#endTry(at);
   }
 
-  #wrote(at: Millis, sentAt: Millis, stored: Lease, then: Deed[2]): void {
+  #wrote(at: Millis, sentAt: Millis, stored: Lease, then: Call[2]): void {
     // Answers that come when the old time is up leave the choice.
-    this.#mayStopUntil = at >= this.#timeIsUp - HAIR_MS ? at : -1;
+    this.#mayStopUntil = at >= this.#timeIsUp - SLACK_MS ? at : -1;
     this.#renewedAt = sentAt;
     this.#seen = { record: '', at };
     this.proven.add('swap-not-set').add('keeps-the-record');
@@ -327,7 +329,7 @@ export class Monitor {
     else this.#endTry(at, { stored });
   }
 
-  #read(at: Millis, basis: Lease, then: Deed[2]): void {
+  #read(at: Millis, basis: Lease, then: Call[2]): void {
     const { spec } = basis;
     const { holderIdentity: holder = '', leaseDurationSeconds = 0 } = spec;
     const record = JSON.stringify(FIELDS.map((field) => spec[field]));
@@ -342,31 +344,32 @@ export class Monitor {
     const duration = leaseDurationSeconds * 1_000;
     const over = at - this.#seen.at - duration;
     const why = `you first saw this state of ${holder}'s Lease at ${
-      timeWords(this.#seen.at)}`;
+      formatSeconds(this.#seen.at)}`;
     const writes = typeof then === 'object' && then.verb !== 'get';
-    if (over > HAIR_MS || (over >= -HAIR_MS && writes)) {
+    if (over > SLACK_MS || (over >= -SLACK_MS && writes)) {
       this.#next = { ...write, why, rule: 'takes-over', isTakeover: true };
       return;
     }
     this.#endTry(at, {
       refusal: ['one-at-the-helm', `no write before ${
-        timeWords(this.#seen.at + duration)}, as ${why}`, 'sent one',
+        formatSeconds(this.#seen.at + duration)}, as ${why}`, 'sent one',
       'what counts as a change, and from when you count'],
     });
   }
 
   #endTry(
-    since: Millis, more: { stored?: Lease; refusal?: Complaint } = {},
+    since: Millis, more: { stored?: Lease; refusal?: Violation } = {},
   ): void {
     const most = this.#phase === 'leads' ? RETRY_MS : RETRY_MAX_MS;
     this.#next = { is: 'try', since, wait: [RETRY_MS, most], ...more };
   }
 }
 
-function nextWords(next: Next): string {
+function describeNext(next: Next): string {
   if (next.is !== 'try') return 'a read at once, as the write has failed';
   const [least, most] = next.wait;
   if (most === 0) return 'a try at once';
   return `the next try ${least === most ? '' : `${least / 1_000} to `}${
-    timeWords(most)} after the last has ended at ${timeWords(next.since)}`;
+    formatSeconds(most)} after the last has ended at ${
+    formatSeconds(next.since)}`;
 }

@@ -11,9 +11,8 @@ import type { Move } from './driver/member.ts';
 import { explore, exploreAtOnce } from './driver/search.ts';
 import type { Found } from './driver/search.ts';
 import type { Setup } from './inputs.ts';
-import {
-  actionsText, inputText, logText, savedText, stateText,
-} from './messages.ts';
+import { actionsText, inputText, logText, savedText, stateText }
+  from './messages.ts';
 import type { RuleId } from './model.ts';
 
 /** The length of the longest record that fits into a ConfigMap. */
@@ -59,13 +58,13 @@ export function suiteOf(setups: readonly Setup[]): CaseSuite<Learner, RuleId> {
 function moveText({ id, input, done, hasCrashed, to }: Move): string {
   const crash = input === undefined ? 'crashes and starts again'
     : 'crashes in the middle of that step and starts again';
-  const deeds = [
+  const events = [
     input && inputText(input), actionsText(done), hasCrashed && crash,
   ].filter(Boolean).join(', then ');
-  return `${id} ${deeds}${to ? `; it is ${stateText(to.answer)}` : ''}`;
+  return `${id} ${events}${to ? `; it is ${stateText(to.answer)}` : ''}`;
 }
 
-function storyOf({ setup, starts, moves }: Found): string[] {
+function traceOf({ setup, starts, moves }: Found): string[] {
   const beginning = setup.map(({ saved, last: end }, i) =>
     `${starts[i]!.id} starts from ${savedText(saved)}, and has ${
       logText(end)}`);
@@ -81,7 +80,7 @@ function faultOf(found: Found): CaseFault<RuleId> {
   const cause = moves[first]?.faults[0];
   const isEarlier = cause !== undefined && first < moves.length - 1;
   return {
-    rule, expected, world: { steps: storyOf(found) }, asked: undefined as never,
+    rule, expected, world: { steps: traceOf(found) }, asked: undefined as never,
     happened: `${moves.length === 0 ? 'at its start'
       : `in step ${moves.length}`}, ${happened}`,
     look: isEarlier

@@ -3,9 +3,8 @@
 // verdict rests on what the learner's realm has concluded.
 
 import { deepFreeze, describeThrown, THREW } from '#kit';
-import type {
-  Action, Input, Learner, Message, Role, Saved, Seat, State,
-} from './contract.ts';
+import type { Action, Input, Learner, Message, Role, Saved, Seat, State }
+  from './contract.ts';
 
 export interface Answer {
   /** Number that stands for the learner's whole state. */
@@ -15,17 +14,17 @@ export interface Answer {
   readonly actions: readonly Action[];
 }
 
-export type Question =
+export type Call =
   | { readonly saved: Saved }
   | { readonly state: number; readonly input: Input };
 
 /** Gives an answer, or says in words what came instead. */
-export type Oracle = (question: Question, seat: Seat) => Answer | string;
+export type Responder = (call: Call, seat: Seat) => Answer | string;
 
 const ROLES: readonly unknown[] = ['follower', 'candidate', 'leader'];
 const ACTIONS_MAX = 30;
 const DEPTH_MAX = 12;
-const WORDS_MAX = 200;
+const ERROR_MAX = 200;
 
 export class Recorder {
   readonly #learner: Learner;
@@ -44,24 +43,24 @@ export class Recorder {
     return `[[${[...this.#rests.keys()].join()}],[${this.#order.join()}]]`;
   }
 
-  readonly ask: Oracle = (question, seat) => {
-    const answer = this.#answer(deepFreeze(question), deepFreeze(seat));
-    const isWords = typeof answer === 'string';
-    const rest = JSON.stringify(isWords ? answer : { ...answer, state: 0 });
-    this.#order.push(isWords ? 0 : answer.state, numberIn(this.#rests, rest));
+  readonly ask: Responder = (call, seat) => {
+    const answer = this.#answer(deepFreeze(call), deepFreeze(seat));
+    const isError = typeof answer === 'string';
+    const rest = JSON.stringify(isError ? answer : { ...answer, state: 0 });
+    this.#order.push(isError ? 0 : answer.state, numberIn(this.#rests, rest));
     return answer;
   };
 
-  #answer(question: Question, seat: Seat): Answer | string {
-    const call = () => ('saved' in question
-      ? { state: this.#learner.start(question.saved, seat), actions: [] }
-      : this.#learner.step(this.#states[question.state]!, question.input, seat)
+  #answer(call: Call, seat: Seat): Answer | string {
+    const invoke = () => ('saved' in call
+      ? { state: this.#learner.start(call.saved, seat), actions: [] }
+      : this.#learner.step(this.#states[call.state]!, call.input, seat)
     );
     try {
-      const { state, actions } = call() ?? {};
+      const { state, actions } = invoke() ?? {};
       if (!isPlain(state, 0)) return 'a state that is not plain data';
       const text = JSON.stringify([state, actions]);
-      if (text !== JSON.stringify(partsOf(call()))) {
+      if (text !== JSON.stringify(partsOf(invoke()))) {
         return 'another answer when it is asked the same again';
       }
       const own = JSON.stringify(state ?? null);
@@ -70,7 +69,7 @@ export class Recorder {
       const { role, term } = state ?? {};
       return answerIn({ role, term, actions }, number, seat);
     } catch (error) {
-      return describeThrown(error).slice(0, THREW.length + WORDS_MAX);
+      return describeThrown(error).slice(0, THREW.length + ERROR_MAX);
     }
   }
 }
@@ -80,7 +79,7 @@ function partsOf(step?: { state: unknown; actions: unknown }): unknown[] {
 }
 
 /** Answers from a Recorder's text, which may be any text at all. */
-export function replayOf(text: string): Oracle {
+export function replayOf(text: string): Responder {
   let record: unknown;
   try {
     record = JSON.parse(text);
@@ -90,11 +89,11 @@ export function replayOf(text: string): Oracle {
   const [rests = [], order = []] = Array.isArray(record)
     && record.every(Array.isArray) ? record as unknown[][] : [];
   let next = 0;
-  return (_question, seat) => {
+  return (_call, seat) => {
     const [state, index] = order.slice(next, next += 2);
     const rest = typeof index === 'number' ? rests[index] : undefined;
     if (rest === undefined || typeof state !== 'number') return 'no answer';
-    return typeof rest === 'string' ? rest.slice(0, THREW.length + WORDS_MAX)
+    return typeof rest === 'string' ? rest.slice(0, THREW.length + ERROR_MAX)
       : answerIn(rest, state, seat);
   };
 }

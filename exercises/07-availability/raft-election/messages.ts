@@ -1,8 +1,7 @@
 // Words for what members have, hear and do.
 
-import type {
-  Action, Input, Message, Position, Saved, State,
-} from './contract.ts';
+import type { Action, Input, Message, Position, Saved, State }
+  from './contract.ts';
 
 export function listed(words: readonly string[]): string {
   return words.length < 2 ? words.join()

@@ -17,7 +17,7 @@ export interface Send {
   readonly to: MemberId;
 }
 
-export interface Duty {
+export interface Expectation {
   readonly after: Model;
   readonly sends: readonly Send[];
 }
@@ -30,9 +30,11 @@ export function isBehind(one: Position, other: Position): boolean {
   return (one.term - other.term || one.index - other.index) < 0;
 }
 
-export function dutyOf(before: Model, input: Input, seat: Seat): Duty {
+export function expectationOf(
+  before: Model, input: Input, seat: Seat,
+): Expectation {
   const { id, members, last } = seat;
-  const toAll = (after: Model, send: Message): Duty => ({
+  const toAll = (after: Model, send: Message): Expectation => ({
     after, sends: members.filter((to) => to !== id).map((to) => ({ send, to })),
   });
   if (input.type === 'timeout') {
@@ -80,14 +82,14 @@ export interface Fault {
   readonly happened: string;
   /** Tells that a safety property itself is broken, and not only a duty that
    *  keeps it. */
-  readonly isHarm?: boolean;
+  readonly isUnsafe?: boolean;
 }
 
-export interface Judged {
+export interface CheckedStep {
   readonly seat: Seat;
   readonly before: Model;
   readonly input: Input;
-  readonly duty: Duty;
+  readonly required: Expectation;
   readonly answer: Answer;
 }
 
@@ -107,36 +109,36 @@ export function startFault(
   };
 }
 
-export function stepFault(judged: Judged): Fault | undefined {
-  return stateFault(judged) ?? sendFault(judged) ?? diskFault(judged);
+export function stepFault(step: CheckedStep): Fault | undefined {
+  return stateFault(step) ?? sendFault(step) ?? diskFault(step);
 }
 
-function stateFault(judged: Judged): Fault | undefined {
-  const { seat, before, duty: { after }, answer } = judged;
+function stateFault(step: CheckedStep): Fault | undefined {
+  const { seat, before, required: { after }, answer } = step;
   if (isAt(answer, after)) return undefined;
   const stays = isAt(after, before);
   const votes = after.role === 'candidate' && answer.role === 'leader'
     ? `, with ${after.voters.length} of ${seat.members.length} votes` : '';
   return {
-    rule: stateRule(judged),
+    rule: stateRule(step),
     expected: `${seat.id} to ${stays ? 'stay' : 'become'} ${
       stateText(after)}${votes}`,
     happened: `it is ${stateText(answer)}`,
   };
 }
 
-function stateRule({ before, input, duty, answer }: Judged): RuleId {
+function stateRule({ before, input, required, answer }: CheckedStep): RuleId {
   if (answer.term < before.term) return 'terms-never-go-back';
   if (input.type === 'timeout') return 'majority-elects';
   if (input.term > before.term) return 'later-term-deposes';
   if (input.term < before.term) return 'terms-never-go-back';
-  const isRival = answer.role === 'leader' && duty.after.role !== 'leader';
+  const isRival = answer.role === 'leader' && required.after.role !== 'leader';
   return isRival || input.type === 'heartbeat'
     ? 'one-leader-a-term' : 'majority-elects';
 }
 
-function sendFault(judged: Judged): Fault | undefined {
-  const { seat, duty: { after, sends: due }, answer } = judged;
+function sendFault(step: CheckedStep): Fault | undefined {
+  const { seat, required: { after, sends: due }, answer } = step;
   const sent = answer.actions.filter((action) => 'send' in action);
   const lacks = (all: readonly Send[], one: Send): boolean =>
     all.every((each) => !isSame(each, one));
@@ -147,7 +149,7 @@ function sendFault(judged: Judged): Fault | undefined {
     return undefined;
   }
   return {
-    rule: sendRule(judged, extra),
+    rule: sendRule(step, extra),
     expected: `a step in which ${seat.id} ${
       actionsText(due) || 'sends nothing'}`,
     happened: `it ${actionsText(sent) || 'sends nothing'}`,
@@ -160,7 +162,7 @@ function isSame(one: Send, other: Send): boolean {
     && JSON.stringify(one.send) === JSON.stringify(other.send);
 }
 
-function sendRule({ seat, before, input }: Judged, extra?: Send): RuleId {
+function sendRule({ seat, before, input }: CheckedStep, extra?: Send): RuleId {
   const message = extra?.send;
   const isYes = message?.type === 'voteReply' && message.isGranted;
   if (input.type !== 'timeout' && input.term < before.term) {
@@ -177,7 +179,7 @@ function sendRule({ seat, before, input }: Judged, extra?: Send): RuleId {
 /** Follows the disk through a step. It held the model's term and vote before,
  *  or an earlier step had been at fault. */
 function diskFault(
-  { seat: { id }, before, duty: { after }, answer }: Judged,
+  { seat: { id }, before, required: { after }, answer }: CheckedStep,
 ): Fault | undefined {
   let disk: Saved = before;
   const unsaved = (when: string): Fault | undefined => (

@@ -9,9 +9,9 @@ import { keyOf } from '../../../engine/machinery/api/key.ts';
 import type { Question } from '../../../engine/machinery/dns/message.ts';
 import type { DnsRecord }
   from '../../../exercises/06-network/cluster-dns/contract.ts';
-import { questions }
+import { inputs }
   from '../../../exercises/06-network/cluster-dns/inputs.ts';
-import type { Given }
+import type { Arguments }
   from '../../../exercises/06-network/cluster-dns/inputs.ts';
 import { textOf } from '../../../exercises/06-network/cluster-dns/messages.ts';
 import { Zone } from '../../../exercises/06-network/cluster-dns/model.ts';
@@ -19,7 +19,7 @@ import { Zone } from '../../../exercises/06-network/cluster-dns/model.ts';
 /** Length after which grader/kit/case-transport.ts cuts an answer. */
 const TEXT_MAX = 100;
 
-function ofEngine({ question, services, slices }: Given): string {
+function ofEngine({ question, services, slices }: Arguments): string {
   const { code, answers } = answer(question as Question, {
     service: (key) => services.find((each) => keyOf(each) === key),
     services: () => services,
@@ -34,8 +34,8 @@ function ofEngine({ question, services, slices }: Given): string {
 
 test('the exercise asks for what the engine answers, or for less', () => {
   let generous = 0;
-  for (const asked of questions()) {
-    const { question: { name, type }, words } = asked;
+  for (const asked of inputs()) {
+    const { question: { name, type }, description } = asked;
     const right = textOf(new Zone(asked).answer(asked.question));
     assert.ok(right.length < TEXT_MAX, right);
     const ours = ofEngine(asked);
@@ -43,7 +43,7 @@ test('the exercise asks for what the engine answers, or for less', () => {
     const isExtra = type === (name.startsWith('_') ? 'A' : 'SRV');
     if (isExtra && right === 'an empty list' && ours.startsWith(type)) {
       generous += 1;
-    } else assert.equal(ours, right, `${type} of ${name}: ${words}`);
+    } else assert.equal(ours, right, `${type} of ${name}: ${description}`);
   }
   assert.ok(generous > 0);
 });

@@ -10,18 +10,19 @@ import { faultsIn, OUTPUT_LIMIT }
   from '../../../exercises/06-network/proxy-rules/cases.ts';
 import type { Learner, Rule }
   from '../../../exercises/06-network/proxy-rules/contract.ts';
-import { doorsOf } from '../../../exercises/06-network/proxy-rules/model.ts';
+import { frontendsOf }
+  from '../../../exercises/06-network/proxy-rules/model.ts';
 import { compileBy }
   from '../../../exercises/06-network/proxy-rules/harness.ts';
-import { endpoint, service, slice, wordsOf }
+import { endpoint, service, slice, describeCase }
   from '../../../exercises/06-network/proxy-rules/inputs/objects.ts';
-import { questions }
+import { inputs }
   from '../../../exercises/06-network/proxy-rules/inputs.ts';
 import * as solution
   from '../../../exercises/06-network/proxy-rules/solution.ts';
 import { tableOf, textOf }
   from '../../../exercises/06-network/proxy-rules/driver.ts';
-import type { Given }
+import type { Arguments }
   from '../../../exercises/06-network/proxy-rules/driver.ts';
 import { playTrial } from '../../../grader/judge/trial.ts';
 
@@ -31,7 +32,7 @@ const engine: Learner = {
       ({ ip, port, to: isInternalLocal ? local! : cluster })),
 };
 
-const WEB: Given = {
+const WEB: Arguments = {
   services: [service('web')], on: 'node-1',
   slices: [slice('web', [endpoint(0), endpoint(1)])],
 };
@@ -40,9 +41,9 @@ const RULE = { ip: '10.96.0.20', port: 80 };
 const TARGET = { ip: '10.244.1.1', port: 8080, chance: 1 };
 const OTHER = { ...TARGET, ip: '10.244.1.2' };
 
-function toldOf(learner: Learner, given: Given): string[] {
+function faultsOf(learner: Learner, given: Arguments): string[] {
   const text = textOf(tableOf(learner, given)).slice(0, OUTPUT_LIMIT);
-  return faultsIn(text, doorsOf(given))
+  return faultsIn(text, frontendsOf(given))
     .map(({ suspects: [rule], happened }) => `${rule}: ${happened}`);
 }
 
@@ -55,26 +56,26 @@ function sending(...to: readonly unknown[]): unknown {
 }
 
 test('the engine\'s own kube-proxy answers each question rightly', () => {
-  for (const question of questions()) {
-    assert.deepEqual(toldOf(engine, question), [], wordsOf(question));
+  for (const input of inputs()) {
+    assert.deepEqual(faultsOf(engine, input), [], describeCase(input));
   }
 });
 
 test('right answers have few enough texts for all to be kept', () => {
-  const texts = new Set([...questions()].map((question) =>
-    textOf(tableOf(solution, question))));
+  const texts = new Set([...inputs()].map((input) =>
+    textOf(tableOf(solution, input))));
   assert.ok(texts.size < 250, `${texts.size} texts`);
 });
 
 test('shares may be a tenth of a point off, and no more', () => {
-  const told = (chance: number, last = 1): string[] => toldOf(giving(
+  const told = (chance: number, last = 1): string[] => faultsOf(giving(
     sending({ ...TARGET, chance }, { ...OTHER, chance: last })), WEB);
   assert.deepEqual(told(0.5009), []);
   assert.deepEqual(told(0.502), ['fair-shares: they get 50.2% and 49.8%']);
   assert.match(told(0.4992, 0.9968)[0]!, /no target takes the other 0\.2%/);
 });
 
-const ODD: readonly (readonly [unknown, RegExp])[] = [
+const INVALID: readonly (readonly [unknown, RegExp])[] = [
   [undefined, /^right-service: .* nothing in the place of a list of rules$/],
   [Promise.resolve([]), /a promise in the place of a list of rules$/],
   [[[RULE]], /a list in the place of a rule$/],
@@ -96,14 +97,14 @@ const ODD: readonly (readonly [unknown, RegExp])[] = [
 ];
 
 test('an answer that is no table gets a sentence', () => {
-  for (const [answer, sentence] of ODD) {
-    assert.match(toldOf(giving(answer), WEB).join(), sentence);
+  for (const [answer, sentence] of INVALID) {
+    assert.match(faultsOf(giving(answer), WEB).join(), sentence);
   }
 });
 
 test('a text that is no answer is a fault', () => {
   for (const text of ['', 'null', '{"10.96.0.20:80":null}', '{"a":{"b":']) {
-    assert.equal(faultsIn(text, doorsOf(WEB)).length, 1, text);
+    assert.equal(faultsIn(text, frontendsOf(WEB)).length, 1, text);
   }
 });
 
@@ -114,10 +115,10 @@ test('kube-proxy keeps its rules while an answer is no table', () => {
     { log: (line) => { lines.push(String(line)); } });
   const before = compile(WEB.services, WEB.slices, NODE);
   assert.deepEqual(before.map(({ cluster }) => cluster), [[TARGET]]);
-  for ([answer] of ODD) {
+  for ([answer] of INVALID) {
     assert.equal(compile(WEB.services, WEB.slices, NODE), before);
   }
-  assert.equal(lines.length, ODD.length);
+  assert.equal(lines.length, INVALID.length);
 });
 
 test('a port that two protocols share gets a rule for each', () => {

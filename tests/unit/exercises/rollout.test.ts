@@ -23,7 +23,8 @@ function engineSays(now: Rollout): Sizes {
 
 test('the engine\'s own step breaks no rule', () => {
   for (const now of rollouts()) {
-    assert.equal(faultIn(now, engineSays(now)), undefined, describeRollout(now));
+    assert.equal(faultIn(now, engineSays(now)), undefined,
+      describeRollout(now));
   }
 });
 

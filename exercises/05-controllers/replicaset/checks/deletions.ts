@@ -6,9 +6,9 @@ import { conditionOf, isFinished, isPodReady, isTerminating, keyOf, parseTime }
 import type { Millis, v1 } from '#engine';
 import { fail, pass, requestsIn } from '#kit';
 import type { Check, Failure, Run } from '#kit';
-import { activeIn, AT_ONCE_MS, deletedIn, lately, momentAt, podsText }
+import { activeIn, deletedIn, podsText, REACTION_MS, recentAt, snapshotAt }
   from '../journal.ts';
-import type { Change, Moment } from '../journal.ts';
+import type { Change, Snapshot } from '../journal.ts';
 
 export const removesTheLeast: Check = {
   id: 'removes-the-least',
@@ -38,8 +38,8 @@ function forced(run: Run, { entry, at, pod }: Change): Failure | undefined {
 }
 
 /** Finds a Pod that did not count: there are as many as before. */
-function finished({ entry, at, pod, course }: Change): Failure | undefined {
-  const isOver = lately(course, at).every(({ own }) =>
+function finished({ entry, at, pod, history }: Change): Failure | undefined {
+  const isOver = recentAt(history, at).every(({ own }) =>
     own.some((same) =>
       same.metadata.uid === pod.metadata.uid && isFinished(same)));
   return !isOver ? undefined : {
@@ -51,19 +51,19 @@ function finished({ entry, at, pod, course }: Change): Failure | undefined {
 
 /** Holds a set that is being deleted to its number, too: whoever deletes it
  *  says whether its Pods go. */
-function tooFew({ entry, at, pod, course }: Change): Failure | undefined {
-  const all = lately(course, at);
-  const askedIn = ({ set }: Moment): number => set.spec.replicas ?? 1;
-  const isSurplus = all.some((moment) =>
-    activeIn(moment).length > askedIn(moment));
+function tooFew({ entry, at, pod, history }: Change): Failure | undefined {
+  const all = recentAt(history, at);
+  const askedIn = ({ set }: Snapshot): number => set.spec.replicas ?? 1;
+  const isSurplus = all.some((snapshot) =>
+    activeIn(snapshot).length > askedIn(snapshot));
   const now = activeIn(all.at(-1)!).length;
   const wanted = Math.min(...all.map(askedIn));
   const isGoing = isTerminating(all.at(-1)!.set);
   // Garbage collection may take away such a set's Pods meanwhile.
   if (isSurplus && (isGoing || now > wanted)) return undefined;
   return {
-    expected: isGoing ? `${keyOf(pod)} left to whoever deletes ${course.key}`
-      : `${keyOf(pod)} to stay; ${course.key} asks for ${
+    expected: isGoing ? `${keyOf(pod)} left to whoever deletes ${history.key}`
+      : `${keyOf(pod)} to stay; ${history.key} asks for ${
         podsText(wanted)} and has ${now}`,
     happened: 'deleted', at,
     look: isGoing ? 'what you do for a set that is being deleted'
@@ -73,11 +73,12 @@ function tooFew({ entry, at, pod, course }: Change): Failure | undefined {
 }
 
 /** Finds a Pod that should have gone in the place of the deleted one. */
-function preferred({ entry, at, pod, course }: Change): Failure | undefined {
-  const moments = lately(course, at);
-  const after = momentAt(course, at + AT_ONCE_MS)!;
+function preferred({ entry, at, pod, history }: Change): Failure | undefined {
+  const snapshots = recentAt(history, at);
+  const after = snapshotAt(history, at + REACTION_MS)!;
   for (const other of activeIn(after)) {
-    const whys = moments.map((moment) => whyFirst(other, pod, moment, after));
+    const whys = snapshots.map((snapshot) =>
+      whyFirst(other, pod, snapshot, after));
     const why = whys.at(-1);
     if (why === undefined || whys.includes(undefined)) continue;
     return {
@@ -91,9 +92,9 @@ function preferred({ entry, at, pod, course }: Change): Failure | undefined {
 
 /** Says why `one` should go rather than `other`; undefined if either may. */
 function whyFirst(
-  one: v1.Pod, other: v1.Pod, moment: Moment, after: Moment,
+  one: v1.Pod, other: v1.Pod, snapshot: Snapshot, after: Snapshot,
 ): string | undefined {
-  const active = activeIn(moment);
+  const active = activeIn(snapshot);
   const [a, b] = [one, other].map(({ metadata: { uid } }) =>
     active.find((pod) => pod.metadata.uid === uid));
   if (a === undefined || b === undefined) return undefined;
@@ -110,7 +111,7 @@ function whyFirst(
   const there = onNodeOf(b, active);
   if (left > there) return 'has more of the set\'s Pods beside it on its node';
   if (onNodeOf(a, active) !== there) return undefined;
-  return isMuchYounger(a, b, moment.date) ? 'is the youngest' : undefined;
+  return isMuchYounger(a, b, snapshot.date) ? 'is the youngest' : undefined;
 }
 
 function onNodeOf({ spec }: v1.Pod, pods: readonly v1.Pod[]): number {

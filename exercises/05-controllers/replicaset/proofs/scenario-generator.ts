@@ -61,7 +61,7 @@ const step = fc.oneof(
     `refuse pods.delete of ${SLOT} with 500 once`,
   ),
 );
-const trouble: Arbitrary<TimedStep[]> = fc.oneof(
+const fault: Arbitrary<TimedStep[]> = fc.oneof(
   { arbitrary: fc.record({ at, step }).map((one) => [one]), weight: 6 },
   {
     arbitrary: fc.record({
@@ -78,15 +78,15 @@ export const worlds: Arbitrary<GeneratedScenario> = fc.record({
   grace: fc.constantFrom(0, 3, 8),
   lone: fc.tuple(name, node, fc.boolean()),
   lag: fc.constantFrom(0, 0, 300, 700),
-  troubles: fc.array(trouble, { minLength: 1, maxLength: 7 }),
-}).map(({ replicas, grace, lone, lag, troubles }) => scenarioOf({
+  faults: fc.array(fault, { minLength: 1, maxLength: 7 }),
+}).map(({ replicas, grace, lone, lag, faults }) => scenarioOf({
   fixture: 'trio epoch=2026-12-01T00:00:00Z',
   happenings: [
     ...lag === 0 ? []
       : [{ at: 0, step: `slow pods.watch of ${SLOT} by ${lag}ms` }],
     { at: 0, step: 'kubectl apply -f ferry.yaml' },
     { at: 1, step: 'kubectl apply -f tug.yaml' },
-    ...troubles.flat(),
+    ...faults.flat(),
   ],
   files: {
     'ferry.yaml': setManifest('ferry', replicas[0], grace),

@@ -2,7 +2,7 @@
 // them.
 
 import type { discoveryv1, v1 } from '#engine';
-import type { Given } from '../driver.ts';
+import type { Arguments } from '../driver.ts';
 
 type Slice = discoveryv1.EndpointSlice;
 type Endpoint = discoveryv1.Endpoint;
@@ -14,8 +14,8 @@ export const MANAGED_BY = 'endpointslice.kubernetes.io/managed-by';
 /** Conditions that the cluster writes for the four states of a Pod. */
 export const READY = { ready: true, serving: true, terminating: false };
 export const UNREADY = { ready: false, serving: false, terminating: false };
-export const LEAVING = { ready: false, serving: true, terminating: true };
-export const SPENT = { ready: false, serving: false, terminating: true };
+export const DRAINING = { ready: false, serving: true, terminating: true };
+export const STOPPED = { ready: false, serving: false, terminating: true };
 
 /** Takes fields that are null or undefined, too, as a server may send them. */
 type Loose<T> = { readonly [K in keyof T]?: T[K] | null | undefined };
@@ -83,16 +83,16 @@ function present(fields: object): object {
 }
 
 /** Tells all of a question that an answer may depend on. */
-export function wordsOf({ services, slices, on }: Given): string {
+export function describeCase({ services, slices, on }: Arguments): string {
   const hasNodes = services.some(({ spec }) =>
     [spec.internalTrafficPolicy, spec.externalTrafficPolicy].includes('Local'))
     || slices.some(({ endpoints }) =>
       endpoints?.some(({ nodeName }) => nodeName === on));
   return [
     ...hasNodes ? [`you are on ${on}`] : [],
-    ...services.length === 0 ? ['no Service'] : services.map(serviceWords),
+    ...services.length === 0 ? ['no Service'] : services.map(describeService),
     ...slices.length === 0 ? ['no slice']
-      : slices.map((each) => sliceWords(each, hasNodes)),
+      : slices.map((each) => describeSlice(each, hasNodes)),
   ].join('; ');
 }
 
@@ -100,7 +100,7 @@ function nameIn(namespace: string | undefined, name: string): string {
   return namespace === 'default' ? name : `${namespace}/${name}`;
 }
 
-function serviceWords({ metadata, spec }: v1.Service): string {
+function describeService({ metadata, spec }: v1.Service): string {
   const ports = spec.ports?.map(({ name, port, protocol, targetPort }) =>
     `port ${name ? `${name}=` : ''}${port}${protocol === 'UDP' ? '/UDP' : ''}${
       targetPort === 8080 ? '' : ` with targetPort ${targetPort}`}`);
@@ -120,18 +120,18 @@ function serviceWords({ metadata, spec }: v1.Service): string {
 }
 
 /** Number of a slice's endpoints that are told one by one. */
-const TOLD_MAX = 4;
+const LISTED_MAX = 4;
 
-function sliceWords(
+function describeSlice(
   { metadata, addressType, ports, endpoints }: Slice, hasNodes: boolean,
 ): string {
   const owner = metadata.labels?.[SERVICE_NAME];
   const manager = metadata.labels?.[MANAGED_BY];
-  const told = (endpoints ?? []).slice(0, TOLD_MAX).map((each) =>
+  const told = (endpoints ?? []).slice(0, LISTED_MAX).map((each) =>
     `${each.addresses.join('+')}${
       each.targetRef ? ` of Pod ${each.targetRef.name}` : ''}${
       hasNodes ? ` on ${each.nodeName ?? 'no node'}` : ''} (${
-      conditionWords(each.conditions)})`);
+      describeConditions(each.conditions)})`);
   const more = (endpoints?.length ?? 0) - told.length;
   return `${addressType === 'IPv4' ? '' : `${addressType} `}slice ${
     owner === undefined ? 'without labels'
@@ -150,7 +150,7 @@ function lackOf(field: string, list: unknown): string {
 }
 
 /** Says 'ready' alone for the usual case, and else what each field holds. */
-export function conditionWords(conditions: Conditions): string {
+export function describeConditions(conditions: Conditions): string {
   const { ready, serving, terminating } = conditions;
   if (ready && serving && terminating === false) return 'ready';
   return (['ready', 'serving', 'terminating'] as const).map((name) =>

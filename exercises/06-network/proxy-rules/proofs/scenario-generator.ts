@@ -12,7 +12,7 @@ const REST = 8;
 
 const at = fc.integer({ min: 6, max: 20 });
 
-interface Shop {
+interface App {
   readonly file: string;
   /** Service whose spec changes, as kubectl names it. */
   readonly service: string;
@@ -21,7 +21,7 @@ interface Shop {
   readonly pods: readonly (readonly [namespace: string, name: string])[];
 }
 
-const SHOPS: readonly Shop[] = [{
+const APPS: readonly App[] = [{
   file: 'web.yaml', service: 'service web', asked: ['web'],
   pods: [['default', 'web-a'], ['default', 'web-b'], ['default', 'web-c']],
 }, {
@@ -40,7 +40,7 @@ const SPECS = [
 ];
 
 /** Lets a Pod fail its probe for a while, and then perhaps go. */
-function lifeOf([namespace, name]: Shop['pods'][number]) {
+function lifeOf([namespace, name]: App['pods'][number]) {
   const failure = fc.record({ at, time: fc.integer({ min: 2, max: 12 }) });
   return fc.tuple(fc.option(failure, { freq: 2 }), fc.option(at, { freq: 2 }))
     .map(([fails, goes]): TimedStep[] => [
@@ -56,31 +56,31 @@ function lifeOf([namespace, name]: Shop['pods'][number]) {
     ]);
 }
 
-const absence = fc.record({
+const outage = fc.record({
   at, what: fc.constantFrom('pause', 'crash'),
   time: fc.integer({ min: 1, max: 6 }),
 }).map((one) => outageSteps(SLOT, one));
 
-function worldsOf(
-  { file, service, asked, pods }: Shop,
+function scenariosOf(
+  { file, service, asked, pods }: App,
 ): Arbitrary<GeneratedScenario> {
   const step = fc.constantFrom(...SPECS).map((spec) =>
     `kubectl patch ${service} --type=merge -p '${JSON.stringify({ spec })}'`);
   return fc.record({
     lives: fc.tuple(...pods.map(lifeOf)),
     changes: fc.array(fc.record({ at, step }), { maxLength: 2 }),
-    absences: fc.array(absence, { maxLength: 1 }),
-  }).map(({ lives, changes, absences }) => scenarioOf({
+    outages: fc.array(outage, { maxLength: 1 }),
+  }).map(({ lives, changes, outages }) => scenarioOf({
     fixture: 'trio epoch=2026-12-01T00:00:00Z', rest: REST,
     happenings: [
       { at: 0, step: `kubectl apply -f ${file}` },
       ...asked.map((to, i) => ({
         at: 3, step: `traffic users-${i} to ${to} rate=2/s from=node/node-1`,
       })),
-      ...lives.flat(), ...changes, ...absences.flat(),
+      ...lives.flat(), ...changes, ...outages.flat(),
     ],
   }));
 }
 
 export const worlds: Arbitrary<GeneratedScenario> =
-  fc.oneof(...SHOPS.map(worldsOf));
+  fc.oneof(...APPS.map(scenariosOf));

@@ -6,7 +6,8 @@ import { formatTime, keyParts } from '#engine';
 import type { coordinationv1, Millis } from '#engine';
 import type { Lease } from '../contract.ts';
 import { identityIn, keyIn, RIVAL } from '../inputs.ts';
-import type { Edit, Happening, Mishap, Story, Target } from '../inputs.ts';
+import type { Edit, RequestFault, Script, ScriptEvent, Target }
+  from '../inputs.ts';
 
 export type Spec = coordinationv1.LeaseSpec;
 
@@ -36,27 +37,27 @@ export interface Answer {
   readonly reason?: string;
 }
 
-export const PATIENCE_MS = 5_000;
+export const TIMEOUT_MS = 5_000;
 const SLOW_MS = 3_000;
 const RENEWS_MS = 2_000;
 /** Life of a rival that has written its name in. */
-const REIGN_MS = 6_000;
+const RIVAL_LEADS_MS = 6_000;
 /** Date at the begin of each story: 2026-12-01T08:00:00Z. */
 const EPOCH_MS = 1_796_112_000_000;
 
 export class Server {
-  readonly #story: Story;
+  readonly #script: Script;
   readonly #versions = new Map<string, Lease>();
-  readonly #spent = new Set<Happening>();
+  readonly #spent = new Set<ScriptEvent>();
   readonly #freezes: (readonly [from: Millis, to: Millis])[] = [];
   #lease: Lease | undefined;
   #aliveUntil: Millis;
   #renewsAt: Millis = 700;
 
-  constructor(story: Story) {
-    this.#story = story;
-    this.#aliveUntil = story.aliveUntil;
-    for (const each of story.happenings) {
+  constructor(script: Script) {
+    this.#script = script;
+    this.#aliveUntil = script.aliveUntil;
+    for (const each of script.events) {
       if (each.is !== 'freeze' || each.of !== undefined) continue;
       this.#freezes.push([each.at, each.at + each.ms]);
     }
@@ -65,7 +66,7 @@ export class Server {
     const { metadata, ...blank } = this.blank;
     this.#store({
       ...blank, metadata: { ...metadata, annotations: { owner: 'harbour' } },
-      spec: story.first === 'blank' ? spec
+      spec: script.first === 'blank' ? spec
         : { ...spec, strategy: 'OldestEmulationVersion' },
     });
   }
@@ -74,7 +75,7 @@ export class Server {
   get blank(): Lease {
     return {
       apiVersion: 'coordination.k8s.io/v1', kind: 'Lease',
-      metadata: keyParts(keyIn(this.#story)), spec: {},
+      metadata: keyParts(keyIn(this.#script)), spec: {},
     } as Lease;
   }
 
@@ -86,7 +87,7 @@ export class Server {
   /** Gives the date of the candidate's machine, or of its rival's. */
   dateAt(at: Millis, isOwn = true): string {
     let wall = EPOCH_MS + at;
-    for (const each of this.#story.happenings) {
+    for (const each of this.#script.events) {
       if (each.is !== 'skew' || each.isOwn !== isOwn) continue;
       if (each.at <= Math.max(at, 0)) wall += each.by;
     }
@@ -104,15 +105,16 @@ export class Server {
   /** Serves a request at the instant at which it is sent. */
   serve(at: Millis, request: Request): Answer {
     this.#catchUp(at);
-    const mishap = this.#befall(at, request.verb === 'get' ? 'read' : 'write');
-    const { ms = PATIENCE_MS } = request;
+    const mishap =
+      this.#injectFaults(at, request.verb === 'get' ? 'read' : 'write');
+    const { ms = TIMEOUT_MS } = request;
     const timeout = { at: at + ms, reason: 'Timeout' };
     if (mishap === 'lost') return timeout;
     if (mishap === 'overtaken') this.#edit('takes', at);
     const isDone = mishap === undefined || mishap === 'unanswered'
       || mishap === 'slow' || mishap === 'overtaken';
     const answer = isDone ? this.#do(request) : { reason: mishap };
-    const takes = this.#story.latency + (mishap === 'slow' ? SLOW_MS : 0);
+    const takes = this.#script.latency + (mishap === 'slow' ? SLOW_MS : 0);
     return mishap === 'unanswered' || takes > ms ? timeout
       : { ...answer, at: at + takes };
   }
@@ -131,9 +133,9 @@ export class Server {
   }
 
   /** Begins the freezes that wait for such a request, and finds its mishap. */
-  #befall(at: Millis, target: Target): Mishap | undefined {
-    let found: Mishap | undefined;
-    for (const each of this.#story.happenings) {
+  #injectFaults(at: Millis, target: Target): RequestFault | undefined {
+    let found: RequestFault | undefined;
+    for (const each of this.#script.events) {
       if (each.is !== 'mishap' && each.is !== 'freeze') continue;
       if (each.at > at || this.#spent.has(each)) continue;
       if (each.of !== target && each.of !== 'request') continue;
@@ -145,7 +147,7 @@ export class Server {
   }
 
   #catchUp(now: Millis): void {
-    for (const each of this.#story.happenings) {
+    for (const each of this.#script.events) {
       if (each.is !== 'edit' || each.at > now) continue;
       if (this.#spent.has(each)) continue;
       this.#spent.add(each);
@@ -168,7 +170,7 @@ export class Server {
     const { metadata, spec } = lease;
     if (edit === 'renews' && spec.holderIdentity !== RIVAL) return;
     if (edit === 'takes') {
-      this.#aliveUntil = Math.max(this.#aliveUntil, at + REIGN_MS);
+      this.#aliveUntil = Math.max(this.#aliveUntil, at + RIVAL_LEADS_MS);
     }
     if (edit === 'deletes') this.#lease = undefined;
     else if (edit === 'labels') {
@@ -188,19 +190,19 @@ export class Server {
   }
 
   #firstSpec(): Spec | undefined {
-    const { first, aliveUntil } = this.#story;
+    const { first, aliveUntil } = this.#script;
     if (first === 'none') return undefined;
     if (first === 'blank') return {};
     const isRivals = typeof first === 'number';
     return {
       ...first !== 'nameless' && {
         holderIdentity: isRivals ? RIVAL
-          : first === 'own' ? identityIn(this.#story) : '',
+          : first === 'own' ? identityIn(this.#script) : '',
       },
       leaseDurationSeconds: isRivals ? first : 20,
       acquireTime: this.dateAt(-90_000, false),
       renewTime: this.dateAt(aliveUntil === 0 ? -500 : -1_300, false),
-      leaseTransitions: this.#story.seed % 4,
+      leaseTransitions: this.#script.seed % 4,
     };
   }
 }

@@ -15,7 +15,7 @@ const at = fc.integer({ min: 1, max: 30 });
 const time = fc.integer({ min: 1, max: 30 });
 
 // Freezes spare the other manager, which would work on after a thaw.
-const absence = fc.tuple(fc.constantFrom(
+const outage = fc.tuple(fc.constantFrom(
   [YOURS, 'crash'] as const, [YOURS, 'pause'] as const,
   [OTHER, 'crash'] as const,
 ), at, time).map(([[name, what], from, length]) =>
@@ -30,10 +30,10 @@ const mishap = fc.constantFrom('get', 'update').chain((verb) => {
 });
 
 export const worlds: Arbitrary<GeneratedScenario> = fc.record({
-  absences: fc.array(absence, { maxLength: 1 }),
+  outages: fc.array(outage, { maxLength: 1 }),
   mishaps: fc.array(fc.record({ at, step: mishap }), { maxLength: 3 }),
-}).map(({ absences, mishaps }) => scenarioOf({
+}).map(({ outages, mishaps }) => scenarioOf({
   fixture: 'solo epoch=2026-12-01T00:00:00Z control-planes=2 api-servers=1',
-  happenings: [...absences.flat(), ...mishaps],
+  happenings: [...outages.flat(), ...mishaps],
   rest: REST,
 }));

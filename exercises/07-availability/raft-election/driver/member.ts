@@ -3,17 +3,17 @@
 
 import type { Action, Input, MemberId, Saved, Seat } from '../contract.ts';
 import { numberIn } from '../driver.ts';
-import type { Answer, Oracle, Question } from '../driver.ts';
+import type { Answer, Call, Responder } from '../driver.ts';
 import { nameOf } from '../inputs.ts';
 import type { MemberSetup, Setup } from '../inputs.ts';
 import { listed, logText, stateText } from '../messages.ts';
-import { dutyOf, following, isBehind, startFault, stepFault }
+import { expectationOf, following, isBehind, startFault, stepFault }
   from '../model.ts';
 import type { Fault, Model, Send } from '../model.ts';
 
 /** Message on the network. It stays there, and so may arrive late, often or
  *  never. */
-export interface Letter {
+export interface Packet {
   readonly number: number;
   /** Index of the member that it is for. */
   readonly to: number;
@@ -26,14 +26,14 @@ interface Facts {
   /** Undefined once the member has departed from its duties. */
   readonly model: Model | undefined;
   /** Letters that it has ever sent, by number. */
-  readonly sent: readonly Letter[];
+  readonly sent: readonly Packet[];
   /** Terms in which it has led. */
   readonly led: readonly number[];
   readonly timeouts: number;
   readonly crashes: number;
 }
 
-export interface Local extends Facts {
+export interface MemberState extends Facts {
   readonly number: number;
   /** Number of all its facts but what it has sent. */
   readonly core: number;
@@ -49,13 +49,13 @@ export interface Move {
   readonly done: readonly Action[];
   readonly hasCrashed: boolean;
   /** Undefined where the learner's function gave no answer. */
-  readonly to: Local | undefined;
+  readonly to: MemberState | undefined;
   readonly faults: readonly Fault[];
 }
 
 type Cause = Pick<Move, 'input' | 'done' | 'hasCrashed'>;
 
-interface Judgement {
+interface Evaluation {
   readonly answer: Answer | string;
   readonly fault?: Fault;
   readonly model?: Model;
@@ -64,20 +64,20 @@ interface Judgement {
 const TIMEOUT: Input = { type: 'timeout' };
 
 /** Letters of one scenario, numbered as they come. */
-export class Post {
+export class Network {
   readonly #numbers = new Map<string, number>();
-  readonly #letters: Letter[] = [];
-  readonly #known = new Map<Send, Letter>();
+  readonly #packets: Packet[] = [];
+  readonly #known = new Map<Send, Packet>();
 
-  letter({ id: from, members }: Seat, action: Send): Letter {
+  packet({ id: from, members }: Seat, action: Send): Packet {
     const known = this.#known.get(action);
     if (known !== undefined) return known;
     const to = members.indexOf(action.to);
     const input = { ...action.send, from };
     const number = numberIn(this.#numbers, JSON.stringify([to, input]));
-    const letter = this.#letters[number] ??= { number, to, input };
-    this.#known.set(action, letter);
-    return letter;
+    const packet = this.#packets[number] ??= { number, to, input };
+    this.#known.set(action, packet);
+    return packet;
   }
 }
 
@@ -85,23 +85,25 @@ export class Member {
   readonly #seat: Seat;
   readonly #own: MemberSetup;
   readonly #setup: Setup;
-  readonly #post: Post;
-  readonly #oracle: Oracle;
+  readonly #network: Network;
+  readonly #respond: Responder;
   readonly #answers = new Map<string, Answer | string>();
   /** Judgements by a state's core, which alone they depend on. */
-  readonly #judged: Map<Input, Judgement>[] = [];
+  readonly #evaluated: Map<Input, Evaluation>[] = [];
   readonly #cores = new Map<string, number>();
-  readonly #locals = new Map<string, Local>();
+  readonly #locals = new Map<string, MemberState>();
 
-  constructor(setup: Setup, index: number, post: Post, oracle: Oracle) {
+  constructor(
+    setup: Setup, index: number, network: Network, respond: Responder,
+  ) {
     this.#own = setup[index]!;
     this.#seat = {
       id: nameOf(index), members: setup.map((_, i) => nameOf(i)),
       last: this.#own.last,
     };
     this.#setup = setup;
-    this.#post = post;
-    this.#oracle = oracle;
+    this.#network = network;
+    this.#respond = respond;
   }
 
   /** Number of questions that the learner's functions were asked. */
@@ -117,13 +119,13 @@ export class Member {
   }
 
   /** Moves by a letter. */
-  hears(local: Local, { number, input }: Letter): readonly Move[] {
+  hears(local: MemberState, { number, input }: Packet): readonly Move[] {
     return local.heard[number] ??= this.#own.isDown ? []
       : this.#steps(local, input);
   }
 
   /** Moves by its timer and by a crash. Leaders' timers cost nothing. */
-  acts(local: Local): readonly Move[] {
+  acts(local: MemberState): readonly Move[] {
     const { answer, timeouts, crashes } = local;
     return local.own ??= [
       ...answer.role === 'leader' ? this.#steps(local, TIMEOUT)
@@ -136,11 +138,13 @@ export class Member {
 
   /** Gives the whole step, and those that a crash cuts short before a save. A
    *  crash before a send needs no move: that message may be lost anyway. */
-  #steps(local: Local, input: Input): readonly Move[] {
-    const known = this.#judged[local.core] ??= new Map<Input, Judgement>();
-    if (!known.has(input)) known.set(input, this.#judge(local, input));
+  #steps(local: MemberState, input: Input): readonly Move[] {
+    const known = this.#evaluated[local.core] ??= new Map<Input, Evaluation>();
+    if (!known.has(input)) known.set(input, this.#evaluate(local, input));
     const { answer, fault, model } = known.get(input)!;
-    if (typeof answer === 'string') return [this.#odd('step', answer, input)];
+    if (typeof answer === 'string') {
+      return [this.#invalid('step', answer, input)];
+    }
     const { crashes } = local;
     const faults = fault === undefined ? [] : [fault];
     const { actions } = answer;
@@ -159,21 +163,21 @@ export class Member {
     return isIdle ? cuts : [whole, ...cuts];
   }
 
-  #judge(local: Local, input: Input): Judgement {
+  #evaluate(local: MemberState, input: Input): Evaluation {
     const seat = this.#seat;
     const before = local.model;
     const answer = this.#ask({ state: local.answer.state, input });
     if (typeof answer === 'string' || before === undefined) return { answer };
-    const duty = dutyOf(before, input, seat);
-    const fault = stepFault({ seat, before, input, duty, answer });
-    return fault ? { answer, fault } : { answer, model: duty.after };
+    const required = expectationOf(before, input, seat);
+    const fault = stepFault({ seat, before, input, required, answer });
+    return fault ? { answer, fault } : { answer, model: required.after };
   }
 
   #start(facts: Omit<Facts, 'answer'>, cause: Cause, faults: Fault[]): Move {
     const { disk } = facts;
     const answer = this.#ask({ saved: disk });
     if (typeof answer === 'string') {
-      return { ...this.#odd('start', answer), ...cause };
+      return { ...this.#invalid('start', answer), ...cause };
     }
     const fault = startFault(this.#seat, disk, answer);
     const model = facts.model && !fault ? following(disk) : undefined;
@@ -189,21 +193,21 @@ export class Member {
         disk = action.save;
         continue;
       }
-      const letter = this.#post.letter(this.#seat, action);
-      if (sent.includes(letter)) continue;
-      faults.push(...this.#secondVote(sent, letter));
-      sent = [...sent, letter].sort((a, b) => a.number - b.number);
+      const packet = this.#network.packet(this.#seat, action);
+      if (sent.includes(packet)) continue;
+      faults.push(...this.#secondVote(sent, packet));
+      sent = [...sent, packet].sort((a, b) => a.number - b.number);
     }
     return { ...facts, disk, sent };
   }
 
-  #secondVote(sent: readonly Letter[], letter: Letter): Fault[] {
+  #secondVote(sent: readonly Packet[], packet: Packet): Fault[] {
     const { id } = this.#seat;
-    const given = voteIn(letter);
+    const given = voteIn(packet);
     const other = given && [this.#own.saved, ...sent.map(voteIn)].find((each) =>
       each?.term === given.term && (each.vote ?? given.vote) !== given.vote);
     return other === undefined ? [] : [{
-      rule: 'one-vote-a-term', isHarm: true,
+      rule: 'one-vote-a-term', isUnsafe: true,
       expected: `one vote of ${id} in term ${other.term}`,
       happened: `it has voted for ${other.vote} and for ${given!.vote}`,
     }];
@@ -236,13 +240,13 @@ export class Member {
     const ahead = members.filter((_, i) =>
       isBehind(last, this.#setup[i]!.last));
     return 2 * ahead.length <= members.length ? [] : [{
-      rule: 'leader-has-the-log', isHarm: true,
+      rule: 'leader-has-the-log', isUnsafe: true,
       expected: `no leader whose log is behind those of ${listed(ahead)}`,
       happened: `${id} is ${stateText(answer)}, with ${logText(last)}`,
     }];
   }
 
-  #odd(name: string, words: string, input?: Input): Move {
+  #invalid(name: string, words: string, input?: Input): Move {
     return {
       id: this.#seat.id, input, done: [], hasCrashed: false, to: undefined,
       faults: [{
@@ -253,17 +257,17 @@ export class Member {
     };
   }
 
-  #ask(question: Question): Answer | string {
-    const key = JSON.stringify(question);
+  #ask(call: Call): Answer | string {
+    const key = JSON.stringify(call);
     if (!this.#answers.has(key)) {
-      this.#answers.set(key, this.#oracle(question, this.#seat));
+      this.#answers.set(key, this.#respond(call, this.#seat));
     }
     return this.#answers.get(key)!;
   }
 }
 
 /** Finds the vote that a letter gives. Who asks has voted for itself. */
-function voteIn({ input, to }: Letter): Saved | undefined {
+function voteIn({ input, to }: Packet): Saved | undefined {
   if (input.type === 'vote') return { term: input.term, vote: input.from };
   return input.type === 'voteReply' && input.isGranted
     ? { term: input.term, vote: nameOf(to) } : undefined;

@@ -6,12 +6,12 @@
 // therefore takes that step alone, and misses nothing. Such steps clutter a
 // story, so a second search without this short cut finds the shortest one.
 
-import type { Oracle } from '../driver.ts';
+import type { Responder } from '../driver.ts';
 import { nameOf } from '../inputs.ts';
 import type { Setup } from '../inputs.ts';
 import type { Fault, RuleId } from '../model.ts';
-import { Member, Post } from './member.ts';
-import type { Local, Move } from './member.ts';
+import { Member, Network } from './member.ts';
+import type { MemberState, Move } from './member.ts';
 
 export interface Found {
   readonly fault: Fault;
@@ -37,42 +37,42 @@ interface Size {
 /** Bounds of one scenario. Only a file that breaks rules meets them, or one
  *  whose state keeps growing; its longest orderings are then left out. */
 const STATES_MAX = 12_000;
-const QUESTIONS_MAX = 2_000;
+const CALLS_MAX = 2_000;
 /** Questions in all after which each further scenario gets only a few, so that
  *  the record of answers fits into a ConfigMap. */
-const QUESTIONS_IN_ALL = 30_000;
-const QUESTIONS_FEW = 150;
+const TOTAL_CALLS = 30_000;
+const CALLS_FEW = 150;
 /** States between two pauses, since a turn has a deadline. */
 const TURN = 2_000;
 
-interface World {
-  readonly locals: readonly Local[];
-  readonly before?: World;
+interface SearchNode {
+  readonly locals: readonly MemberState[];
+  readonly before?: SearchNode;
   readonly move?: Move;
 }
 
 /** Yields whenever it may pause. */
 export function* explore(
-  setups: readonly Setup[], oracle: Oracle,
+  setups: readonly Setup[], respond: Responder,
 ): Generator<undefined, Explored> {
-  const best = new Map<RuleId, readonly [Found, Cast]>();
+  const best = new Map<RuleId, readonly [Found, Cluster]>();
   const sizes: Size[] = [];
   let hasElected = false;
   let asked = 0;
   for (const setup of setups) {
-    const cast = castOf(setup, oracle,
-      asked < QUESTIONS_IN_ALL ? QUESTIONS_MAX : QUESTIONS_FEW);
-    const search = new Search(cast);
+    const cluster = clusterOf(setup, respond,
+      asked < TOTAL_CALLS ? CALLS_MAX : CALLS_FEW);
+    const search = new Search(cluster);
     sizes.push(yield* search.run());
-    asked += askedIn(cast);
+    asked += askedIn(cluster);
     hasElected ||= search.hasElected;
     for (const [rule, one] of search.found) {
-      if (isBetter(one, best.get(rule)?.[0])) best.set(rule, [one, cast]);
+      if (isBetter(one, best.get(rule)?.[0])) best.set(rule, [one, cluster]);
     }
   }
   const found = new Map<RuleId, Found>();
-  for (const [rule, [one, cast]] of best) {
-    const search = new Search(cast, one.fault);
+  for (const [rule, [one, cluster]] of best) {
+    const search = new Search(cluster, one.fault);
     yield* search.run();
     const other = search.found.get(rule);
     found.set(rule, other && isBetter(other, one) ? other : one);
@@ -81,9 +81,9 @@ export function* explore(
 }
 
 export function exploreAtOnce(
-  setups: readonly Setup[], oracle: Oracle,
+  setups: readonly Setup[], respond: Responder,
 ): Explored {
-  const search = explore(setups, oracle);
+  const search = explore(setups, respond);
   for (;;) {
     const { done, value } = search.next();
     if (done) return value;
@@ -93,72 +93,74 @@ export function exploreAtOnce(
 /** Prefers an ordering with real harm, and then the shorter one. */
 function isBetter(one: Found, known: Found | undefined): boolean {
   if (known === undefined) return true;
-  return one.fault.isHarm === known.fault.isHarm
-    ? one.moves.length < known.moves.length : one.fault.isHarm === true;
+  return one.fault.isUnsafe === known.fault.isUnsafe
+    ? one.moves.length < known.moves.length : one.fault.isUnsafe === true;
 }
 
-interface Cast extends Pick<Found, 'setup' | 'starts'> {
+interface Cluster extends Pick<Found, 'setup' | 'starts'> {
   readonly members: readonly Member[];
-  readonly questionsMax: number;
+  readonly callsMax: number;
 }
 
-function castOf(setup: Setup, oracle: Oracle, questionsMax: number): Cast {
-  const post = new Post();
-  const members = setup.map((_, i) => new Member(setup, i, post, oracle));
+function clusterOf(
+  setup: Setup, respond: Responder, callsMax: number,
+): Cluster {
+  const network = new Network();
+  const members = setup.map((_, i) => new Member(setup, i, network, respond));
   const starts = members.map((member) => member.first());
-  return { setup, members, starts, questionsMax };
+  return { setup, members, starts, callsMax };
 }
 
-function askedIn({ members }: Cast): number {
+function askedIn({ members }: Cluster): number {
   return members.reduce((sum, { asked }) => sum + asked, 0);
 }
 
 class Search {
   readonly found = new Map<RuleId, Found>();
   hasElected = false;
-  readonly #cast: Cast;
+  readonly #cluster: Cluster;
   readonly #sought: Fault | undefined;
-  readonly #worlds: World[] = [];
+  readonly #nodes: SearchNode[] = [];
   readonly #seen = new Set<number | string>();
 
   /** Given a fault, it takes no short cut, and ends at the first such one. */
-  constructor(cast: Cast, sought?: Fault) {
-    this.#cast = cast;
+  constructor(cluster: Cluster, sought?: Fault) {
+    this.#cluster = cluster;
     this.#sought = sought;
   }
 
   *run(): Generator<undefined, Size> {
-    const { starts } = this.#cast;
+    const { starts } = this.#cluster;
     for (const { faults } of starts) faults.forEach((each) => this.#note(each));
     const locals = starts.flatMap(({ to }) => to ?? []);
-    const worlds = this.#worlds;
-    if (locals.length === starts.length) worlds.push({ locals });
+    const nodes = this.#nodes;
+    if (locals.length === starts.length) nodes.push({ locals });
     this.#seen.add(keyOf(locals));
     let next = 0;
-    for (; next < worlds.length && !this.#isOver; next += 1) {
+    for (; next < nodes.length && !this.#isOver; next += 1) {
       if (next % TURN === 0) yield;
-      this.#expand(worlds[next]!);
+      this.#expand(nodes[next]!);
     }
-    return { states: worlds.length, isWhole: next === worlds.length };
+    return { states: nodes.length, isWhole: next === nodes.length };
   }
 
   get #isOver(): boolean {
     const sought = this.#sought;
     const known = sought && this.found.get(sought.rule)?.fault;
-    if (known !== undefined && known.isHarm === sought?.isHarm) return true;
-    return this.#worlds.length > STATES_MAX
-      || askedIn(this.#cast) > this.#cast.questionsMax;
+    if (known !== undefined && known.isUnsafe === sought?.isUnsafe) return true;
+    return this.#nodes.length > STATES_MAX
+      || askedIn(this.#cluster) > this.#cluster.callsMax;
   }
 
-  #expand(world: World): void {
-    const { locals } = world;
-    const { members } = this.#cast;
+  #expand(node: SearchNode): void {
+    const { locals } = node;
+    const { members } = this.#cluster;
     const all: (readonly [number, Move])[] = [];
     for (const [i, local] of locals.entries()) {
       for (const move of members[i]!.acts(local)) all.push([i, move]);
-      for (const letter of local.sent) {
-        const { to } = letter;
-        for (const move of members[to]!.hears(locals[to]!, letter)) {
+      for (const packet of local.sent) {
+        const { to } = packet;
+        for (const move of members[to]!.hears(locals[to]!, packet)) {
           all.push([to, move]);
         }
       }
@@ -166,11 +168,11 @@ class Search {
     const onlySends = this.#sought === undefined && all.find(([i, { to }]) =>
       to !== locals[i] && to?.core === locals[i]!.core);
     for (const [i, move] of onlySends ? [onlySends] : all) {
-      this.#go(world, i, move);
+      this.#go(node, i, move);
     }
   }
 
-  #go(before: World, index: number, move: Move): void {
+  #go(before: SearchNode, index: number, move: Move): void {
     const { to, faults } = move;
     for (const fault of faults) this.#note(fault, before, move);
     if (to === undefined) return;
@@ -178,7 +180,7 @@ class Search {
     const key = keyOf(locals);
     if (this.#seen.has(key)) return;
     this.#seen.add(key);
-    this.#worlds.push({ locals, before, move });
+    this.#nodes.push({ locals, before, move });
     if (to.answer.role !== 'leader') return;
     this.hasElected ||= to.model !== undefined;
     const { term } = to.answer;
@@ -186,19 +188,19 @@ class Search {
       i !== index && led.includes(term));
     if (rival === -1) return;
     this.#note({
-      rule: 'one-leader-a-term', isHarm: true,
+      rule: 'one-leader-a-term', isUnsafe: true,
       expected: `one leader in term ${term}`,
       happened: `${move.id} is the second, after ${nameOf(rival)}`,
     }, before, move);
   }
 
   /** Keeps the first fault of each property, or the first with real harm. */
-  #note(fault: Fault, world?: World, last?: Move): void {
+  #note(fault: Fault, node?: SearchNode, last?: Move): void {
     const known = this.found.get(fault.rule)?.fault;
-    if (known !== undefined && (known.isHarm || !fault.isHarm)) return;
+    if (known !== undefined && (known.isUnsafe || !fault.isUnsafe)) return;
     const moves = last === undefined ? [] : [last];
-    for (let at = world; at?.move; at = at.before) moves.unshift(at.move);
-    const { setup, starts } = this.#cast;
+    for (let at = node; at?.move; at = at.before) moves.unshift(at.move);
+    const { setup, starts } = this.#cluster;
     this.found.set(fault.rule, { fault, setup, starts, moves });
   }
 }
@@ -206,7 +208,7 @@ class Search {
 /** Five numbers below this fit into one, which a Set finds fastest. */
 const DIGIT = 1_024;
 
-function keyOf(locals: readonly Local[]): number | string {
+function keyOf(locals: readonly MemberState[]): number | string {
   let key = 0;
   for (const { number } of locals) {
     if (number >= DIGIT) return locals.map((each) => each.number).join();

@@ -2,8 +2,8 @@
 // network that loses nothing. The winner opens a counter of the ferry shop.
 
 import type { ComponentContext, Millis, New, v1 } from '#engine';
-import type { Answer, Oracle, Question } from '../driver.ts';
 import type { MemberId, Seat } from '../contract.ts';
+import type { Answer, Call, Responder } from '../driver.ts';
 import { nameOf } from '../inputs.ts';
 import { stateText } from '../messages.ts';
 
@@ -14,7 +14,7 @@ const NETWORK_MS: Millis = 5;
 /** Ends an election in which nobody wins, or members answer without end. */
 const STEPS_MAX = 200;
 
-const COUNTER: New<v1.Pod> = {
+const LEADER_POD: New<v1.Pod> = {
   apiVersion: 'v1', kind: 'Pod',
   metadata: { namespace: 'default', name: 'tickets-c', labels: { app: 'web' } },
   spec: {
@@ -24,15 +24,15 @@ const COUNTER: New<v1.Pod> = {
   },
 };
 
-export function holdElection(oracle: Oracle, ctx: ComponentContext): void {
+export function holdElection(respond: Responder, ctx: ComponentContext): void {
   const { clock, random, log } = ctx;
   const answers = new Map<MemberId, Answer>();
   let stepsLeft = STEPS_MAX;
-  const ask = (id: MemberId, question: (state: number) => Question): void => {
+  const ask = (id: MemberId, call: (state: number) => Call): void => {
     if (stepsLeft === 0) return;
     stepsLeft -= 1;
     const seat: Seat = { id, members: MEMBERS, last: { term: 0, index: 0 } };
-    const answer = oracle(question(answers.get(id)?.state ?? 0), seat);
+    const answer = respond(call(answers.get(id)?.state ?? 0), seat);
     if (typeof answer === 'string') {
       log(`${id} gives ${answer}`);
       stepsLeft = 0;
@@ -43,7 +43,7 @@ export function holdElection(oracle: Oracle, ctx: ComponentContext): void {
     if (answer.role === 'leader') {
       stepsLeft = 0;
       ctx.spawn('leader', function* () {
-        yield* ctx.client.pods.create(COUNTER);
+        yield* ctx.client.pods.create(LEADER_POD);
       });
     }
     for (const action of answer.actions) {

@@ -30,14 +30,15 @@ const setup = fc.record({
     };
   }));
 
-export const worlds: Arbitrary<GeneratedScenario> = setup.map((members) => scenarioOf({
-  fixture: 'solo epoch=2026-12-01T00:00:00Z',
-  happenings: [{ at: 0, step: 'kubectl apply -f orderings.yaml' }],
-  files: {
-    'orderings.yaml': JSON.stringify({
-      apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: ORDERINGS },
-      data: { setups: JSON.stringify([members]) },
-    }),
-  },
-  rest: 1,
-}));
+export const worlds: Arbitrary<GeneratedScenario> = setup.map((members) =>
+  scenarioOf({
+    fixture: 'solo epoch=2026-12-01T00:00:00Z',
+    happenings: [{ at: 0, step: 'kubectl apply -f orderings.yaml' }],
+    files: {
+      'orderings.yaml': JSON.stringify({
+        apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: ORDERINGS },
+        data: { setups: JSON.stringify([members]) },
+      }),
+    },
+    rest: 1,
+  }));
