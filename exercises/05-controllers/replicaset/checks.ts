@@ -1,5 +1,5 @@
-// Checks of the ReplicaSet controller: how many Pods a set has at any time,
-// which of them went, whose they are, and what the set says of them.
+// Checks for the ReplicaSet controller: how many Pods each ReplicaSet has over
+// time, which Pods are deleted, who owns them, and what the status reports.
 
 import {
   controllerOf, isActive, isFinished, isPodReady, isTerminating, keyOf, matches,
@@ -15,10 +15,10 @@ import {
 } from './journal.ts';
 import type { Change, History, Snapshot } from './journal.ts';
 
-/** Time from a change to the number that is asked for. */
+/** How long a ReplicaSet may take to reach its replica count after a change. */
 const CONVERGE_MS: Millis = 5_000;
-/** Doubling the time between two tries, from 5 ms on, means about 12 refusals
- *  in the time in which a scenario refuses all. */
+/** With exponential backoff from 5 ms, a controller is refused about 12 times
+ *  while a scenario rejects all creates. */
 const REFUSALS_MAX = 30;
 
 const reachesN: Check = {
@@ -29,7 +29,8 @@ const reachesN: Check = {
     const late = overdueIn(run, CONVERGE_MS, (snapshot) => {
       const { length } = activeIn(snapshot);
       const wanted = wantedIn(snapshot);
-      // Pods that are over, or another's, are the matter of other checks.
+      // Other checks cover a shortage that is due to inactive Pods or to Pods
+      // of another controller.
       const isOther = length < wanted
         && (!snapshot.own.every(isActive) || snapshot.others.length > 0);
       return length === wanted || isOther ? undefined : wanted;
@@ -60,7 +61,8 @@ const neverOvershoots: Check = {
       const before = recentAt(history, at);
       const most = Math.max(...before.map(wantedIn));
       const there = activeIn(snapshotAt(history, at)!);
-      // Labels that match again could not be foreseen.
+      // Ignore Pods whose labels only just started to match again, because the
+      // controller could not have known.
       const { length } = there.filter((pod) => before.every((snapshot) =>
         !isIn(snapshot.own, pod) || isIn(activeIn(snapshot), pod)));
       if (length <= most) continue;
@@ -80,7 +82,8 @@ function isIn(pods: readonly v1.Pod[], { metadata: { uid } }: v1.Pod): boolean {
   return pods.some((pod) => pod.metadata.uid === uid);
 }
 
-/** Says how long ago the oldest Pod was made that the learner's cache lacks. */
+/** Describes the age of the oldest created Pod that is still missing from the
+ *  learner's cache. Returns '' if none is missing. */
 function cacheAge(run: Run, history: History, at: Millis): string {
   const unseen = createdIn(run).find((made) => made.history === history
     && made.at < at && !run.of('saw').some((saw) =>
@@ -140,7 +143,8 @@ const claimsFairly: Check = {
   },
 };
 
-/** Finds a write to a Pod that is not the set's own to write to. */
+/** Finds a write to a Pod that the ReplicaSet neither owns nor may adopt, or
+ *  the deletion of a Pod that it should have released. */
 function foreignWrite(run: Run): Failure | undefined {
   for (const entry of storedIn(run, 'pods')) {
     const { by, key, after } = entry;
@@ -188,7 +192,8 @@ function unclaimed(run: Run): Failure | undefined {
   };
 }
 
-/** Finds a set that has too few, where another's Pods match as well. */
+/** Finds a ReplicaSet that stays short of Pods while its selector also matches
+ *  another controller's Pods. */
 function miscounted(run: Run): Failure | undefined {
   const late = overdueIn(run, CONVERGE_MS, (snapshot) => {
     const isOther = snapshot.others.length > 0 && snapshot.own.every(isActive);

@@ -1,20 +1,21 @@
-// Exports of replicaset.ts, and the condition of a set whose Pods are refused.
+// What replicaset.ts must export, and the condition to set when the API server
+// refuses to create a Pod.
 
 import type { ComponentContext, Reconcile } from '#engine';
 
-/** Status condition of a set for which a Pod could not be created. It also has
- *  a `message` and a `lastTransitionTime`. */
+/** The status condition of a ReplicaSet for which a Pod could not be created.
+ *  Add a `message` and a `lastTransitionTime` to it. */
 export const FAILURE = {
   type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate',
 } as const;
 
-/** Names what the harness finds in your file. */
+/** The exports that the harness expects in your file. */
 export interface Learner {
-  /** Called once, when the controller starts. What it returns is called with
-   *  the key of a ReplicaSet, such as 'default/web': at the start, and whenever
-   *  the set has changed, one of its Pods, or a Pod that matches its selector
-   *  and has no owner. It is never called twice at the same time for one set.
-   *  If it ends in an error, it is called again: after 5 ms, and each time in a
-   *  row after twice as long. */
+  /** Called once, when the controller starts. The function that it returns is
+   *  called with the key of a ReplicaSet, such as 'default/web': at startup,
+   *  and after every change to that ReplicaSet, to one of its Pods, or to a Pod
+   *  without an owner that matches its selector. It never runs concurrently for
+   *  the same key. If it throws, it is retried after 5 ms, and the delay
+   *  doubles with each consecutive failure. */
   keepReplicas(ctx: ComponentContext): Reconcile;
 }

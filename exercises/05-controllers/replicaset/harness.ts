@@ -1,7 +1,7 @@
-// Runs the ReplicaSet controller around your function: watches ReplicaSets and
-// Pods, finds out which set a change is about, and calls you with its key.
-// Real thing: pkg/controller/replicaset, of which syncReplicaSet is the part
-// that you write.
+// Runs your function inside the ReplicaSet controller, which watches
+// ReplicaSets and Pods, works out which ReplicaSet a change affects, and calls
+// you with its key.
+// Real thing: pkg/controller/replicaset. You write its syncReplicaSet.
 
 import type { Component } from '#engine';
 import { replicaSetControllerWith } from '#kit';

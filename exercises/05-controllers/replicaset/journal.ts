@@ -1,5 +1,5 @@
-// Reads out of a run what the checks need: each ReplicaSet over time, with the
-// Pods that are its own, and what the learner's controller asked for.
+// Journal queries for the checks: the history of each ReplicaSet and its Pods,
+// and the writes of the learner's controller.
 
 import { controllerOf, isActive, isTerminating, matches, parseTime }
   from '#engine';
@@ -7,21 +7,24 @@ import type { appsv1, Key, Millis, v1 } from '#engine';
 import { deadlineFor, perRun, requestsIn, storedIn } from '#kit';
 import type { Run, StoredEntry } from '#kit';
 
-/** Shows a set and all that matters to it, from `at` to the next moment. */
+/** A ReplicaSet and the Pods that concern it, from `at` until the next
+ *  snapshot. */
 export interface Snapshot {
   readonly at: Millis;
-  /** Time by the server's clock, to the second. */
+  /** The API server's wall-clock time, accurate to a second. */
   readonly date: Millis;
   readonly set: appsv1.ReplicaSet;
-  /** Pods whose controller it is, finished and leaving ones too. */
+  /** Pods that the ReplicaSet controls, including finished and terminating
+   *  ones. */
   readonly own: readonly v1.Pod[];
-  /** Pods of its namespace that match and are nobody's. */
+  /** Active Pods in its namespace that match the selector and have no
+   *  controller. */
   readonly orphans: readonly v1.Pod[];
-  /** Pods that match and are another's. */
+  /** Active Pods that match the selector but have another controller. */
   readonly others: readonly v1.Pod[];
 }
 
-/** Follows a set from its creation to its end. */
+/** The snapshots of one ReplicaSet, from its creation to its deletion. */
 export interface History {
   readonly key: Key;
   readonly snapshots: readonly Snapshot[];
@@ -32,7 +35,7 @@ export const historiesIn = perRun(readHistories);
 
 interface OpenHistory {
   readonly key: Key;
-  /** Time that the server's clock showed at 0. */
+  /** The API server's wall-clock time at the start of the run. */
   readonly epoch: Millis;
   readonly snapshots: Snapshot[];
   endedAt: Millis;
@@ -87,7 +90,7 @@ export function wantedIn({ set }: Snapshot): number {
   return isTerminating(set) ? 0 : set.spec.replicas ?? 1;
 }
 
-/** Finds the Pods that count. */
+/** The Pods that count toward the replica count. */
 export function activeIn({ set, own }: Snapshot): readonly v1.Pod[] {
   return own.filter((pod) => isActive(pod) && matches(set.spec.selector, pod));
 }
@@ -98,18 +101,19 @@ export function snapshotAt(
   return snapshots.findLast((snapshot) => snapshot.at <= at);
 }
 
-/** Says what is amiss, and since when. */
+/** A problem with a ReplicaSet that lasted too long, starting at `from`. */
 export interface Overdue<T> {
   readonly history: History;
   readonly what: T;
   readonly from: Millis;
-  /** Time by which it should have been over. */
+  /** The time by which the controller should have fixed the problem. */
   readonly due: Millis;
 }
 
-/** Finds the first thing amiss that lasts longer than the learner's controller
- *  may need. `amissIn` gives a value that is equal as long as it is the same
- *  fault. `isRetried` says whether a refused create excuses it. */
+/** Finds the first problem that outlasts the controller's deadline. `problemIn`
+ *  must return the same value for as long as it is the same problem. With
+ *  `isRetried`, the deadline is extended by the backoff after refused
+ *  creates. */
 export function overdueIn<T extends string | number>(
   run: Run,
   patience: Millis,
@@ -135,18 +139,19 @@ export function overdueIn<T extends string | number>(
   return found.sort((a, b) => a.due - b.due)[0];
 }
 
-/** Creates of Pods that the server refused. */
+/** The learner's requests to create a Pod that the API server refused. */
 export function refusalsIn(run: Run) {
   return requestsIn(run, 'pods').filter(({ request: { verb }, code }) =>
     verb === 'create' && code >= 400);
 }
 
-/** Time between news of a Pod and one request about it. */
+/** How long the controller may take to react to a Pod event with a request. */
 export const REACTION_MS: Millis = 2_000;
-/** Time that a queue lets a key wait after its first failure, and at most. */
+/** The work queue's backoff after a key's first failure, and its maximum. */
 const [RETRY_MS, RETRY_MS_MAX]: readonly Millis[] = [5, 1_000_000];
 
-/** Counts until the next try, which comes after twice as long each time. */
+/** Returns the deadline `ms` after the next retry, given that the backoff
+ *  doubles with each refused create. */
 function retryOf(run: Run, from: Millis, ms: Millis): Millis {
   const refused = refusalsIn(run).map(({ at }) => at / 1000)
     .filter((at) => at >= from - ms);
@@ -162,13 +167,13 @@ export interface Change {
   readonly history: History;
 }
 
-/** Pods of a set that the learner's controller made. */
+/** The Pods that the learner's controller created for a ReplicaSet. */
 export function createdIn(run: Run): readonly Change[] {
   return changesIn(run, ({ before, after }) =>
     (before === undefined ? after : undefined));
 }
 
-/** Pods of a set that it deleted, as they were before. */
+/** The Pods that the learner's controller deleted, as they were beforehand. */
 export function deletedIn(run: Run): readonly Change[] {
   return changesIn(run, ({ before, after }) => {
     const isLeaving = after === undefined || isTerminating(after);
@@ -191,10 +196,11 @@ function changesIn(
   });
 }
 
-/** Age that a cache may have. */
+/** How far the controller's cache may lag behind the API server. */
 export const CACHE_LAG_MS: Millis = 1_000;
 
-/** Gives the state just before, and those that a cache may still have shown. */
+/** The last snapshot before `at`, and the earlier ones that a stale cache could
+ *  still have shown. */
 export function recentAt(
   { snapshots }: History, at: Millis,
 ): readonly Snapshot[] {

@@ -1,9 +1,9 @@
-// Keeps as many Pods as a ReplicaSet asks for, no more and no less, though
-// what it knows of them is always a little old.
-// Real thing: pkg/controller/replicaset. It also heeds minReadySeconds, asks
-// the server once more before it adopts, and waits 5 minutes at most for what
-// it has done to show. Neighbours count there only if a Deployment owns the
-// set, and then all that are the Deployment's.
+// Keeps exactly as many Pods as a ReplicaSet asks for, even though the
+// controller's cache is always slightly stale.
+// Real thing: pkg/controller/replicaset. It also honors minReadySeconds, checks
+// with the API server before it adopts a Pod, and waits at most 5 minutes for
+// its writes to reach the cache. It counts Pods on the same node only if a
+// Deployment owns the ReplicaSet, and then counts all of the Deployment's Pods.
 
 import type {
   appsv1, ComponentContext, New, Reconcile, v1,
@@ -41,11 +41,11 @@ export function keepReplicas(ctx: ComponentContext): Reconcile {
 }
 
 // #region unseen
-/** Remembers what was done and the cache does not show yet. */
+/** Tracks the creates and deletes that the cache does not show yet. */
 class Unseen {
-  /** Set -> how many Pods are to come. */
+  /** The number of Pods still expected, by the ReplicaSet's UID. */
   readonly #toCome = new Map<string, number>();
-  /** Pods that were deleted. */
+  /** The UIDs of deleted Pods that are still in the cache. */
   readonly leaving = new Set<string>();
 
   isNone(set: appsv1.ReplicaSet, active: readonly v1.Pod[]): boolean {
@@ -57,7 +57,7 @@ class Unseen {
     this.#toCome.set(uid, (this.#toCome.get(uid) ?? 0) + 1);
   }
 
-  /** Counts a Pod that has come, or that never will. */
+  /** Stops expecting one Pod, because it appeared or its create failed. */
   come(owner = ''): void {
     const left = (this.#toCome.get(owner) ?? 0) - 1;
     if (left > 0) this.#toCome.set(owner, left);
@@ -66,8 +66,8 @@ class Unseen {
 }
 // #endregion unseen
 
-/** Takes in Pods that match and are nobody's, lets go of those that no longer
- *  match, and gives the set's own. */
+/** Adopts matching Pods that have no owner, releases those that no longer
+ *  match, and returns the Pods that the ReplicaSet owns. */
 async function claim(
   ctx: ComponentContext,
   set: appsv1.ReplicaSet,
@@ -89,8 +89,8 @@ async function claim(
 }
 
 // #region create
-/** Sends 1, 2, 4 … requests at a time, and stops after the first refusal, which
- *  it gives back. */
+/** Creates Pods in batches of 1, 2, 4 and so on. Stops after the first batch in
+ *  which a request fails, and returns that error. */
 async function create(
   { client }: ComponentContext,
   set: appsv1.ReplicaSet,
@@ -137,7 +137,7 @@ async function remove(
 }
 
 // #region whom-to-remove
-/** Sorts the Pods so that those come first that would be missed least. */
+/** Sorts the Pods into deletion order, the least valuable first. */
 function leastFirst(active: readonly v1.Pod[]): readonly v1.Pod[] {
   const worth = (pod: v1.Pod): readonly number[] => {
     const { nodeName } = pod.spec;
@@ -184,7 +184,7 @@ async function report(
 
 // ---- given ----
 
-/** Gives a Pod as the set wants it, ready to be created. */
+/** Builds a new Pod from the ReplicaSet's template. */
 function podOf(set: appsv1.ReplicaSet): New<v1.Pod> {
   const { metadata, spec } = set.spec.template!;
   const { name, namespace = '' } = set.metadata;
@@ -198,7 +198,7 @@ function podOf(set: appsv1.ReplicaSet): New<v1.Pod> {
   };
 }
 
-/** Makes the set the Pod's owner. */
+/** Makes the ReplicaSet the Pod's owner. */
 async function adopt(
   { client }: ComponentContext, set: appsv1.ReplicaSet, pod: v1.Pod,
 ): Promise<void> {
@@ -207,7 +207,7 @@ async function adopt(
     { strategic: { metadata: { uid: pod.metadata.uid, ownerReferences } } });
 }
 
-/** Ends that. The Pod stays. */
+/** Removes the ReplicaSet from the Pod's owners. The Pod keeps running. */
 async function release(
   { client }: ComponentContext, set: appsv1.ReplicaSet, pod: v1.Pod,
 ): Promise<void> {

@@ -1,5 +1,5 @@
-// Keeps as many Pods as a ReplicaSet asks for, no more and no less, though
-// what it knows of them is always a little old.
+// Keeps exactly as many Pods as a ReplicaSet asks for, even though the
+// controller's cache is always slightly stale.
 // Real thing: pkg/controller/replicaset.
 
 import type {
@@ -49,7 +49,7 @@ async function remove(
 
 // ---- given ----
 
-/** Gives a Pod as the set wants it, ready to be created. */
+/** Builds a new Pod from the ReplicaSet's template. */
 function podOf(set: appsv1.ReplicaSet): New<v1.Pod> {
   const { metadata, spec } = set.spec.template!;
   const { name, namespace = '' } = set.metadata;
@@ -63,7 +63,7 @@ function podOf(set: appsv1.ReplicaSet): New<v1.Pod> {
   };
 }
 
-/** Makes the set the Pod's owner. */
+/** Makes the ReplicaSet the Pod's owner. */
 async function adopt(
   { client }: ComponentContext, set: appsv1.ReplicaSet, pod: v1.Pod,
 ): Promise<void> {
@@ -72,7 +72,7 @@ async function adopt(
     { strategic: { metadata: { uid: pod.metadata.uid, ownerReferences } } });
 }
 
-/** Ends that. The Pod stays. */
+/** Removes the ReplicaSet from the Pod's owners. The Pod keeps running. */
 async function release(
   { client }: ComponentContext, set: appsv1.ReplicaSet, pod: v1.Pod,
 ): Promise<void> {

@@ -1,5 +1,5 @@
-// Properties of a rolling update, in the order in which they are told. Steps
-// are asked for without a cluster, and runs show what becomes of them.
+// The checks for a rolling update, in the order in which they are reported.
+// Each one applies both to the test cases and to rollouts in a cluster.
 
 import type { Millis } from '#engine';
 import { deadlineFor, fail, pass, seconds } from '#kit';
@@ -10,9 +10,10 @@ import type { Step } from './journal.ts';
 import { faultIn, limitsOf, moveIn } from './model.ts';
 import type { RuleId } from './model.ts';
 
-/** Time from a change of a set's status until the controller hears of it. */
+/** How long a ReplicaSet's status change may take to reach the controller. */
 const CACHE_LAG_MS: Millis = 200;
-/** Time from one step to the next where the bounds allow one. */
+/** How long the controller may wait between steps while the bounds allow
+ *  one. */
 const STEP_MS: Millis = 3_000;
 
 const SENTENCES: readonly (readonly [RuleId, string])[] = [
@@ -37,8 +38,9 @@ export const checks = SENTENCES.map(([id, sentence]): Check => suite.extend({
   },
 }));
 
-/** Finds the first size that breaks this rule, by what can be known at the
- *  time. One size alone does not tell who goes first. */
+/** Finds the first resize that breaks this rule, allowing for a stale cache. A
+ *  single resize does not show which Pods are removed first, so that rule is
+ *  skipped. */
 function wrongStep(run: Run, rule: RuleId): Failure | undefined {
   if (rule === 'unavailable-first') return undefined;
   for (const step of stepsIn(run)) {
@@ -54,7 +56,8 @@ function wrongStep(run: Run, rule: RuleId): Failure | undefined {
   return undefined;
 }
 
-/** Gives the step's update with Pods that were available a moment before. */
+/** Returns the step's input with the available counts that a stale cache could
+ *  have shown. */
 function earlier(run: Run, { at, deployment, now }: Step): Step['now'] {
   const before = stateAt(run, deployment, at - CACHE_LAG_MS)?.now;
   const { newSet, oldSets } = now;

@@ -1,43 +1,43 @@
-// Types of the step of a rolling update, which deployment.ts exports. It takes
-// and gives numbers; the Deployment's controller around it reads and writes.
+// Types for one step of a rolling update, which deployment.ts exports. The step
+// works only with numbers; the Deployment controller does the reads and writes.
 
-/** Pods of one version. */
+/** The Pod counts of one version's ReplicaSet. */
 export interface SetNow {
-  /** Pods that this version is to have. Those that are ending are not among
-   *  them. */
+  /** The desired number of Pods. Terminating Pods are not counted. */
   readonly replicas: number;
-  /** Pods among these that can serve now. All others have only just begun, or
-   *  are broken, or their machine is silent: nobody can tell. */
+  /** How many of those Pods can serve now. The others may be starting, broken
+   *  or on an unreachable node, and you cannot tell which. */
   readonly available: number;
 }
 
-/** Numbers of an update as it stands. */
+/** The current state of a rollout. */
 export interface Rollout {
-  /** Pods that people want: `spec.replicas` of the Deployment. */
+  /** The desired number of Pods: the Deployment's `spec.replicas`. */
   readonly replicas: number;
-  /** Pods that there may be beyond that: a number such as 1, or a share of
-   *  `replicas` such as '25%', which is rounded up. */
+  /** How many Pods may exist beyond `replicas`: a number such as 1, or a
+   *  percentage of `replicas` such as '25%', which is rounded up. */
   readonly maxSurge: number | string;
-  /** Pods that may be missing: a number, or a share, which is rounded down. If
-   *  both bounds come to 0, one Pod may be missing, or nothing could move. */
+  /** How many Pods may be unavailable: a number, or a percentage, which is
+   *  rounded down. If both bounds come to 0, this one counts as 1, because the
+   *  rollout could not proceed otherwise. */
   readonly maxUnavailable: number | string;
-  /** Version that people want now. At first it has no Pods. */
+  /** The version that is being rolled out. It starts with no Pods. */
   readonly newSet: SetNow;
-  /** Versions before, the oldest first: none when the Deployment is new, and
-   *  several if an update began before the last one was over. */
+  /** The earlier versions, oldest first. A new Deployment has none, and there
+   *  are several if an update began before the previous one finished. */
   readonly oldSets: readonly SetNow[];
 }
 
-/** Pods that each version is to have now. */
+/** The number of Pods that each version should have next. */
 export interface Sizes {
   readonly newSet: number;
   /** One number for each of `oldSets`, in the same order. */
   readonly oldSets: readonly number[];
 }
 
-/** Exports that the harness finds in your file. */
+/** The exports that the harness expects in your file. */
 export interface Learner {
-  /** Gives the next sizes. It is called whenever one of these numbers has
-   *  changed, so also after each answer that changes something. */
+  /** Returns the next sizes. It is called whenever a number in `now` changes,
+   *  which includes the changes that its own result causes. */
   nextSizes(now: Rollout): Sizes;
 }

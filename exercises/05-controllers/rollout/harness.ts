@@ -1,7 +1,7 @@
-// Puts your step into the engine's own Deployment controller. That finds the
-// set of each version or makes it, writes your sizes, keeps the history and
-// tells how the update goes. Somebody who scales in the middle of an update has
-// every version scaled in proportion before you are asked again.
+// Runs your step inside the engine's Deployment controller, which finds or
+// creates each version's ReplicaSet, writes your sizes, keeps the revision
+// history and reports progress. If a user scales the Deployment during a
+// rollout, it scales all versions proportionally before calling you again.
 // Real thing: pkg/controller/deployment.
 
 import type { appsv1, Component } from '#engine';
@@ -26,7 +26,7 @@ export function harness(learner: Learner): Component {
   };
 }
 
-/** Gives a Deployment's numbers as the learner gets them. */
+/** Converts a Deployment and its ReplicaSets to the input of `nextSizes`. */
 export function rolloutOf(
   { spec: { replicas = 1, strategy } }: appsv1.Deployment,
   newSet: SetNow,
@@ -37,7 +37,7 @@ export function rolloutOf(
   return { replicas, maxSurge, maxUnavailable, newSet, oldSets };
 }
 
-/** Stops what no set could have as its size. */
+/** Throws unless there is one non-negative integer for each ReplicaSet. */
 function checked(now: Rollout, sizes: Sizes): Sizes {
   const all = [sizes?.newSet, ...sizes?.oldSets ?? []];
   const isRight = all.length === now.oldSets.length + 1

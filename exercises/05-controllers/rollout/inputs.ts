@@ -1,12 +1,12 @@
-// Updates that your step is asked about without a cluster: all that there can
-// be with few Pods, under different bounds.
+// Test case inputs for `nextSizes`: every possible state of a small rollout,
+// under several bounds.
 
 import type { Rollout, SetNow, Sizes } from './contract.ts';
 
 type Bounds = Pick<Rollout, 'replicas' | 'maxSurge' | 'maxUnavailable'>;
 
-/** Bounds that tell ways to round apart: a quarter of three is less than one.
- *  Without a surge and with a tenth of four, both come to 0. */
+/** Bounds that expose rounding mistakes. For example, 25% of three is less than
+ *  one Pod, and with no surge and 10% of four, both bounds come to 0. */
 const BOUNDS: readonly Bounds[] = [
   { replicas: 1, maxSurge: '25%', maxUnavailable: '25%' },
   { replicas: 2, maxSurge: '100%', maxUnavailable: '100%' },
@@ -17,16 +17,16 @@ const BOUNDS: readonly Bounds[] = [
   { replicas: 4, maxSurge: 0, maxUnavailable: '10%' },
   { replicas: 4, maxSurge: '5%', maxUnavailable: 2 },
 ];
-/** Bounds under which two old versions are asked about, too. */
+/** The bounds that are also tested with two old versions. */
 const WITH_TWO = BOUNDS.slice(2, 6);
 const SIZE_MAX_OF_TWO = 3;
 
-/** Bounds of large numbers, which only tell how a share is rounded. */
+/** A larger Deployment, used only to test how percentages are rounded. */
 const LARGE: Bounds = { replicas: 10, maxSurge: '25%', maxUnavailable: '25%' };
 
-/** Gives them in the same order each time. Of those with the same bounds, an
- *  update with fewer old versions and fewer Pods comes first. A new version
- *  that is larger than people want comes last, as that is rare. */
+/** Yields the inputs in a fixed order. For the same bounds, rollouts with fewer
+ *  old versions and fewer Pods come first. Those whose new version exceeds
+ *  `replicas` come last, because they are rare. */
 export function* rollouts(): Generator<Rollout> {
   for (const bounds of BOUNDS) yield* withOneOld(bounds, 0, bounds.replicas);
   for (const bounds of WITH_TWO) yield* withTwoOld(bounds);
@@ -40,7 +40,8 @@ export function* rollouts(): Generator<Rollout> {
   }
 }
 
-/** Asks about new versions of these sizes, alone and beside an old one. */
+/** Yields rollouts whose new version has `from` to `to` Pods, both alone and
+ *  with one old version. */
 function* withOneOld(
   bounds: Bounds, from: number, to: number,
 ): Generator<Rollout> {
@@ -77,14 +78,15 @@ function set(replicas: number, available: number): SetNow {
   return { replicas, available };
 }
 
-/** '2 3 1': the size of the new version, and of each old one. */
+/** Formats the new version's size, followed by each old one's: '2 3 1'. */
 export function formatSizes(sizes: Sizes | undefined): string {
   const { newSet, oldSets } = sizes ?? {};
   return Array.isArray(oldSets) ? [newSet, ...oldSets].map(String).join(' ')
     : 'no sizes';
 }
 
-/** '3 wanted, maxSurge 25%, maxUnavailable 25%; available: 1 of 2 new' */
+/** Describes a rollout for a message, such as '3 wanted, maxSurge 25%,
+ *  maxUnavailable 25%; available: 1 of 2 new'. */
 export function describeRollout(
   { replicas, maxSurge, maxUnavailable, newSet, oldSets }: Rollout,
 ): string {

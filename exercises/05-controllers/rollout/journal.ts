@@ -1,5 +1,5 @@
-// Reads out of a run each size that the learner's step has led to, and how the
-// update stood then.
+// Journal queries for the checks: each resize that the learner's step caused,
+// and the state of the rollout at that time.
 
 import { conditionOf, controllerOf, isTerminating, matches } from '#engine';
 import type { appsv1, Key, Millis, v1 } from '#engine';
@@ -13,13 +13,13 @@ const REVISION = 'deployment.kubernetes.io/revision';
 const DESIRED = 'deployment.kubernetes.io/desired-replicas';
 const DEFAULT_BOUND = '25%';
 
-/** One set gets another size, because the learner's step said so. */
+/** One resize of a ReplicaSet that the learner's step caused. */
 export interface Step {
   readonly at: Millis;
   readonly entry: StoredEntry;
   readonly deployment: Key;
   readonly set: appsv1.ReplicaSet;
-  /** Update as it stood before, and the sizes after this one was written. */
+  /** The rollout before this write. `sizes` has the sizes after it. */
   readonly now: Rollout;
   readonly sizes: Sizes;
 }
@@ -50,8 +50,8 @@ function stepFrom(run: Run, entry: StoredEntry): Step[] {
   }];
 }
 
-/** People wanted another number, and every set got its share of the change:
- *  the harness does that. */
+/** Whether the resize came from the harness's proportional scaling, after a
+ *  user changed `replicas`. */
 function isScaled(
   before: appsv1.ReplicaSet | undefined, after: appsv1.ReplicaSet,
 ): boolean {
@@ -69,11 +69,13 @@ function sizeOf({ spec }: appsv1.ReplicaSet): number {
 
 interface RolloutState {
   readonly now: Rollout;
-  /** New set, if there is one yet, and then the old ones. */
+  /** The new ReplicaSet, or undefined if it does not exist yet, followed by the
+   *  old ones. */
   readonly sets: readonly (appsv1.ReplicaSet | undefined)[];
 }
 
-/** Says how an update stands; undefined where nobody asks the learner. */
+/** Returns the state of a rollout at that time, or undefined if the controller
+ *  would not call the learner's step. */
 export function stateAt(
   run: Run, key: Key, at: Millis,
 ): RolloutState | undefined {
@@ -106,7 +108,7 @@ function setNow(set: appsv1.ReplicaSet): SetNow {
   return { replicas, available: Math.min(replicas, availableReplicas) };
 }
 
-/** Times at which an update stood otherwise than before, by Deployment. */
+/** The times at which each Deployment or one of its ReplicaSets changed. */
 export function changeTimesIn(run: Run): ReadonlyMap<Key, readonly Millis[]> {
   const times = new Map<Key, Millis[]>();
   for (const { resource, key, before, after, at } of run.of('stored')) {
@@ -130,15 +132,15 @@ function routedIn(run: Run) {
 }
 
 export interface Outage {
-  /** Request of the passenger who came first. */
+  /** The first request that was refused. */
   readonly entry: Routed;
   readonly at: Millis;
-  /** Step that took the last Pod which could serve. */
+  /** The step that removed the last Pod that could serve. */
   readonly step: Step;
 }
 
-/** Finds passengers who met nobody because of an update. Where a machine or a
- *  program has failed, no update is to blame. */
+/** Finds a request that was refused because the rollout left no ready Pod.
+ *  Outages caused by a failed node or container do not count. */
 export function outageIn(run: Run): Outage | undefined {
   for (const entry of routedIn(run)) {
     if (entry.outcome !== 'refused' || entry.endpoint !== undefined) continue;

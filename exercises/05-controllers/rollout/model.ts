@@ -1,5 +1,5 @@
-// Rules that every right step of a rolling update keeps to, whichever Pods it
-// takes first and however many at once.
+// The rules that every correct step of a rolling update follows, regardless of
+// which Pods it replaces first or how many at once.
 // Upstream: pkg/controller/deployment/rolling.go moves as far as these bounds
 // allow.
 
@@ -16,9 +16,9 @@ export interface Fault {
 }
 
 export interface Limits {
-  /** Pods that there may be. */
+  /** The maximum number of Pods. */
   readonly most: number;
-  /** Pods that have to be able to serve. */
+  /** The minimum number of available Pods. */
   readonly least: number;
 }
 
@@ -56,13 +56,13 @@ function podsText(count: number): string {
   return count === 1 ? '1 Pod' : `${count} Pods`;
 }
 
-/** Counts Pods of these sets that can still serve once the sets have these
- *  sizes: a set that shrinks gives up first those that cannot. */
+/** Counts the Pods that are still available after resizing. A ReplicaSet that
+ *  shrinks removes its unavailable Pods first. */
 function servingIn(sets: readonly SetNow[], sizes: readonly number[]): number {
   return sum(sets.map(({ available }, i) => Math.min(available, sizes[i]!)));
 }
 
-/** Finds the first rule that an answer breaks. */
+/** Finds the first rule that these sizes break. */
 export function faultIn(now: Rollout, sizes: Sizes): Fault | undefined {
   return invalidIn(now, sizes) ?? grownIn(now, sizes) ?? tooManyIn(now, sizes)
     ?? tooFewIn(now, sizes) ?? wrongOnesIn(now, sizes)
@@ -117,8 +117,9 @@ function tooManyIn(now: Rollout, sizes: Sizes): Fault | undefined {
   };
 }
 
-/** Counts old Pods that cannot serve, as they may come back with their machine,
- *  and no new ones that never could. */
+/** Reports a step that leaves too few Pods. Unavailable old Pods count, because
+ *  their node may recover. Unavailable new Pods do not, because they may never
+ *  work. */
 function tooFewIn(now: Rollout, sizes: Sizes): Fault | undefined {
   const { newSet, oldSets } = now;
   const { least } = limitsOf(now);
@@ -146,8 +147,8 @@ function lookAmongOld(oldSets: readonly SetNow[], sizes: Sizes): string {
     : 'old Pods that are not available and may come back';
 }
 
-/** Finds that a Pod which serves has to go, while one that does not may
- *  stay. */
+/** Reports a step that removes an available Pod but keeps an unavailable
+ *  one. */
 function wrongOnesIn(
   { oldSets }: Rollout, { oldSets: sizes }: Sizes,
 ): Fault | undefined {
@@ -178,7 +179,7 @@ function standstillIn(now: Rollout, sizes: Sizes): Fault | undefined {
   return move && { rule, ...move, happened: 'nothing changes' };
 }
 
-/** Says what the bounds allow now, if anything. */
+/** Describes a step that the bounds allow now, if there is one. */
 export function moveIn(
   now: Rollout,
 ): Pick<Fault, 'expected' | 'look'> | undefined {

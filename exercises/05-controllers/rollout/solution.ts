@@ -1,4 +1,5 @@
-// One step of a rolling update: how many Pods each version shall have now.
+// One step of a rolling update: decides how many Pods each version should have
+// next.
 // Real thing: pkg/controller/deployment/rolling.go.
 
 import type { Rollout, Sizes } from './contract.ts';
@@ -13,7 +14,8 @@ export function nextSizes(now: Rollout): Sizes {
   const size = Math.min(replicas, newSet.replicas + room);
   if (size !== newSet.replicas) return { newSet: size, oldSets: old };
 
-  // New Pods that cannot serve yet may never do so: they replace nobody.
+  // Unavailable new Pods may never become ready, so they cannot replace old
+  // ones.
   let spare = Math.max(0, newSet.available + sum(old) - least);
   const without = (from: number, atMost: number): number => {
     const gone = Math.min(spare, atMost);

@@ -1,6 +1,6 @@
-// One step of a rolling update: how many Pods each version shall have now. The
-// controller around it finds the versions, asks you, and writes your numbers;
-// then it asks again, until nothing changes.
+// One step of a rolling update: decides how many Pods each version should have
+// next. The Deployment controller finds the versions, calls you and writes your
+// numbers. It repeats that until nothing changes.
 // Real thing: pkg/controller/deployment/rolling.go.
 
 import type { Rollout, Sizes } from './contract.ts';
@@ -22,7 +22,8 @@ export function nextSizes(now: Rollout): Sizes {
   return { newSet: size, oldSets: old };
 }
 
-/** Gives how many Pods there may be, and how many have to be able to serve. */
+/** Returns the maximum number of Pods, and the minimum that must be
+ *  available. */
 function boundsOf({ replicas, maxSurge, maxUnavailable }: Rollout) {
   // TODO 1: a bound is a number or a share, such as '25%'.
   void [maxSurge, maxUnavailable];

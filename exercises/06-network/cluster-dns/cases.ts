@@ -1,5 +1,5 @@
-// Holds what a learner's function answered without a cluster against the zone,
-// and gives each wrong answer to the check that it breaks.
+// Test cases for `answer`. Each result is compared with the zone in model.ts,
+// and a wrong one is attributed to the rule that it breaks.
 
 import { cases } from '#kit';
 import type { CaseFault } from '#kit';
@@ -49,7 +49,8 @@ function zoneOf(cluster: Objects): Zone {
 }
 
 function lookOf(rule: RuleId, right: string, actual: string): string {
-  // Answers with a record of their own may well have found the Service.
+  // Code that returned a different record may still have found the right
+  // Service.
   const isOtherRecord = rule === 'finds-service' && right.startsWith('A ')
     && /^(?:A|CNAME) /.test(actual);
   return isOtherRecord

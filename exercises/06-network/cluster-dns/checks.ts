@@ -1,5 +1,5 @@
-// Properties of a name server's answers, in the order in which they are told.
-// Questions are asked without a cluster, and runs show what programs are told.
+// The checks for the DNS server, in the order in which they are reported. Each
+// one applies both to the test cases and to lookups in a cluster.
 
 import { ruleChecks } from '#kit';
 import { suite } from './cases.ts';

@@ -1,6 +1,6 @@
-// Puts your answers into the engine's own name server. That watches, reads the
-// Corefile, follows aliases, keeps its cache, and answers the names that are
-// not a Service's: those of addresses, of Pods, and of the world outside.
+// Runs your function inside the engine's DNS server, which watches the cluster,
+// reads the Corefile, follows aliases and caches answers. It also handles
+// reverse lookups, Pod names and external names.
 // Real thing: CoreDNS.
 
 import type { Component, ComponentContext } from '#engine';
@@ -16,7 +16,7 @@ export function harness(learner: Learner): Component {
       try {
         return learner.answer(question, services, slices);
       } catch (error) {
-        // Errors have their line, but only here it is known what was asked.
+        // The error names your line but not the query, so log the query.
         ctx.log(`asked for ${question.type} of ${question.name}`);
         throw error;
       }
@@ -26,7 +26,8 @@ export function harness(learner: Learner): Component {
   };
 }
 
-/** Tells the client SERVFAIL where the learner's function gives no answer. */
+/** Adapts the learner's function to the DNS server. The client gets SERVFAIL if
+ *  the function throws or returns something invalid. */
 function finderBy(
   answer: Learner['answer'], ctx: ComponentContext,
 ): FindService {
@@ -40,7 +41,8 @@ function finderBy(
       }
       ctx.log(`your answer for ${type} of ${name} is ${problem}`);
     } catch (error) {
-      // Servers would tell the client alone, and nobody would see the line.
+      // Rethrow in a separate process so that the error appears in the journal.
+      // Otherwise only the client would notice.
       ctx.spawn('a question', () => { throw error; });
     }
     return 'SERVFAIL';

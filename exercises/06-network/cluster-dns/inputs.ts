@@ -1,5 +1,5 @@
-// Questions that your function is asked without a cluster: names that exist and
-// names that nearly do, about each small cluster of drafts.ts.
+// Test case inputs for `answer`. Each small cluster has one Service, db, with a
+// few variations, and is queried for names that exist and names that almost do.
 
 import type { discoveryv1, v1 } from '#engine';
 import { combinations, deepFreeze } from '#kit';
@@ -10,29 +10,30 @@ type Endpoint = discoveryv1.Endpoint;
 type Port = discoveryv1.EndpointPort;
 
 interface SliceDraft {
-  /** Service that its label names; it has no labels without one. */
+  /** The Service that the slice's label names. Without it, the slice has no
+   *  labels. */
   readonly of?: string | undefined;
   readonly namespace?: string;
   readonly addressType?: string;
   readonly endpoints?: readonly Endpoint[] | null;
-  /** Absent for those of the draft. */
+  /** Defaults to the ports that the Pods of db listen on. */
   readonly ports?: readonly Port[] | null;
 }
 
 interface Draft {
   readonly namespace: string;
-  /** Undefined if the Service db is gone. */
+  /** Undefined if the Service db was deleted. */
   readonly spec: Partial<v1.Service['spec']> | undefined;
-  /** Ports of the Service; its Pods listen 1000 higher. */
+  /** The Service's ports. Each target port is 1000 higher. */
   readonly ports: readonly Port[];
   readonly endpoints: readonly Endpoint[] | null;
   readonly hasSlice: boolean;
-  /** Slices and Services that are listed before those of db. */
+  /** Additional slices and Services, which are listed before those of db. */
   readonly slices: readonly SliceDraft[];
   readonly others: readonly (readonly [name: string, namespace?: string])[];
 }
 
-/** Words for a message, and what they change. */
+/** A variation of the cluster, with its description for messages. */
 type Change = readonly [string, (draft: Draft) => Partial<Draft>];
 
 const SQL: Port = { name: 'sql', protocol: 'TCP', port: 5432 };
@@ -86,7 +87,7 @@ function slice(description: string, more: SliceDraft): Change {
   return [description, () => ({ slices: [{ of: 'db', endpoints, ...more }] })];
 }
 
-/** Lists of changes; a cluster has at most one of each list. */
+/** Groups of variations. A cluster uses at most one from each group. */
 const CHANGES: readonly (readonly Change[])[] = [[
   setEndpoint('db-0 is not ready', endpoint(2, 'db-0', UNREADY)),
   setEndpoint('db-0 is terminating, and serves', endpoint(2, 'db-0', DRAINING)),
@@ -153,8 +154,9 @@ export interface Objects {
   readonly slices: readonly discoveryv1.EndpointSlice[];
 }
 
-/** Fills in what a cluster adds to a Service of this type: a right answer may
- *  read it, and a wrong one may take it for the address or the port. */
+/** Builds a Service with the fields that a real cluster would fill in. Correct
+ *  code may read them, and wrong code may mistake them for the address or
+ *  port. */
 function serviceOf(
   metadata: object, spec: NonNullable<Draft['spec']>, ports: readonly Port[],
 ): unknown {
@@ -179,8 +181,8 @@ function serviceOf(
   };
 }
 
-/** Gives each object a version of its own, made from `serial`, since a right
- *  answer may remember what it has computed for a version. */
+/** Builds the cluster's objects. Each gets a unique resourceVersion derived
+ *  from `serial`, because correct code may cache by version. */
 function objectsOf(draft: Draft, serial: number): Objects {
   const { namespace, spec, ports, endpoints, hasSlice } = draft;
   let count = serial * 10;
@@ -216,35 +218,36 @@ export interface Arguments extends Objects {
 }
 
 export interface Case extends Arguments {
-  /** Cluster in words. */
+  /** Describes the cluster for a message. */
   readonly description: string;
-  /** 'first' asks for the type that a name of this form has. The others follow
-   *  it about the same name: for another type, or in capitals. */
+  /** 'first' queries the natural record type for a name. It is followed by
+   *  queries for the same name with another type, or in uppercase. */
   readonly role: 'first' | 'type' | 'case';
   /** The first query for this name, which came `offset` cases earlier. */
   readonly first: Question;
   readonly offset: number;
 }
 
-/** Labels before the name of db that are asked about in every cluster. */
+/** Prefixes of db's name that are queried in every cluster. */
 const USUAL = [
   '', 'db-0.', 'db-1.', 'db-4.', '10-244-1-3.', '_sql._tcp.', '_stats._udp.',
 ];
-/** Labels that are asked about in clusters with few changes. */
+/** Prefixes that are queried only in clusters with few variations. */
 const UNUSUAL = [
   '10-244-1-2.', 'pod-2.', 'db.', '_tcp.', '_sql.', '_sql._udp.', '_._tcp.',
   '_stats._tcp.', '_sql-ro._tcp.', '_undefined._tcp.', '_5432._tcp.',
   'sql.tcp.', 'xsql.xtcp.', '_tcp._sql.', 'x.db-0.', 'db-0.x.',
   'x._sql._tcp.', '_sql._tcp.db-0.', '_sql._sctp.',
-  // One label is a little off, and all others are right.
+  // In each of these, exactly one label is slightly wrong.
   'db-01.', 'xdb-0.', '10-244-1-23.', 'sql._tcp.', 'xsql._tcp.', '_sql.tcp.',
   '_sql.xtcp.', '_sq._tcp.', '_sql._tcpx.',
 ];
 const TYPES = ['A', 'AAAA', 'SRV', 'CNAME', 'TXT'];
-/** Number of kinds of Service, from the first, that get two changes at once. */
+/** The first this many entries of KINDS are tested with two variations at
+ *  once. */
 const MAIN_KINDS = 2;
 
-/** Gives them in the same order each time, those with fewer changes first. */
+/** Yields the inputs in a fixed order, clusters with fewer variations first. */
 export function* inputs(): Generator<Case> {
   let serial = 0;
   for (const changes of combinations(CHANGES, 2)) {
@@ -271,7 +274,8 @@ export function* inputs(): Generator<Case> {
   }
 }
 
-/** Gives each name, and whether more than its own type is asked of it. */
+/** Returns each name to query, and whether to try all record types and
+ *  uppercase for it. */
 function namesIn(
   { namespace }: Draft, isSmall: boolean,
 ): readonly (readonly [string, boolean])[] {

@@ -1,5 +1,6 @@
-// Holds what programs were told in a run against the objects that were stored
-// then. It reads the hops that the asking Pod's machine has written.
+// Compares the DNS answers that Pods received in a run with the objects that
+// were stored at the time. The answers come from the hops of each routed
+// request.
 
 import type { discoveryv1, Millis, v1 } from '#engine';
 import { storedIn } from '#kit';
@@ -8,7 +9,7 @@ import { NO_NAME, NO_RECORD, spelledOut, SUFFIX, textOf } from './messages.ts';
 import { LOOKS, Zone } from './model.ts';
 import type { RuleId } from './model.ts';
 
-/** Time from a write until the server has heard of it. */
+/** How long a write may take to reach the DNS server. */
 const LAG_MS: Millis = 200;
 const SLICES = 'endpointslices.discovery.k8s.io';
 
@@ -23,7 +24,8 @@ export function evaluateLookups(run: Run): RuleResults<RuleId> {
       const zones = zonesBetween(at - LAG_MS, until);
       const rights = zones.map((zone) =>
         textOf(zone.answer({ name, type: 'A' })));
-      // Programs are told where an alias leads, which is the server's work.
+      // The server resolves aliases itself, so a client sees addresses in place
+      // of the CNAME.
       const isRight = rights.some((right) => right === actual
         || (right.startsWith('CNAME') && actual !== NO_NAME));
       const rule = actual === NO_RECORD && rights[0] === NO_NAME
@@ -39,8 +41,8 @@ export function evaluateLookups(run: Run): RuleResults<RuleId> {
   return { failures, proven: new Set() };
 }
 
-/** Gives each name that the learner's function has answered, with the text of
- *  its answer for A. */
+/** Returns the A queries in this hop that the learner's function handled, each
+ *  as its name and formatted answer. */
 function answersIn(hop: Hop): readonly (readonly [string, string])[] {
   if (hop.hop !== 'asks') return [];
   const found = textOf(
@@ -54,7 +56,7 @@ function answersIn(hop: Hop): readonly (readonly [string, string])[] {
   });
 }
 
-/** Makes what gives each zone that there was within a span of time. */
+/** Returns a function that lists every state of the zone within a time span. */
 function zonesOf(run: Run): (from: Millis, to: Millis) => readonly Zone[] {
   const changes =
     [0, ...storedIn(run, 'services', SLICES).map(({ at }) => at / 1_000)];

@@ -1,5 +1,5 @@
-// Answers as short texts, in which two that mean the same are equal. They come
-// from a learner's function, so they may be anything.
+// Formats DNS answers as short strings, so that equivalent answers compare
+// equal. The values come from the learner's code and may be anything.
 
 import { describeMissing } from '#kit';
 import type { Answer, DnsRecord } from './contract.ts';
@@ -7,12 +7,13 @@ import type { Answer, DnsRecord } from './contract.ts';
 export const SUFFIX = '.svc.cluster.local';
 export const NO_NAME = 'NXDOMAIN';
 export const NO_RECORD = 'an empty list';
-/** Stands for the suffix, so that the text of a right answer is never cut. */
+/** Abbreviates the suffix, so that a correct answer fits the output limit. */
 const SHORT = '~';
 const NAME = /^[\w.-]{1,253}$/;
 const ADDRESS = /^[\w.:]{1,45}$/;
 
-/** Says what is amiss with something that is no answer at all. */
+/** Describes why a value is not a valid answer, or returns undefined if it
+ *  is. */
 export function problemWith(given: unknown): string | undefined {
   if (given === NO_NAME) return undefined;
   if (!Array.isArray(given)) {
@@ -30,7 +31,7 @@ function isRecord(given: unknown): boolean {
     && (type === 'CNAME' || (type === 'SRV' && Number.isInteger(port)));
 }
 
-/** Gives 'A 10.244.1.2, A 10.244.1.3', whatever the order of the records. */
+/** Formats an answer with its records sorted: 'A 10.244.1.2, A 10.244.1.3'. */
 export function textOf(given: Answer): string {
   const problem = problemWith(given);
   if (problem !== undefined || given === NO_NAME) return problem ?? NO_NAME;
@@ -46,7 +47,7 @@ function recordText(record: DnsRecord): string {
     : `CNAME ${short}`;
 }
 
-/** Gives a record's target in small letters and without a final dot. */
+/** Returns a record's target in lowercase and without a trailing dot. */
 export function targetOf({ target }: { readonly target: string }): string {
   return target.toLowerCase().replace(/\.$/, '');
 }

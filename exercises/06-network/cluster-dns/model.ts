@@ -1,4 +1,5 @@
-// Zone of a cluster, written out name by name: what answers are held against.
+// The reference model: a cluster's complete DNS zone, with which the learner's
+// answers are compared.
 
 import type { discoveryv1, v1 } from '#engine';
 import type { Answer, DnsRecord, Question } from './contract.ts';
@@ -16,7 +17,7 @@ export const LOOKS = {
 export type RuleId = keyof typeof LOOKS;
 
 export class Zone {
-  /** Records by name, and then by their own text. */
+  /** Records by name, and then by their JSON, which removes duplicates. */
   readonly #records = new Map<string, Map<string, DnsRecord>>();
   readonly #specs = new Map<string, v1.Service['spec']>();
 
@@ -37,7 +38,7 @@ export class Zone {
       .filter((record) => [type, 'CNAME'].includes(record.type));
   }
 
-  /** Gives the rule that says what a name of this form is. */
+  /** Returns the rule that covers names of this form. */
   ruleFor(name: string): RuleId {
     const labels = name.toLowerCase().split('.');
     const spec = this.#specs.get(labels.slice(-5).join('.'));

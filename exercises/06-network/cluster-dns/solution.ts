@@ -1,4 +1,4 @@
-// Answers a question about the name of a Service.
+// Answers a DNS query for a Service's name.
 // Real thing: plugin/kubernetes of CoreDNS.
 
 import type { discoveryv1, v1 } from '#engine';
@@ -6,7 +6,8 @@ import type { Answer, DnsRecord, Question } from './contract.ts';
 
 type Slice = discoveryv1.EndpointSlice;
 
-/** Address, with its label before the Service's name and with its ports. */
+/** An address with its ports. An endpoint also has a label, which goes before
+ *  the Service's name. */
 interface Host {
   readonly label?: string;
   readonly address: string;

@@ -1,5 +1,5 @@
-// Answers a question about the name of a Service. The server around you
-// watches Services and EndpointSlices, and hands you both with each question.
+// Answers a DNS query for a Service's name. The DNS server watches Services and
+// EndpointSlices, and passes both to you with each query.
 // Real thing: plugin/kubernetes of CoreDNS.
 
 import type { discoveryv1, v1 } from '#engine';
@@ -23,7 +23,7 @@ export function answer(
   return records;
 }
 
-/** Gives the records of one name, of whatever type. */
+/** Returns all records of one name, of every type. */
 function recordsOf(
   before: readonly string[],
   service: v1.Service,

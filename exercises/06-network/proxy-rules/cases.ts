@@ -1,5 +1,5 @@
-// Holds what a learner's compile answered without a cluster against each door,
-// and gives each wrong answer to the check that it breaks.
+// Test cases for `compile`. The routing of each Service port is compared with
+// model.ts, and a difference is attributed to the rule that it breaks.
 
 import { cases, deepFreeze } from '#kit';
 import type { CaseFault } from '#kit';
@@ -60,15 +60,15 @@ function hasForwarded(outputs: readonly string[]): boolean {
   });
 }
 
-/** Tells whether connections go to an address that no slice of the question
- *  has, so that nothing else in the message would explain it. */
+/** Whether connections go to an address that is in none of this case's slices,
+ *  so that nothing else in the message would explain it. */
 function isLeftOver({ foreign }: Fault, { slices }: Case): boolean {
   return foreign !== undefined && !slices.some(({ endpoints }) =>
     endpoints?.some(({ addresses }) => addresses.includes(foreign)));
 }
 
-/** Takes a fault for a consequence if a smaller question has shown a mistake
- *  that explains it. Else it is about what the question adds. */
+/** Chooses the rule to fail. An ambiguous fault is attributed to a rule that a
+ *  smaller case already broke, or else to the rule that this case tests. */
 function blamed(
   { suspects, isSure }: Fault, { about }: Case,
   failed: ReadonlySet<RuleId>,
@@ -89,8 +89,8 @@ export function faultsIn(
     faultAt(frontend, routings[frontend.address]) ?? []);
 }
 
-/** Reads an answer, which comes out of the learner's realm and may be any text.
- *  One that was too long has lost its end. */
+/** Parses an output, which is untrusted and may have been truncated. Returns
+ *  undefined if it is malformed. */
 function parseRoutings(text: string): Routings | undefined {
   try {
     const routings = JSON.parse(text) as unknown;

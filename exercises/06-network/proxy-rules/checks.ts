@@ -1,5 +1,6 @@
-// Properties of a node's rules, in the order in which they are told. Each is
-// about where connections go: in questions without a cluster, and in runs.
+// The checks for a node's Service rules, in the order in which they are
+// reported. Each one applies both to the test cases and to connections in a
+// cluster.
 
 import { ruleChecks } from '#kit';
 import { suite } from './cases.ts';

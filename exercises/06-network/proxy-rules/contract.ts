@@ -1,42 +1,41 @@
-// Types of one node's rules for Services, which proxy.ts exports. The
-// kube-proxy around it watches the cluster, and writes them into the kernel.
+// Types for one node's Service rules, which proxy.ts computes. The surrounding
+// kube-proxy watches the cluster and writes the rules into the node's kernel.
 
 import type { discoveryv1, NodeName, v1 } from '#engine';
 
-/** Place to which a rule may send a connection. */
+/** A destination to which a rule may send a connection. */
 export interface Target {
-  /** Address of an endpoint: the first of its `addresses`. Others do not
-   *  count. */
+  /** The endpoint's address. Only the first of its `addresses` counts. */
   readonly ip: string;
-  /** Port on which the endpoint listens. */
+  /** The port on which the endpoint listens. */
   readonly port: number;
-  /** Share, from 0 to 1, that this target takes of the connections which the
-   *  targets before it have let pass. */
+  /** The probability, from 0 to 1, that this target takes a connection that no
+   *  earlier target took. */
   readonly chance: number;
 }
 
-/** Rule for new connections to one port of one Service. */
+/** The rule for new connections to one port of one Service. */
 export interface Rule {
-  /** Address of the Service: `spec.clusterIP`. */
+  /** The Service's `spec.clusterIP`. */
   readonly ip: string;
-  /** Port that clients ask for: `port` of one of `spec.ports`. */
+  /** The port that clients connect to: the `port` of an entry in
+   *  `spec.ports`. */
   readonly port: number;
   /** Targets are tried in order, and a connection that none takes is dropped.
-   *  With 'reject' the client hears a refusal at once. With 'drop' it hears
-   *  nothing, and waits until its time is over. */
+   *  With 'reject', the connection is refused immediately. With 'drop', the
+   *  client gets no response and waits until it times out. */
   readonly to: readonly Target[] | 'reject' | 'drop';
 }
 
-/** Exports that the harness finds in your file. */
+/** The exports that the harness expects in your file. */
 export interface Learner {
-  /**
-   * Gives all rules of the node `on`, in any order. It is called with all
-   * Services and slices of all namespaces whenever one has changed, and may
-   * not change them.
+  /** Returns all rules for the node `on`, in any order. It is called with the
+   *  Services and slices of all namespaces whenever one of them changes, and
+   *  must not modify them.
    *
-   * Protocols are not your affair: it is called once for each, and sees only
-   * the ports of that one. Node ports and session affinity are added for you.
-   */
+   *  You can ignore protocols: it is called once per protocol, and sees only
+   *  that protocol's ports. Node ports and session affinity are added for
+   *  you. */
   compile(
     services: readonly v1.Service[],
     slices: readonly discoveryv1.EndpointSlice[],

@@ -1,48 +1,51 @@
-// Reads what a learner's compile gives, as a kernel would: all of it or
-// nothing. Works out where a rule's connections go, so that no order matters.
+// Calls the learner's `compile` and validates the result. Like the Linux
+// kernel, it accepts all rules or none. It also computes each target's share of
+// the connections, so that the order of targets does not matter.
 
 import type { discoveryv1, NodeName, v1 } from '#engine';
 import { describeMissing, describeThrown } from '#kit';
 import type { Learner, Rule, Target } from './contract.ts';
 
-/** Arguments of one call of compile. */
+/** The arguments of one call to `compile`. */
 export interface Arguments {
   readonly services: readonly v1.Service[];
   readonly slices: readonly discoveryv1.EndpointSlice[];
   readonly on: NodeName;
 }
 
-/** Actions of rules, by the 'ip:port' that clients ask for. */
+/** Each rule's action, by the 'ip:port' that clients connect to. */
 export type Table = ReadonlyMap<string, Rule['to']>;
-/** Shares of all connections, by the 'ip:port' that gets them. */
+/** The fraction of all connections that each 'ip:port' receives. */
 export type Shares = Readonly<Record<string, number>>;
 export type Routing = Shares | 'reject' | 'drop';
 
-/** Beginning of the line in which kube-proxy logs an answer that is none. */
+/** The prefix of the line that kube-proxy logs for an invalid result. */
 export const KEEPS_RULES = 'keeps its rules, because compile ';
-/** Beginnings of the complaints about a chance and about a port. */
+/** Prefixes of the messages about an invalid chance and an invalid port. */
 export const BAD_CHANCE = 'gives the chance ';
 export const BAD_PORT = 'gives the port ';
 
 const PORT_MAX = 65_535;
 const TEXT_MAX = 45;
-/** Number of times that a rule may name each endpoint. */
+/** How many times a rule may list each endpoint. */
 const REPEATS_MAX = 10;
 
-/** Complaint about an answer, as the end of a sentence about compile. */
+/** Thrown for an invalid result. The message completes a sentence that starts
+ *  with "your compile". */
 class InvalidRules extends Error {}
 
 export function addressOf({ ip, port }: Pick<Target, 'ip' | 'port'>): string {
   return `${ip}:${port}`;
 }
 
-/** Gives the address of a Service, unless it is a name alone. */
+/** Returns a Service's cluster IP, or undefined for a headless or ExternalName
+ *  Service. */
 export function clusterIPOf({ spec }: v1.Service): string | undefined {
   return spec.clusterIP === 'None' ? undefined : spec.clusterIP || undefined;
 }
 
-/** Asks the learner. Text in the place of a table says what compile does that
- *  no kernel could take: 'gives two rules for 10.96.0.20:80'. */
+/** Calls `compile`. If it throws or its result is invalid, returns the problem
+ *  in place of a table, such as 'gives two rules for 10.96.0.20:80'. */
 export function tableOf(learner: Learner, given: Arguments): Table | string {
   try {
     return read(learner.compile(given.services, given.slices, given.on), given);
@@ -62,7 +65,8 @@ function read(answer: unknown, { services, slices }: Arguments): Table {
   const most = REPEATS_MAX * slices.reduce((sum, { endpoints }) =>
     sum + (endpoints?.length ?? 0), 1);
   const table = new Map<string, Rule['to']>();
-  // Lists of any length end here soon: each port has room for one rule.
+  // Even a huge list ends this loop quickly, because a second rule for the same
+  // port throws.
   for (const rule of answer) {
     const { ip, port, to } = fieldsOf(rule, 'rule');
     const ports = typeof ip === 'string' ? portsAt.get(ip) : undefined;
@@ -129,8 +133,8 @@ function shown(value: unknown): string {
   return typeof value === 'string' ? `"${text}"` : text;
 }
 
-/** Follows all connections down the list of targets. Shares are rounded and
- *  sorted, so that lists which do the same have one text. */
+/** Computes each target's share of the connections. Shares are rounded and
+ *  sorted, so that equivalent lists serialize identically. */
 export function routingOf(to: Rule['to']): Routing {
   if (typeof to === 'string') return to;
   const shares = new Map<string, number>();
@@ -146,7 +150,8 @@ export function routingOf(to: Rule['to']): Routing {
     [address, Number(shares.get(address)!.toFixed(5))]));
 }
 
-/** Writes an answer for the checks: JSON for a table, else the complaint. */
+/** Serializes a table as JSON for the checks. A problem is returned
+ *  unchanged. */
 export function textOf(table: Table | string): string {
   if (typeof table === 'string') return table;
   return JSON.stringify(Object.fromEntries([...table.keys()].sort()

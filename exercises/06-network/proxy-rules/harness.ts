@@ -1,6 +1,7 @@
-// Puts your rules into the engine's own kube-proxy. That watches Services and
-// slices, asks you at most once a second, and writes what has changed into its
-// node's kernel. Node ports, external addresses and affinity are its own work.
+// Runs your function inside the engine's kube-proxy, which watches Services and
+// EndpointSlices, calls you at most once a second, and writes the changes into
+// its node's kernel. It handles node ports, external IPs and session affinity
+// itself.
 // Real thing: pkg/proxy.
 
 import type { Component, ComponentContext, v1 } from '#engine';
@@ -21,8 +22,8 @@ export function harness(learner: Learner): Component {
   };
 }
 
-/** Keeps the last rules where an answer is none, as a kernel does when
- *  iptables-restore fails. */
+/** Adapts the learner's function to kube-proxy. An invalid result leaves the
+ *  previous rules in place, as when iptables-restore fails. */
 export function compileBy(
   learner: Learner, ctx: Pick<ComponentContext, 'log'>,
 ): Compile {
@@ -51,8 +52,8 @@ export function compileBy(
   };
 }
 
-/** Leaves out the ports of other protocols, so that an address and a number
- *  name one rule: a name server has port 53 twice. */
+/** Removes the ports of other protocols, so that an IP and a port identify one
+ *  rule. For example, a DNS server has port 53 for both UDP and TCP. */
 function narrowed(
   { services, slices, on }: Arguments, wanted: Protocol,
 ): Arguments {
@@ -69,7 +70,7 @@ function narrowed(
   };
 }
 
-/** Gives the names of Pods by their addresses, for traces and pictures. */
+/** Maps endpoint addresses to Pod names, for traces and figures. */
 function podsIn(
   { slices }: Arguments,
 ): ReadonlyMap<string | undefined, string> {

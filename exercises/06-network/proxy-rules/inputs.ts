@@ -1,5 +1,5 @@
-// Services and slices that your compile is asked about without a cluster. Small
-// questions come first, and each group builds on those before it.
+// Test case inputs for `compile`. Small cases come first, and each group builds
+// on the earlier ones.
 
 import type { ApiObject, discoveryv1, v1 } from '#engine';
 import type { Arguments } from './driver.ts';
@@ -12,10 +12,10 @@ type Slice = discoveryv1.EndpointSlice;
 type Conditions = discoveryv1.EndpointConditions;
 
 export interface Case extends Arguments {
-  /** Check that a right answer proves, and that a wrong one breaks unless it
-   *  shows another mistake. */
+  /** The rule that this case tests. A correct result proves it, and a wrong one
+   *  breaks it unless it points to a different mistake. */
   readonly about: RuleId;
-  /** Place to look at, if the answer breaks that check. */
+  /** Where to tell the learner to look if the result breaks that rule. */
   readonly look?: string;
 }
 
@@ -25,7 +25,7 @@ const LOCAL = service('web', { internalTrafficPolicy: 'Local' });
 const TILL = service('till', { clusterIP: '10.96.0.21' });
 const STATES = [READY, UNREADY, DRAINING, STOPPED];
 const [A, B, C] = [endpoint(0), endpoint(1), endpoint(2)];
-/** Conditions in all 27 ways: each is true, false or absent. */
+/** All 27 combinations of the conditions, each being true, false or absent. */
 const CONDITIONS: readonly Conditions[] = tuples([true, false, undefined], 3)
   .map(([ready, serving, terminating]) => ({
     ...ready === undefined ? {} : { ready },
@@ -33,8 +33,8 @@ const CONDITIONS: readonly Conditions[] = tuples([true, false, undefined], 3)
     ...terminating === undefined ? {} : { terminating },
   }));
 
-/** Gives them in the same order each time. No two objects have the same
- *  version, so that a compile may remember what it has made of one. */
+/** Yields the inputs in a fixed order. Every object has a unique
+ *  resourceVersion, because correct code may cache by version. */
 export function* inputs(): Generator<Case> {
   let version = 0;
   const stamped = <T extends ApiObject>(object: T, suffix = ''): T => {
@@ -100,8 +100,8 @@ function* conditions(): Generator<Case> {
     yield caseOf(about, [WEB],
       [slice('web', list.map((each, i) => endpoint(i, each)))]);
   }
-  // Controllers heed this field when they write a slice, and kube-proxy does
-  // not: it believes the slice.
+  // The EndpointSlice controller applies this field when it writes a slice.
+  // kube-proxy ignores it and trusts the slice.
   const all = service('web', { publishNotReadyAddresses: true });
   for (const ready of [true, false]) {
     yield caseOf('ready-only', [all],
@@ -199,8 +199,9 @@ function* severalSlices(): Generator<Case> {
   }
 }
 
-/** Asks what makes two entries one endpoint. Pods on their node's network share
- *  an address, and a Pod that comes again under its name has a new one. */
+/** Tests which entries count as the same endpoint. Pods with hostNetwork share
+ *  an address, and a Pod that is recreated under the same name gets a new
+ *  one. */
 function* duplicates(): Generator<Case> {
   const look = 'what makes two entries the same: address and port alone';
   const pod = (name: string, at: discoveryv1.Endpoint): discoveryv1.Endpoint =>
@@ -257,8 +258,8 @@ function* kinds(): Generator<Case> {
   }
 }
 
-/** Asks about pairs that get the same key if their parts are joined by a dash,
- *  which a name may hold, or by nothing. */
+/** Tests pairs of names whose keys collide when their parts are joined with a
+ *  dash or with no separator. */
 function* keyCollisions(): Generator<Case> {
   const look = 'keys of two parts, which may run together into the same text';
   const second = { clusterIP: '10.96.0.21' };
@@ -281,8 +282,9 @@ function* keyCollisions(): Generator<Case> {
   ], look);
 }
 
-/** Asks about metadata that changes no rule. A finalizer may hold a Service or
- *  a slice for long after its deletion, and anybody may write slices. */
+/** Tests metadata that must not affect the rules. A finalizer can keep a
+ *  Service or slice long after its deletion, and any client may write
+ *  slices. */
 function* irrelevantMetadata(): Generator<Case> {
   const having = <T extends ApiObject>(
     object: T, more: Partial<ApiObject['metadata']>,
@@ -333,7 +335,8 @@ function* local(): Generator<Case> {
 
 const MIXED = 150;
 
-/** Mixes all of the above, for mistakes that need two things at once. */
+/** Combines the features above at random, to find mistakes that need two of
+ *  them at once. */
 function* mixed(): Generator<Case> {
   let state = 1;
   const pick = <T>(values: readonly T[]): T => {

@@ -1,5 +1,5 @@
-// Reads out of a run each new connection that came through the learner's node,
-// and judges the rule that it met by the Service and its slices at that time.
+// Finds each new connection through the learner's node, and checks the rule
+// that it hit against the Service and its slices at that time.
 
 import type { discoveryv1, Key, Millis, v1 } from '#engine';
 import { dueBy, storedIn } from '#kit';
@@ -11,11 +11,12 @@ import { faultAt, frontendsOf, invalidFault, LOOKS } from './model.ts';
 import type { Fault, Frontend, RuleId } from './model.ts';
 
 const SLICES = 'endpointslices.discovery.k8s.io';
-/** Time in which a change comes into the rules: the pause between two syncs,
- *  one sync, and the way of the news. */
+/** How long a change may take to reach the rules: the watch delay, the interval
+ *  between syncs, and one sync. */
 const LAG_MS: Millis = 1_200;
 
-/** Packets prove no check: questions do, which leave out no case. */
+/** Finds wrongly routed connections. They never prove a rule; only the
+ *  exhaustive test cases do. */
 export function evaluatePackets(run: Run): RuleResults<RuleId> {
   const failures = new Map<RuleId, Failure>();
   const note = (
@@ -36,7 +37,8 @@ export function evaluatePackets(run: Run): RuleResults<RuleId> {
   }
   const changes = changesIn(run);
   for (const entry of run.of('routed')) {
-    // Rules grow old after an answer that was none: no second mistake.
+    // The rules go stale after an invalid result, which is not a second
+    // mistake.
     if (invalid !== undefined && entry.at >= invalid.at) break;
     const at = entry.sentAt / 1000;
     const met = ruleHitBy(entry, nodeOf(run));
@@ -54,8 +56,8 @@ function nodeOf({ actor }: Run): string {
   return actor.slice(actor.indexOf('/') + 1);
 }
 
-/** Gives what a request's first connection asked for, and what the rule that it
- *  met does with all such. Standing connections meet no rule. */
+/** Returns the address of a request's first connection, and the routing of the
+ *  rule that it hit. An established connection hits no rule. */
 function ruleHitBy(
   { hops }: EntryOf<'routed'>, node: string,
 ): { address: string; routing: Routing | undefined } | undefined {
@@ -82,14 +84,14 @@ function frontendAt(
   }).find((frontend) => frontend.address === address);
 }
 
-/** Times from a write until it has to be in the rules. */
+/** The span from a write until the rules must reflect it. */
 interface Change {
   readonly from: Millis;
   readonly to: Millis;
 }
 
-/** Gives the changes of each Service and its slices. Rules may be old for as
- *  long as kube-proxy is away. */
+/** Returns the changes to each Service and its slices. The rules may stay stale
+ *  while kube-proxy is down or paused. */
 function changesIn(run: Run): ReadonlyMap<Key, readonly Change[]> {
   const changes = new Map<Key, Change[]>();
   const stored = storedIn(run, 'services', SLICES);

@@ -1,30 +1,32 @@
-// Doors: the ports of Services that need a rule, and what has to become of a
-// new connection at each.
+// The reference model. It computes where connections to each Service port must
+// go, and which rule a different routing breaks.
 
 import type { discoveryv1, v1 } from '#engine';
 import { addressOf, BAD_CHANCE, BAD_PORT, clusterIPOf } from './driver.ts';
 import type { Arguments, Routing, Shares } from './driver.ts';
 import { describeConditions, SERVICE_NAME } from './inputs/objects.ts';
 
-/** Endpoint behind a door. */
+/** An endpoint of one Service port. */
 export interface Backend {
   readonly conditions: discoveryv1.EndpointConditions;
   readonly node: string | undefined;
-  /** 'leaving': not ready, but terminating and still serving. */
+  /** 'leaving' means not ready, but terminating and still serving. */
   readonly readiness: 'ready' | 'leaving' | 'out';
-  /** False if the policy is Local, and the endpoint is on another node. */
+  /** False if the traffic policy is Local and the endpoint is on another
+   *  node. */
   readonly isEligible: boolean;
 }
 
 export interface Frontend {
-  /** 'ip:port' that clients ask for. */
+  /** The 'ip:port' that clients connect to. */
   readonly address: string;
   readonly isLocal: boolean;
-  /** Endpoints that have this port, by their 'ip:port'. */
+  /** The endpoints that have this port, by their 'ip:port'. */
   readonly backends: ReadonlyMap<string, Backend>;
-  /** Addresses of all endpoints of the Service, whatever their ports. */
+  /** The IPs of all of the Service's endpoints, whatever their ports. */
   readonly ips: ReadonlySet<string>;
-  /** Keys of `behind` that share the connections; never an empty list. */
+  /** The correct routing. A list holds the keys of the `backends` that share
+   *  the connections, and is never empty. */
   readonly wanted: readonly string[] | 'reject' | 'drop';
 }
 
@@ -95,22 +97,25 @@ export const LOOKS = {
 export type RuleId = keyof typeof LOOKS;
 
 export interface Fault {
-  /** Checks whose mistake could lead to it, the likeliest first. */
+  /** The rules whose violation could cause this fault, the most likely
+   *  first. */
   readonly suspects: readonly [RuleId, ...RuleId[]];
-  /** True if it shows which mistake it is, whatever was asked. */
+  /** True if the fault alone identifies the broken rule, whatever the case
+   *  tests. */
   readonly isSure: boolean;
   readonly expected: string;
   readonly happened: string;
-  /** Address that gets connections, although it is not the Service's. */
+  /** An IP that receives connections although it does not belong to the
+   *  Service. */
   readonly foreign?: string;
 }
 
-/** Distance from an equal share that passes: a tenth of a percentage point. */
+/** The allowed deviation from an equal share: 0.1 percentage points. */
 const TOLERANCE = 0.001;
-/** Number of endpoints that a message names. */
+/** The most endpoints that a message lists by address. */
 const NAMED_MAX = 3;
 
-/** Gives the fault of an answer that is no table. */
+/** Returns the fault for a result that is not a valid list of rules. */
 export function invalidFault(complaint: string): Fault {
   const rule = complaint.startsWith(BAD_CHANCE) ? 'fair-shares'
     : complaint.startsWith(BAD_PORT) ? 'right-port' : 'right-service';
@@ -120,7 +125,8 @@ export function invalidFault(complaint: string): Fault {
   };
 }
 
-/** `fate` is undefined where the door has no rule. */
+/** Compares the routing of one Service port with the correct one. `routing` is
+ *  undefined if the port has no rule. */
 export function faultAt(
   frontend: Frontend, routing: Routing | undefined,
 ): Fault | undefined {
@@ -146,8 +152,8 @@ function missingRuleAt({ wanted }: Frontend): Found {
     : sure('refuses-at-once', `${happened}, so clients wait in vain`);
 }
 
-/** Judges a rule that sends to nobody. No target at all is as good as a drop:
- *  no client can tell the two apart. */
+/** Checks a rule that forwards nothing. An empty list of targets counts as a
+ *  drop, because a client cannot tell the difference. */
 function noTargetAt(frontend: Frontend, routing: Routing): Found | undefined {
   const { wanted, isLocal } = frontend;
   if (wanted === (routing === 'reject' ? 'reject' : 'drop')) return undefined;
@@ -163,14 +169,14 @@ function noTargetAt(frontend: Frontend, routing: Routing): Found | undefined {
     : sure('refuses-at-once', happened);
 }
 
-/** Names the checks that decide who is chosen at this door. */
+/** Returns the rules that decide which endpoints this port uses. */
 function causesAt({ wanted, backends, isLocal }: Frontend): Fault['suspects'] {
   const rule = backends.get(wanted[0]!)?.readiness === 'leaving'
     ? 'last-resort' : 'ready-only';
   return isLocal ? ['stays-local', rule] : [rule];
 }
 
-/** Finds somebody who gets connections and should get none. */
+/** Finds an address that receives connections but should not. */
 function wrongTargetAt(frontend: Frontend, shares: Shares): Found | undefined {
   const { wanted, backends, ips, isLocal } = frontend;
   const chosen = typeof wanted === 'string' ? [] : wanted;
@@ -197,7 +203,8 @@ function wrongTargetAt(frontend: Frontend, shares: Shares): Found | undefined {
   };
 }
 
-/** Judges shares that go to none but the wanted. */
+/** Checks that the correct endpoints get equal shares and no connection is
+ *  lost. */
 function unfairAt(frontend: Frontend, shares: Shares): Found | undefined {
   const wanted = frontend.wanted as readonly string[];
   const left = wanted.find((address) => shares[address] === undefined);

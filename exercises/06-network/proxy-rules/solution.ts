@@ -1,4 +1,5 @@
-// Rules of one node for all Services: where the kernel sends a new connection.
+// Computes one node's rules for all Services, which tell the kernel where to
+// send a new connection.
 // Real thing: pkg/proxy/topology.go and pkg/proxy/iptables/proxier.go.
 
 import type { discoveryv1, NodeName, v1 } from '#engine';
@@ -6,7 +7,7 @@ import type { Rule, Target } from './contract.ts';
 
 type Slice = discoveryv1.EndpointSlice;
 
-/** Endpoint of a slice, with the address and port at which it listens. */
+/** An endpoint from a slice, with the address and port on which it listens. */
 interface Backend extends discoveryv1.Endpoint {
   readonly ip: string;
   readonly port: number;
@@ -33,7 +34,7 @@ function belongsTo(slice: Slice, { metadata }: v1.Service): boolean {
     && slice.metadata.labels?.[SERVICE_NAME] === metadata.name;
 }
 
-/** Gives each address and port once, whichever slices list it. */
+/** Returns each address and port once, even if several slices list it. */
 function backendsOf(slices: readonly Slice[], name: string): Backend[] {
   const found = new Map<string, Backend>();
   for (const { ports, endpoints } of slices) {
@@ -48,7 +49,8 @@ function backendsOf(slices: readonly Slice[], name: string): Backend[] {
 }
 
 // #region action
-/** Keeps to the endpoints on `node`, if one is given. */
+/** Decides where connections go. If `node` is given, only its endpoints are
+ *  used. */
 function actionFor(all: readonly Backend[], node?: NodeName): Rule['to'] {
   if (usable(all).length === 0) return 'reject';
   const chosen = usable(node === undefined ? all
@@ -63,7 +65,8 @@ function usable(all: readonly Backend[]): readonly Backend[] {
     serving !== false && terminating === true);
 }
 
-/** Gives equal shares: each takes its part of what those before have left. */
+/** Gives every endpoint an equal share. Each chance applies to the connections
+ *  that the earlier targets did not take. */
 function targetsOf(chosen: readonly Backend[]): readonly Target[] {
   return chosen.map(({ ip, port }, i) =>
     ({ ip, port, chance: 1 / (chosen.length - i) }));

@@ -1,5 +1,6 @@
-// Rules of one node for all Services: where the kernel sends a new connection.
-// So far each goes to the first endpoint that there is, whosever it is.
+// Computes one node's rules for all Services, which tell the kernel where to
+// send a new connection. So far, every connection goes to the first endpoint,
+// even if it belongs to another Service.
 // Real thing: pkg/proxy/topology.go and pkg/proxy/iptables/proxier.go.
 
 import type { discoveryv1, NodeName, v1 } from '#engine';
@@ -7,7 +8,7 @@ import type { Rule, Target } from './contract.ts';
 
 type Slice = discoveryv1.EndpointSlice;
 
-/** Endpoint of a slice, with the address and port at which it listens. */
+/** An endpoint from a slice, with the address and port on which it listens. */
 interface Backend extends discoveryv1.Endpoint {
   readonly ip: string;
   readonly port: number;

@@ -1,5 +1,6 @@
-// Reads what a candidate did in the stories, and gives each rule the shortest
-// story that breaks it.
+// Test cases for `lead`. Each runs the candidate through a script and checks
+// its transcript. A broken rule is reported with the shortest script that shows
+// it.
 
 import type { Millis } from '#engine';
 import { cases } from '#kit';
@@ -21,9 +22,9 @@ type Failed = FailedCase<Script, TimedFault>;
 
 interface Found {
   readonly violation: Violation;
-  /** Time within the story. */
+  /** The script's time at which the rule was broken. */
   readonly when: Millis;
-  /** Candidate's deed that broke the rule; absent if it failed to act. */
+  /** The candidate's call that broke the rule. Absent if it failed to act. */
   readonly call?: Call;
 }
 
@@ -104,7 +105,7 @@ function faultIn(
       if (what === 'over' && when === script.ends) return undefined;
     }
   } catch {
-    // Transcripts come out of the learner's realm, and may be any text.
+    // A transcript comes from the sandbox and may be malformed.
   } finally {
     for (const rule of monitor.proven) proven.add(rule);
     if (monitor.proven.has('one-at-the-helm')

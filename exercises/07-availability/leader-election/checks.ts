@@ -1,5 +1,5 @@
-// Properties of an election, in the order in which they are told. All but the
-// last are asked in stories without a cluster.
+// The checks for leader election, in the order in which they are reported. All
+// but the last are tested with scripts, without a cluster.
 
 import { FOLLOWS_RECORDING, pass } from '#kit';
 import type { Check } from '#kit';

@@ -1,6 +1,6 @@
-// Plays stories to a learner's candidate without a cluster, and notes what it
-// does. Each story has a clock of its own, which jumps to its next timer or
-// answer once in each millisecond of the cluster.
+// Runs the learner's candidate through a script without a cluster, and records
+// its calls in a transcript. Each script has its own clock, which jumps to the
+// next timer or response once per millisecond of cluster time.
 
 import { ApiError } from '#engine';
 import type { ComponentContext, Millis } from '#engine';
@@ -12,8 +12,8 @@ import type { Request } from './driver/server.ts';
 import { identityIn, keyIn, scripts, seededRandom } from './inputs.ts';
 import type { Script } from './inputs.ts';
 
-/** One thing that a candidate did, or an answer that it `hears`: the cluster's
- *  time, the story's, and what it was. */
+/** One transcript entry: the cluster's time, the script's time, and what the
+ *  candidate did. 'hears' means that it received a response. */
 export type Call = readonly [
   step: Millis, at: Millis,
   what: Request | 'hears' | 'start' | 'stop' | 'returns' | 'throws' | 'spins'
@@ -21,8 +21,8 @@ export type Call = readonly [
   error?: string,
 ];
 
-/** Limits far above what a right candidate needs. One that looks at its clock
- *  every 50 ms still comes to the end of each story. */
+/** These limits are far above what a correct candidate needs. One that polls
+ *  its clock every 50 ms still reaches the end of every script. */
 export const TRANSCRIPT_MAX = 14_000;
 const STEPS_MAX = 5_000;
 const TEXT_MAX = 100;
@@ -42,7 +42,7 @@ interface Timer {
   readonly turn: () => void;
 }
 
-/** Clock, client and work of one story. */
+/** Provides the fake clock, client and work for one script. */
 class Driver implements TimedCase {
   readonly #learner: Learner;
   readonly #script: Script;
@@ -50,8 +50,8 @@ class Driver implements TimedCase {
   readonly #server: Server;
   readonly #calls: string[] = [];
   readonly #timers = new Set<Timer>();
-  /** Characters left. A story's share follows from its length, so that all
-   *  transcripts fit into one ConfigMap. */
+  /** Characters left in the transcript. The budget depends on the script's
+   *  duration, so that all transcripts fit into one ConfigMap. */
   #room: number;
   #steps = 0;
   #step: Millis = 0;
@@ -83,7 +83,8 @@ class Driver implements TimedCase {
     );
   }
 
-  /** Delivers the next timer or answer. Gives false once the story is over. */
+  /** Delivers the next timer or response. Returns false once the script is
+   *  over. */
   advance(step: Millis): boolean {
     this.#step = step;
     this.#steps += 1;
@@ -135,7 +136,8 @@ class Driver implements TimedCase {
         after,
       },
       random: { next: seededRandom(seed) },
-      // Lines of hundreds of candidates at once would tell nobody anything.
+      // Discard the log, because the interleaved lines of hundreds of
+      // candidates would be useless.
       log: () => {},
     };
   }
@@ -148,14 +150,14 @@ class Driver implements TimedCase {
     return new Promise((resolve, reject) => {
       const turn = (): void => {
         this.#note('hears');
-        // Answers are copies, as those of a real server are.
+        // Respond with a copy, as a real server would.
         if (reason === undefined) resolve(deepFreeze(copyOf(lease)!));
         else {
           const definite = reason !== 'Timeout';
           reject(new ApiError(reason, reason, { definite }));
         }
       };
-      // Answers come before the timers of their instant.
+      // Deliver a response before any timer that is due at the same instant.
       this.#timers.add({ at: at - 0.5, turn });
     });
   }
@@ -185,7 +187,8 @@ class Driver implements TimedCase {
   }
 }
 
-/** Names the first field that differs, apart from the five of an election. */
+/** Names the first field that a write changes, other than the five in
+ *  FIELDS. */
 function otherChange(basis: Lease, lease: Partial<Lease>): string | undefined {
   for (const part of ['metadata', 'spec'] as const) {
     const [ours, theirs] = [basis[part], Object(lease[part]) as object];

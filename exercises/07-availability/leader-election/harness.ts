@@ -1,6 +1,6 @@
-// Runs one of the engine's controller managers on your election: it starts its
-// controllers at `work.start()`, and exits with them at `work.stop()`. Its
-// rival on the other machine is elected as client-go does it.
+// Runs one of the engine's controller managers with your election. It starts
+// its controllers at `work.start()` and exits at `work.stop()`. Its rival on
+// the other machine uses the same algorithm as client-go.
 // Real thing: the Run function of cmd/kube-controller-manager.
 
 import type { Component, ComponentContext } from '#engine';
@@ -22,10 +22,12 @@ export function harness(learner: Learner): Component {
   };
 }
 
-/** Gives promises for the engine's calls, as the stories do. */
+/** Wraps the engine's calls in promises, to match the context in the test
+ *  cases. */
 function contextOf(ctx: ComponentContext): Context {
   const { client: { leases }, clock, random, log } = ctx;
-  // Candidates wait for ever, and a cluster is quiet all the same.
+  // A candidate's timers never end, so they must not keep the cluster from
+  // counting as idle.
   const idle = { idle: true };
   return {
     client: {

@@ -1,11 +1,13 @@
-// Stories for one candidate: what stands in the Lease at first, and what its
-// rival, the network and its own machine do afterwards.
+// Test case inputs, called scripts. Each gives the initial Lease and what the
+// rival, the network and the candidate's machine do afterward. Every event is
+// tested alone, on a leader and on a standby, and then in random mixtures.
 
 import type { Millis } from '#engine';
 
 export const RIVAL = 'ben';
 
-/** Changes of the Lease that others make, with their words. */
+/** The changes that other clients make to the Lease, each with its
+ *  description. */
 export const EDITS = {
   renews: `${RIVAL} renews`,
   takes: `${RIVAL} writes its name in`,
@@ -19,7 +21,7 @@ export const EDITS = {
   shortens: 'only the duration changes, to 5 s',
 } as const;
 
-/** Fates of a request, with their words. */
+/** What can go wrong with a request, each with its description. */
 export const REQUEST_FAULTS = {
   lost: 'gets lost',
   unanswered: 'is done, and its answer gets lost',
@@ -37,31 +39,34 @@ export type Target = 'read' | 'write' | 'request';
 
 export type ScriptEvent = { readonly at: Millis } & (
   | { readonly is: 'edit'; readonly edit: Edit }
-  /** Hits the next such request, or with `until` each one up to then. */
+  /** A fault that hits the next matching request or, with `until`, every one up
+   *  to that time. */
   | {
     readonly is: 'mishap'; readonly mishap: RequestFault; readonly of: Target;
     readonly until?: Millis;
   }
-  /** Begins at its time, or with `of` once the next such request is sent. */
+  /** Freezes the candidate at `at` or, with `of`, when it sends the next
+   *  matching request. */
   | { readonly is: 'freeze'; readonly ms: Millis; readonly of?: Target }
-  /** Sets the date of the candidate's machine, or of its rival's. */
+  /** Shifts the wall clock of the candidate's machine, or of the rival's. */
   | { readonly is: 'skew'; readonly by: Millis; readonly isOwn: boolean }
 );
 
-/** Lease at the begin: one of FIRSTS, or the rival's with this duration in
- *  seconds. */
+/** The Lease at the start. A number means that the rival holds it, with that
+ *  duration in seconds. */
 export type InitialLease = keyof typeof INITIAL_LEASES | number;
 
 export interface Script {
   readonly first: InitialLease;
-  /** Time up to which the rival renews every 2 s, while it is the holder. */
+  /** The rival renews every 2 s until this time, as long as it holds the
+   *  Lease. */
   readonly aliveUntil: Millis;
-  /** Ordered by time. */
+  /** The scripted events, sorted by time. */
   readonly events: readonly ScriptEvent[];
-  /** Time that an answer takes. */
+  /** How long a response takes. */
   readonly latency: Millis;
   readonly ends: Millis;
-  /** Number from which names, the origin of `now()` and chance follow. */
+  /** Determines the names, the origin of `now()` and the random numbers. */
   readonly seed: number;
 }
 
@@ -73,7 +78,8 @@ export function keyIn({ seed }: Script): string {
   return seed % 3 === 0 ? 'kube-system/kube-scheduler' : 'ferry/helm';
 }
 
-/** Gives numbers from 0 to 1, of which a fifth are at one of the ends. */
+/** Returns a generator of numbers from 0 to 1. A fifth of them are at one of
+ *  the two extremes. */
 export function seededRandom(seed: number): () => number {
   let state = seed * 7_919 + 13;
   return () => {
@@ -93,7 +99,7 @@ const INITIAL_LEASES = {
   blank: 'a Lease with an empty spec', own: 'a Lease with your name',
 } as const;
 
-/** Tells what has happened up to a time. */
+/** Describes a script's events up to the time `until`. */
 export function describeScript(script: Script, until: Millis): string {
   const { first, aliveUntil, events } = script;
   const life = aliveUntil === 0 ? 'is silent'
@@ -206,7 +212,8 @@ function* toLeader(): Generator<Outline> {
   }
   yield ['free', 0, 40 * S, ...[3, 15, 27].map((s) =>
     each(s * S, (s + 6) * S, 'request', 'InternalError'))];
-  // Time counts from the sending of a write, and that of a slow read does not.
+  // The deadline counts from when a write was sent. Time spent on a slow read
+  // before it does not count.
   for (const mishap of ['lost', 'InternalError'] as const) {
     for (const target of ['read', 'write'] as const) {
       yield ['free', 0, 24 * S, once(0, target, 'slow'),
@@ -215,7 +222,7 @@ function* toLeader(): Generator<Outline> {
     yield ['free', 0, 26 * S, once(S, 'write', 'slow'),
       each(4 * S, 26 * S, 'request', mishap)];
   }
-  // Requests that begin shortly before the time is up get no answer.
+  // Requests sent shortly before the deadline get no response.
   for (const target of ['request', 'write'] as const) {
     yield ['free', 0, 24 * S, each(S, 7.5 * S, 'request', 'InternalError'),
       each(7.5 * S, 24 * S, target, 'lost')];
@@ -265,7 +272,8 @@ function* mixed(): Generator<Outline> {
   }
 }
 
-/** Begins with one story twice: it is played alone, and among the others. */
+/** Returns all scripts. The first appears twice, so that it runs both alone and
+ *  concurrently with the others. */
 export function scripts(): readonly Script[] {
   const outlines: Outline[] = [[5, 4 * S, 22 * S],
     ...withoutFaults(), ...toStandby(), ...toLeader(), ...skewed(), ...mixed()];

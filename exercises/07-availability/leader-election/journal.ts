@@ -1,5 +1,5 @@
-// Judges a run in which the learner's manager and one of the engine's share the
-// Lease of a cluster.
+// Checks runs in which the learner's controller manager competes with a
+// built-in one for the cluster's Lease.
 
 import type { Millis } from '#engine';
 import { fail, pass, seconds, storedIn } from '#kit';
@@ -9,15 +9,17 @@ import type { Lease } from './contract.ts';
 const MANAGER = 'kube-controller-manager';
 const LEADS = 'successfully acquired lease';
 
-/** Last renewal of a killed manager and its successor's first write, in seconds
- *  of the recording leader-election. A test holds them against its lines. */
+/** The killed manager's last renewal and its successor's first write, in
+ *  seconds since the start of the leader-election recording. A test compares
+ *  them with the recording. */
 export const RECORDED = { renewed: 35.227, taken: 52.872 } as const;
-/** Bounds of that gap: the Lease's duration, and twice the longest wait more,
- *  for the look that sees the last renewal and for the one that takes. */
+/** The allowed gap between those two writes. It is the Lease's duration plus up
+ *  to two maximum retry intervals: one to see the last renewal, and one to take
+ *  over. */
 export const GAP_MS = { least: 15_000, most: 24_000 } as const;
 
-/** Finds an instant at which two managers work. One that is frozen does not,
- *  and may stop in the instant of its thaw. */
+/** Fails if two managers are ever active at once. A frozen manager is not
+ *  active, and may step down at the instant it resumes. */
 export function checkOneLeader(run: Run): Outcome {
   const leaders = new Set<string>();
   const frozen = new Set<string>();
@@ -46,8 +48,8 @@ export function checkOneLeader(run: Run): Outcome {
   });
 }
 
-/** Lists the learner's writes that follow one of the other manager, each with
- *  the time between the two. */
+/** Returns each write by the learner's manager that directly follows one by the
+ *  other manager, with the time between the two. */
 function takeovers(run: Run): { entry: StoredEntry; gap: Millis }[] {
   const writes = storedIn(run, 'leases.coordination.k8s.io')
     .filter(({ key }) => key === `kube-system/${MANAGER}`);
@@ -56,7 +58,8 @@ function takeovers(run: Run): { entry: StoredEntry; gap: Millis }[] {
       ? [{ entry, gap: (entry.at - writes[i]!.at) / 1_000 }] : []));
 }
 
-/** Holds a run in which the other manager is killed against the recording. */
+/** Compares the takeover after the other manager is killed with the
+ *  recording. */
 export function checkTakeover(run: Run): Outcome {
   const expected = `your name in the Lease ${GAP_MS.least / 1_000} to ${
     GAP_MS.most / 1_000} s after the last renewal, as after ${

@@ -1,5 +1,6 @@
-// Follows one candidate through a story, deed by deed. Each answer leaves few
-// things to do next, and the first deed that is none of them breaks a rule.
+// The reference model, a monitor that follows a candidate's transcript call by
+// call. Each response allows only a few next calls, and any other call breaks a
+// rule.
 
 import type { Millis } from '#engine';
 import type { Lease } from './contract.ts';
@@ -19,8 +20,9 @@ export type Violation = readonly [
 
 const LEASE_SECONDS = 15;
 
-/** `basis` is the Lease that the write has to build on, and `dates` are those
- *  of the try so far, each of which may stand for the present. */
+/** Checks the contents of a write. `basis` is the Lease that it must build on.
+ *  `dates` are the wall-clock times seen during this attempt, any of which is
+ *  accepted as the current time. */
 function writeFault(
   request: Request, basis: Lease, identity: string, dates: readonly string[],
 ): Violation | undefined {
@@ -73,7 +75,8 @@ function describeValue(value: unknown): string {
 }
 
 const DEADLINE_MS = 10_000;
-/** Time by which client-go is later: its 10 s begin with the next try. */
+/** Extra time before a leader must stop. client-go starts its 10 s deadline
+ *  only at the next attempt. */
 const GRACE_MS = 2_000;
 const RETRY_MS = 2_000;
 const RETRY_MAX_MS = 4_400;
@@ -81,11 +84,12 @@ const RETURN_MS = 10_000;
 /** Slack for rounding. */
 const SLACK_MS = 2;
 
-/** Next thing that the candidate has to do. */
+/** What the candidate has to do next. */
 type Next = { readonly since: Millis } & (
   | { readonly is: 'answer'; readonly to: Request; readonly answer: Answer;
     readonly isFast: boolean }
-  /** Begins a try after a wait. `refusal` says why it may not write now. */
+  /** Start an attempt after a wait. `refusal` is the violation to report if it
+   *  writes right away. */
   | { readonly is: 'try'; readonly wait: readonly [Millis, Millis];
     readonly stored?: Lease | undefined; readonly refusal?: Violation }
   | { readonly is: 'read' }
@@ -95,7 +99,8 @@ type Next = { readonly since: Millis } & (
 );
 
 export class Monitor {
-  /** Rules that were kept where there was something to do. */
+  /** The rules that the candidate followed in a situation where it had to
+   *  act. */
   readonly proven = new Set<RuleId>();
   readonly #server: Server;
   readonly #identity: string;
@@ -103,10 +108,11 @@ export class Monitor {
   #next: Next = { is: 'try', since: 0, wait: [0, 0] };
   #seen = { record: '', at: 0 };
   #dates: string[] = [];
-  /** Time at which the last write that has succeeded was sent. */
+  /** When the last successful write was sent. */
   #renewedAt: Millis = 0;
   #stoppedAt: Millis = 0;
-  /** Time up to which it may stop although its time is not up. */
+  /** Until this time, the candidate may stop even though its deadline has not
+   *  passed. */
   #mayStopUntil: Millis = -1;
 
   constructor(script: Script) {
@@ -114,15 +120,16 @@ export class Monitor {
     this.#identity = identityIn(script);
   }
 
-  /** Finds a duty that was due before `now`, and gives its time, too. */
+  /** Finds an action that was due before `now`, and returns its deadline with
+   *  the violation. */
   overdue(now: Millis): readonly [Millis, Violation] | undefined {
     return [this.#dueNext(), this.#dueStop(), this.#dueReturn()]
       .filter((due) => due !== undefined).toSorted(([a], [b]) => a - b)
       .find(([at]) => now > at + SLACK_MS);
   }
 
-  /** `then` is the following deed, which shows what a candidate has chosen
-   *  where it is free. */
+  /** Checks one call. `then` is the following call, which shows what the
+   *  candidate chose where several behaviors are allowed. */
   follow(call: Call, then: Call | undefined): Violation | undefined {
     const [, at, what, error] = call;
     if (typeof what === 'object') return this.#sends(at, what);
@@ -216,7 +223,8 @@ export class Monitor {
       return ['steps-down', 'work.stop() once, after work.start()', 'called it',
         'which of your timers and loops can come to it'];
     }
-    // Leaders that give up too soon, but for want of renewals, are in time.
+    // Stopping after failed renewals proves these rules, even if it comes too
+    // early.
     if (at > this.#renewedAt + TIMEOUT_MS) {
       this.proven.add(at > this.#timeIsUp + GRACE_MS
         ? 'asks-before-acting' : 'steps-down');
@@ -257,7 +265,7 @@ export class Monitor {
     return undefined;
   }
 
-  /** Says whether a read or a write has its turn now. */
+  /** Checks that this read or write is allowed now. */
   #turnFault(at: Millis, request: Request, did: string): Violation | undefined {
     const next = this.#next;
     const isRead = request.verb === 'get';
@@ -317,7 +325,8 @@ export class Monitor {
   }
 
   #wrote(at: Millis, sentAt: Millis, stored: Lease, then: Call[2]): void {
-    // Answers that come when the old time is up leave the choice.
+    // If the response arrives after the old deadline, the leader may either
+    // stop or continue.
     this.#mayStopUntil = at >= this.#timeIsUp - SLACK_MS ? at : -1;
     this.#renewedAt = sentAt;
     this.#seen = { record: '', at };

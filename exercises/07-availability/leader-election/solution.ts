@@ -1,5 +1,6 @@
-// Elects one of several candidates by a Lease. Versions pick one of two who
-// write at once, and each candidate measures silence on its own clock.
+// Elects a leader through a Lease. The resourceVersion decides between
+// concurrent writes, and each candidate uses its own clock to tell when the
+// holder has gone silent.
 // Real thing: client-go/tools/leaderelection.
 
 import { ApiError, isNotFound, keyParts } from '#engine';
@@ -16,9 +17,9 @@ interface Candidate {
   readonly key: Key;
   readonly identity: string;
   readonly ctx: Context;
-  /** Record that was last read, and when it was first read so. */
+  /** The Lease's fields as last read, and when they first had these values. */
   seen?: { readonly record: string; readonly at: Millis };
-  /** Time at which the work has to stop; Infinity while it stands by. */
+  /** The deadline at which the work must stop. Infinity while standing by. */
   until: Millis;
 }
 
@@ -31,7 +32,7 @@ export async function lead(
     await clock.sleep(RETRY_MS + random.next() * JITTER_MS);
   }
   work.start();
-  // Waits and requests of a leader end by `until`.
+  // None of a leader's waits or requests may last beyond `until`.
   while (timeLeft(me) > 0) {
     await clock.sleep(Math.min(RETRY_MS, timeLeft(me)));
     if (timeLeft(me) > 0) await tryOnce(me);
@@ -39,13 +40,13 @@ export async function lead(
   work.stop();
 }
 
-/** Tells whether the Lease is ours afterwards. */
+/** Tries to acquire or renew the Lease, and returns whether that succeeded. */
 async function tryOnce(me: Candidate): Promise<boolean> {
   const { client: { leases }, clock } = me.ctx;
   try {
     const lease = await read(me);
     if (lease !== undefined && !mayHave(me, lease)) return false;
-    // Freezes can make any answer late.
+    // The process may have been frozen, so any response can arrive late.
     if (timeLeft(me) <= 0) return false;
     const until = clock.now() + DEADLINE_MS;
     await (lease === undefined ? leases.create(fresh(me), patience(me))
@@ -88,7 +89,8 @@ function fresh(me: Candidate): New<Lease> {
   };
 }
 
-/** Keeps the metadata, and so the version that was read. */
+/** Claims an existing Lease. The metadata is kept, so the write carries the
+ *  resourceVersion that was read. */
 function taken(me: Candidate, lease: Lease): Lease {
   const spec = { ...lease.spec, ...claim(me) };
   if (lease.spec.holderIdentity === me.identity) return { ...lease, spec };

@@ -1,5 +1,5 @@
-// Elects one of several candidates by a Lease. So far the first one to come
-// leads for ever, dead or alive, and the others give up.
+// Elects a leader through a Lease. So far, the first candidate leads forever,
+// even after it dies, and the others give up.
 // Real thing: client-go/tools/leaderelection.
 
 import { keyParts } from '#engine';

@@ -73,7 +73,8 @@ function traceOf({ setup, starts, moves }: Found): string[] {
   ];
 }
 
-/** Marks no line: a mistake in an election is seldom where it shows. */
+/** Describes a fault with the ordering that led to it. No line is blamed,
+ *  because a mistake in an election rarely shows where it was made. */
 function faultOf(found: Found): CaseFault<RuleId> {
   const { fault: { rule, expected, happened }, moves } = found;
   const first = moves.findIndex(({ faults }) => faults.length > 0);

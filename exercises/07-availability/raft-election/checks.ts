@@ -1,5 +1,5 @@
-// Properties of an election, in the order in which they are told: those that
-// name a cause come before those that name its harm.
+// The checks for a Raft election, in the order in which they are reported:
+// causes come before the safety violations that they lead to.
 
 import type { v1 } from '#engine';
 import { ruleChecks, storedIn } from '#kit';

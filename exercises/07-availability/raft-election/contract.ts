@@ -1,73 +1,77 @@
-// Types of the election that election.ts exports: one member's part in Raft,
-// as two pure functions. They have no clock, no disk and no network.
+// Types for the two pure functions that election.ts exports, which implement
+// one member's part in a Raft election. They have no access to a clock, disk or
+// network.
 
-/** Name of a member, such as 'cp-1'. */
+/** A member's name, such as 'cp-1'. */
 export type MemberId = string;
 
-/** Last entry of a log. Empty logs end at term 0 and index 0. */
+/** The position of a log's last entry. An empty log has term 0 and index 0. */
 export interface Position {
   readonly term: number;
   readonly index: number;
 }
 
-/** Facts that a member is given, the same at each of its calls. */
+/** Facts about a member that are the same in every call. */
 export interface Seat {
   readonly id: MemberId;
-  /** Names of all members, this one too: three, four or five. */
+  /** The names of all three to five members, including this one. */
   readonly members: readonly MemberId[];
-  /** End of this member's log. */
+  /** The position of the last entry in this member's log. */
   readonly last: Position;
 }
 
-/** Contents of a member's disk. New members have term 0 and no vote. */
+/** What a member keeps on disk. A new member has term 0 and no vote. */
 export interface Saved {
   readonly term: number;
-  /** Member that has its vote in that term, or null. */
+  /** The member that it voted for in that term, or null. */
   readonly vote: MemberId | null;
 }
 
 export type Role = 'follower' | 'candidate' | 'leader';
 
-/** Memory of a member, which a crash wipes out. Add the fields that you need,
- *  as plain data that JSON can hold: arrays and objects, but no Set or Map. */
+/** A member's in-memory state, which is lost in a crash. Add any fields that
+ *  you need, as plain JSON data: arrays and objects, but no Set or Map. */
 export interface State {
   readonly role: Role;
   readonly term: number;
 }
 
-/** Words between members. `term` is always the sender's. */
+/** A message between members. `term` is always the sender's term. */
 export type Message =
-  /** Asks for a vote. `last` is the end of the candidate's log. */
+  /** Requests a vote. `last` is the end of the candidate's log. */
   | { readonly type: 'vote'; readonly term: number; readonly last: Position }
   | {
     readonly type: 'voteReply'; readonly term: number;
     readonly isGranted: boolean;
   }
-  /** Says that the sender leads in this term. */
+  /** Announces that the sender is the leader in this term. */
   | { readonly type: 'heartbeat'; readonly term: number }
-  /** Answers a heartbeat of an earlier term. */
+  /** The reply to a heartbeat from an earlier term. */
   | { readonly type: 'outdated'; readonly term: number };
 
-/** Cause of a step: the member's timer, or another member's message. */
+/** What triggers a step: the member's timer, or a message from another
+ *  member. */
 export type Input =
   | { readonly type: 'timeout' }
   | (Message & { readonly from: MemberId });
 
 export type Action =
-  /** Replaces all that the disk holds, at once. */
+  /** Atomically replaces the contents of the disk. */
   | { readonly save: Saved }
   | { readonly send: Message; readonly to: MemberId };
 
 export interface Step<Own extends State = State> {
   readonly state: Own;
-  /** Done one after the other. The member may crash between any two. */
+  /** Performed in order. The member may crash between any two. */
   readonly actions: readonly Action[];
 }
 
-/** Exports that the harness finds in your file. Their arguments are frozen. */
+/** The exports that the harness expects in your file. Their arguments are
+ *  frozen. */
 export interface Learner {
-  /** Makes a member's state from its disk, at first and after each crash. */
+  /** Builds a member's state from its disk, at startup and after each crash. */
   start(saved: Saved, seat: Seat): State;
-  /** Takes a state that `start` or `step` gave, and gives the next one. */
+  /** Takes a state returned by `start` or `step`, and returns the next state
+   *  with the actions to perform. */
   step(state: State, input: Input, seat: Seat): Step;
 }

@@ -1,13 +1,13 @@
-// Answers of a learner's two functions, as plain data. The harness asks and
-// records them; the checks read the record and explore by themselves, so no
-// verdict rests on what the learner's realm has concluded.
+// Calls the learner's two functions and records their answers as plain data.
+// The checks replay the record and run the search themselves, so no verdict
+// depends on a conclusion reached in the sandbox.
 
 import { deepFreeze, describeThrown, THREW } from '#kit';
 import type { Action, Input, Learner, Message, Role, Saved, Seat, State }
   from './contract.ts';
 
 export interface Answer {
-  /** Number that stands for the learner's whole state. */
+  /** An id for the learner's complete state. */
   readonly state: number;
   readonly role: Role;
   readonly term: number;
@@ -18,7 +18,7 @@ export type Call =
   | { readonly saved: Saved }
   | { readonly state: number; readonly input: Input };
 
-/** Gives an answer, or says in words what came instead. */
+/** Returns the answer to a call, or a description of why it was invalid. */
 export type Responder = (call: Call, seat: Seat) => Answer | string;
 
 const ROLES: readonly unknown[] = ['follower', 'candidate', 'leader'];
@@ -30,9 +30,10 @@ export class Recorder {
   readonly #learner: Learner;
   readonly #states: State[] = [];
   readonly #stateNumbers = new Map<string, number>();
-  /** Numbers of answers without their state, of which few differ. */
+  /** An id for each distinct answer, ignoring its state. There are only a
+   *  few. */
   readonly #rests = new Map<string, number>();
-  /** Two numbers for each answer: of its state, and of its rest. */
+  /** Two ids per answer: one for its state, and one from `#rests`. */
   readonly #order: number[] = [];
 
   constructor(learner: Learner) {
@@ -78,7 +79,8 @@ function partsOf(step?: { state: unknown; actions: unknown }): unknown[] {
   return [step?.state, step?.actions];
 }
 
-/** Answers from a Recorder's text, which may be any text at all. */
+/** Replays the answers in a Recorder's text, which is untrusted and may be
+ *  malformed. */
 export function replayOf(text: string): Responder {
   let record: unknown;
   try {
@@ -103,7 +105,7 @@ export function numberIn(numbers: Map<string, number>, text: string): number {
   return numbers.get(text)!;
 }
 
-/** Tells whether JSON keeps all of a value. */
+/** Whether a value survives a round trip through JSON. */
 function isPlain(value: unknown, depth: number): boolean {
   if (typeof value === 'number') return Number.isFinite(value);
   if (typeof value !== 'object' || value === null) {
@@ -123,7 +125,8 @@ function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0;
 }
 
-/** Copies what the contract names, and nothing else. */
+/** Validates an answer, and copies only the fields that the contract
+ *  defines. */
 export function answerIn(
   given: unknown, state: number, seat: Seat,
 ): Answer | string {

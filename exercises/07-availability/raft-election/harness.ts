@@ -1,7 +1,8 @@
-// Calls your two functions for all members of small clusters, in all orderings,
-// and records what they answer. In the ferry shop three members hold one
-// election on the clock. The cluster's own etcd does not run on your file.
-// Real thing: etcd's server/etcdserver/raft.go, which saves and sends.
+// Calls your two functions for every member of several small clusters, in every
+// message ordering, and records the results. In the ferry shop, three members
+// run one timed election. The cluster's own etcd does not use your code.
+// Real thing: etcd's server/etcdserver/raft.go, which performs the saves and
+// sends.
 
 import { configmaps } from '#engine';
 import type { Component } from '#engine';
@@ -11,7 +12,7 @@ import { Recorder } from './driver.ts';
 import { holdElection } from './driver/timed-election.ts';
 import { ORDERINGS, setupsIn } from './inputs.ts';
 
-/** Name of the ConfigMap by which a run asks for an election on the clock. */
+/** A scenario creates a ConfigMap of this name to start a timed election. */
 const ELECTION = 'election';
 
 export function harness(learner: Learner): Component {

@@ -1,5 +1,5 @@
-// Small scenarios: what each member begins with, and how often it may time out
-// and crash. All that happens within these bounds is explored.
+// The small clusters to search: each member's initial state, and how often it
+// may time out and crash. Every ordering within those limits is explored.
 
 import type { v1 } from '#engine';
 import type { MemberId, Position, Saved } from './contract.ts';
@@ -9,13 +9,13 @@ export interface MemberSetup {
   readonly last: Position;
   readonly timeouts: number;
   readonly crashes: number;
-  /** Tells that no message reaches it. */
+  /** Whether the member receives no messages. */
   readonly isDown: boolean;
 }
 
 export type Setup = readonly MemberSetup[];
 
-/** Name of the ConfigMap by which a run asks for orderings. */
+/** A scenario creates a ConfigMap of this name to start the search. */
 export const ORDERINGS = 'orderings';
 
 export function nameOf(index: number): MemberId {
@@ -44,45 +44,46 @@ const TWICE = { timeouts: 2 };
 const CRASH = { crashes: 1 };
 const DOWN = { isDown: true };
 
-/** Ends of logs, with numbers that compare otherwise as texts, and lengths that
- *  outweigh a term in any sum. */
+/** Log positions that expose wrong comparisons. Some numbers sort differently
+ *  as strings, and one index outweighs the term in any weighted sum. */
 const ENDS = [
   log(0, 0), log(1, 1), log(1, 2), log(2, 2), log(9, 9), log(9, 10),
   log(9, 5_000_000_000), log(10, 3), log(10, 10),
 ];
 
-/** Candidates with each log ask voters with each, in two terms. */
+/** Pairs every candidate log with every voter log, with voters in two terms. */
 const LOGS = ENDS.flatMap((theirs) => ENDS.map((ours): Setup => [
   member(10, ours), member(10, { ...theirs, ...ONCE }), member(11, ours),
 ]));
 
 export const SETUPS: readonly Setup[] = [
-  // One candidate among three, four and five.
+  // One candidate, in clusters of three, four and five.
   [member(0, ONCE), member(0), member(0)],
   [member(0), member(0), member(0), member(0, ONCE)],
   [member(0), member(0), member(0, ONCE), member(0), member(0)],
-  // Two candidates, and a crash of the voter between them or of one of them.
+  // Two candidates. In some, one of them or the deciding voter crashes.
   [member(0, ONCE), member(0, CRASH), member(0, ONCE)],
   [member(0, { ...ONCE, ...CRASH }), member(0, ONCE), member(0)],
   [member(0, ONCE), member(0, ONCE), member(0, { ...ONCE, ...DOWN })],
   [member(0, ONCE), member(0, ONCE), member(0), member(0)],
   [member(0, ONCE), member(0), member(0), member(0, DOWN), member(0, ONCE)],
-  // Candidates try again, and answers to their first try are still on the way.
+  // Candidates retry while the replies to their first attempt are still in
+  // flight.
   [member(8, TWICE), member(8, ONCE), member(8)],
   [member(8, { ...TWICE, ...CRASH }), member(8), member(8)],
   [member(1), member(1, TWICE), member(1), member(1, DOWN), member(1, DOWN)],
-  // Members are terms apart, so that leaders and candidates are overtaken.
+  // Members start in different terms, so leaders and candidates get deposed.
   [member(1, ONCE), member(1), member(4, ONCE)],
   [member(1, TWICE), member(1), member(4, { ...ONCE, ...DOWN })],
   [member(2, { ...TWICE, ...CRASH }), member(2), member(5, CRASH)],
   [member(3, ONCE), member(2, { ...ONCE, ...CRASH }), member(3, DOWN)],
   [member(1, ONCE), member(1), member(1), member(3), member(3, DOWN)],
-  // Logs differ, so that a later term may come with the vote left free.
+  // Logs differ, so a member may enter a later term without voting in it.
   [member(2, { ...log(1, 5), ...ONCE }), member(2, { ...log(2, 3), ...CRASH }),
     member(2, { ...log(2, 4), ...ONCE })],
   [member(2, { ...log(2, 4), ...TWICE }), member(2, log(2, 3)),
     member(3, { ...log(1, 5), ...ONCE })],
-  // Disks hold votes from before, for a candidate and for another.
+  // Members start with saved votes, for the candidate or for another member.
   [member(6, TWICE), voter(7, 'cp-3', CRASH), voter(7, 'cp-3', DOWN)],
   [member(6, ONCE), member(6), voter(7, 'cp-4', CRASH), voter(7, 'cp-4', DOWN),
     member(6)],
@@ -92,7 +93,7 @@ export const SETUPS: readonly Setup[] = [
   ...LOGS,
 ];
 
-/** Gives the scenarios that the ConfigMap brings, or else the exercise's. */
+/** Returns the clusters that the ConfigMap lists, or else the standard ones. */
 export function setupsIn({ data }: Pick<v1.ConfigMap, 'data'>) {
   const text = data?.['setups'];
   return text === undefined ? SETUPS : JSON.parse(text) as readonly Setup[];

@@ -1,4 +1,4 @@
-// Words for what members have, hear and do.
+// Describes members' states, inputs and actions for failure messages.
 
 import type { Action, Input, Message, Position, Saved, State }
   from './contract.ts';
@@ -36,7 +36,8 @@ export function inputText(input: Input): string {
     : `gets ${messageText(input)} from ${input.from}`;
 }
 
-/** Tells actions in their order, and one message to several members once. */
+/** Describes actions in order, and combines the same message to several
+ *  members. */
 export function actionsText(actions: readonly Action[]): string {
   const groups: { readonly words: string; readonly to: string[] }[] = [];
   for (const action of actions) {

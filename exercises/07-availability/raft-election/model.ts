@@ -1,5 +1,6 @@
-// Duties of one member, as the task's rules say them: where each input leaves
-// it, and what it has to send.
+// The reference model of one member: the state that each input must lead to,
+// and the messages that it must send. The learner's steps are compared with it,
+// and a deviation is attributed to the property that it puts at risk.
 
 import type { Input, MemberId, Message, Position, Role, Saved, Seat, State }
   from './contract.ts';
@@ -8,7 +9,7 @@ import { actionsText, savedText, stateText } from './messages.ts';
 
 export interface Model extends Saved {
   readonly role: Role;
-  /** Members whose yes a candidate has, sorted. */
+  /** The members that granted this candidate their vote, sorted. */
   readonly voters: readonly MemberId[];
 }
 
@@ -80,8 +81,8 @@ export interface Fault {
   readonly rule: RuleId;
   readonly expected: string;
   readonly happened: string;
-  /** Tells that a safety property itself is broken, and not only a duty that
-   *  keeps it. */
+  /** True if a safety property itself was violated, and not just a rule that
+   *  protects it. */
   readonly isUnsafe?: boolean;
 }
 
@@ -156,7 +157,8 @@ function sendFault(step: CheckedStep): Fault | undefined {
   };
 }
 
-/** Relies on the order of fields that driver.ts and dutyOf share. */
+/** Relies on driver.ts and `expectationOf` building a message's fields in the
+ *  same order. */
 function isSame(one: Send, other: Send): boolean {
   return one.to === other.to
     && JSON.stringify(one.send) === JSON.stringify(other.send);
@@ -176,8 +178,8 @@ function sendRule({ seat, before, input }: CheckedStep, extra?: Send): RuleId {
     ? 'leader-has-the-log' : 'one-vote-a-term';
 }
 
-/** Follows the disk through a step. It held the model's term and vote before,
- *  or an earlier step had been at fault. */
+/** Checks the disk's contents throughout a step. It starts with the model's
+ *  term and vote, because otherwise an earlier step would have failed. */
 function diskFault(
   { seat: { id }, before, required: { after }, answer }: CheckedStep,
 ): Fault | undefined {

@@ -1,4 +1,4 @@
-// One member's part in Raft's election.
+// One member's part in a Raft election.
 // Real thing: etcd-io/raft, raft.go.
 
 import type {
@@ -6,9 +6,9 @@ import type {
 } from './contract.ts';
 
 interface Member extends State {
-  /** Member that has this one's vote in this term, or null. */
+  /** The member that this one voted for in this term, or null. */
   readonly vote: MemberId | null;
-  /** Members that have voted for this one in this term. */
+  /** The members that voted for this one in this term. */
   readonly voters: readonly MemberId[];
 }
 
@@ -22,7 +22,7 @@ export function step(member: Member, input: Input, seat: Seat): Step<Member> {
   const { state, actions } = react(current, input, seat);
   const { term, vote } = state;
   if (term === member.term && vote === member.vote) return { state, actions };
-  // Peers rely on what they hear, so the disk has it first.
+  // Other members rely on these messages, so save before sending them.
   return { state, actions: [{ save: { term, vote } }, ...actions] };
 }
 
@@ -50,7 +50,8 @@ function react(state: Member, input: Input, seat: Seat): Step<Member> {
         const send: Message = { type: 'outdated', term };
         return { state, actions: [{ send, to: input.from }] };
       }
-      // Following a leader frees no vote: the term is still the same.
+      // Keep the vote when following a leader, because the term has not
+      // changed.
       return { state: { ...state, role: 'follower' }, actions: [] };
   }
   return { state, actions: [] };

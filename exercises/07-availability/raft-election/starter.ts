@@ -1,5 +1,5 @@
-// One member's part in Raft's election. So far it never stands and never
-// answers, and so nobody ever leads.
+// One member's part in a Raft election. So far, it never becomes a candidate
+// and never replies, so no leader is ever elected.
 // Real thing: etcd-io/raft, raft.go.
 
 import type {
@@ -7,9 +7,9 @@ import type {
 } from './contract.ts';
 
 interface Member extends State {
-  /** Member that has this one's vote in this term, or null. */
+  /** The member that this one voted for in this term, or null. */
   readonly vote: MemberId | null;
-  /** Members that have voted for this one in this term. */
+  /** The members that voted for this one in this term. */
   readonly voters: readonly MemberId[];
 }
 

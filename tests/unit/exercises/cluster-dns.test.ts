@@ -1,5 +1,5 @@
-// Holds the zone by which cluster-dns judges answers against the engine's own
-// name server, in every question that the exercise asks.
+// Compares the cluster-dns exercise's reference zone with the engine's own DNS
+// server, for every test case.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -16,7 +16,7 @@ import type { Arguments }
 import { textOf } from '../../../exercises/06-network/cluster-dns/messages.ts';
 import { Zone } from '../../../exercises/06-network/cluster-dns/model.ts';
 
-/** Length after which grader/kit/case-transport.ts cuts an answer. */
+/** The kit's default output limit, beyond which an answer is truncated. */
 const TEXT_MAX = 100;
 
 function ofEngine({ question, services, slices }: Arguments): string {
@@ -39,7 +39,8 @@ test('the exercise asks for what the engine answers, or for less', () => {
     const right = textOf(new Zone(asked).answer(asked.question));
     assert.ok(right.length < TEXT_MAX, right);
     const ours = ofEngine(asked);
-    // CoreDNS has A for the name of a port, and SRV for every other name.
+    // CoreDNS also returns A records for a port's name, and SRV records for
+    // every other name.
     const isExtra = type === (name.startsWith('_') ? 'A' : 'SRV');
     if (isExtra && right === 'an empty list' && ours.startsWith(type)) {
       generous += 1;

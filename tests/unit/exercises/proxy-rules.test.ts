@@ -1,5 +1,5 @@
-// Holds what proxy-rules asks for against the engine's own kube-proxy, and its
-// harness against answers that no kernel could take.
+// Compares the proxy-rules exercise's model with the engine's own kube-proxy,
+// and tests how the harness handles invalid results.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ownComponent } from '../../../cli/check/own-component.ts';

@@ -1,5 +1,5 @@
-// Holds the search of raft-election to what its verdicts rest on: it ends
-// within its bounds, meets each kind of step, and believes no record.
+// Tests what the raft-election verdicts rely on: the search finishes within its
+// limits, covers every kind of step, and does not trust the record.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -27,7 +27,8 @@ function explored(learner: Learner, setups = SETUPS) {
   return exploreAtOnce(setups, new Recorder(learner).ask);
 }
 
-/** Lists 'leader/self heartbeat later' and so on, as far as Raft has them. */
+/** Yields every combination of role, vote, message and term that can occur in
+ *  Raft, such as 'leader/self heartbeat later'. */
 function* kindsOfStep(): Generator<string> {
   const members = ['follower/free', 'follower/other', 'follower/same',
     'follower/self', 'candidate/self', 'leader/self'];
@@ -81,7 +82,8 @@ test('a save after the send is told by the shortest way to two leaders', () => {
   }, SETUPS.slice(3, 4));
   const { fault, moves } = found.get('one-leader-a-term')!;
   assert.equal(fault.expected, 'one leader in term 1');
-  // Candidates need three steps each: a time-out, a vote, and its arrival.
+  // Each candidate needs three steps: its timeout, a vote, and that vote's
+  // arrival.
   assert.equal(moves.length, 6);
   assert.equal(moves.filter(({ hasCrashed }) => hasCrashed).length, 1);
 });

@@ -1,5 +1,5 @@
-// Holds the rules by which rollout judges a step against the engine's own step,
-// which does what upstream's does.
+// Compares the rollout exercise's rules with the engine's own step, which
+// behaves like upstream's.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { appsv1 } from '#engine';

@@ -1,5 +1,5 @@
-// Checks which Pods the learner's controller deletes: no more than are too
-// many, and those that are missed least.
+// Checks that the learner's controller deletes only surplus Pods, and picks the
+// least valuable ones.
 
 import { conditionOf, isFinished, isPodReady, isTerminating, keyOf, parseTime }
   from '#engine';
@@ -25,7 +25,8 @@ export const removesTheLeast: Check = {
   },
 };
 
-/** Finds a Pod whose containers may still run when its object is gone. */
+/** Reports a forced deletion, which removes the Pod object while its containers
+ *  may still be running. */
 function forced(run: Run, { entry, at, pod }: Change): Failure | undefined {
   const isForced = requestsIn(run).some(({ key, request, ...sent }) =>
     key === keyOf(pod) && request.verb === 'delete' && sent.at >= entry.at
@@ -37,7 +38,8 @@ function forced(run: Run, { entry, at, pod }: Change): Failure | undefined {
   };
 }
 
-/** Finds a Pod that did not count: there are as many as before. */
+/** Reports the deletion of a finished Pod, which does not lower the replica
+ *  count. */
 function finished({ entry, at, pod, history }: Change): Failure | undefined {
   const isOver = recentAt(history, at).every(({ own }) =>
     own.some((same) =>
@@ -49,8 +51,9 @@ function finished({ entry, at, pod, history }: Change): Failure | undefined {
   };
 }
 
-/** Holds a set that is being deleted to its number, too: whoever deletes it
- *  says whether its Pods go. */
+/** Reports the deletion of a Pod that was not surplus. This also applies while
+ *  the ReplicaSet is terminating, because the client that deletes it decides
+ *  whether its Pods are deleted too. */
 function tooFew({ entry, at, pod, history }: Change): Failure | undefined {
   const all = recentAt(history, at);
   const askedIn = ({ set }: Snapshot): number => set.spec.replicas ?? 1;
@@ -59,7 +62,8 @@ function tooFew({ entry, at, pod, history }: Change): Failure | undefined {
   const now = activeIn(all.at(-1)!).length;
   const wanted = Math.min(...all.map(askedIn));
   const isGoing = isTerminating(all.at(-1)!.set);
-  // Garbage collection may take away such a set's Pods meanwhile.
+  // The garbage collector may be deleting a terminating ReplicaSet's Pods at
+  // the same time.
   if (isSurplus && (isGoing || now > wanted)) return undefined;
   return {
     expected: isGoing ? `${keyOf(pod)} left to whoever deletes ${history.key}`
@@ -72,7 +76,7 @@ function tooFew({ entry, at, pod, history }: Change): Failure | undefined {
   };
 }
 
-/** Finds a Pod that should have gone in the place of the deleted one. */
+/** Finds a Pod that should have been deleted instead of this one. */
 function preferred({ entry, at, pod, history }: Change): Failure | undefined {
   const snapshots = recentAt(history, at);
   const after = snapshotAt(history, at + REACTION_MS)!;
@@ -90,7 +94,8 @@ function preferred({ entry, at, pod, history }: Change): Failure | undefined {
   return undefined;
 }
 
-/** Says why `one` should go rather than `other`; undefined if either may. */
+/** Returns the reason to delete `one` before `other`, or undefined if there is
+ *  none. */
 function whyFirst(
   one: v1.Pod, other: v1.Pod, snapshot: Snapshot, after: Snapshot,
 ): string | undefined {
@@ -106,7 +111,8 @@ function whyFirst(
   for (const [why, isSo] of ranks) {
     if (isSo(a) !== isSo(b)) return isSo(a) ? why : undefined;
   }
-  // Counting anew after each deletion may lead to another choice.
+  // A controller that recounts the Pods per node after each deletion may choose
+  // differently, so allow for both.
   const left = onNodeOf(a, activeIn(after));
   const there = onNodeOf(b, active);
   if (left > there) return 'has more of the set\'s Pods beside it on its node';
@@ -118,8 +124,9 @@ function onNodeOf({ spec }: v1.Pod, pods: readonly v1.Pod[]): number {
   return pods.filter((pod) => pod.spec.nodeName === spec.nodeName).length;
 }
 
-/** Upstream takes ages for equal of which one is not twice the other, and may
- *  count them from when the Pod was ready. `now` is by the server's clock. */
+/** Whether `a` is at most half as old as `b`. Upstream treats closer ages as
+ *  equal, and may measure age from when the Pod became ready. `now` is the API
+ *  server's wall-clock time. */
 function isMuchYounger(a: v1.Pod, b: v1.Pod, now: Millis): boolean {
   const agesOf = (pod: v1.Pod): readonly Millis[] => {
     const { lastTransitionTime: ready } = conditionOf(pod, 'Ready') ?? {};

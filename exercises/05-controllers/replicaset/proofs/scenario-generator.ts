@@ -1,5 +1,5 @@
-// Worlds for the ReplicaSet controller: sets that grow and shrink, Pods that go
-// in every way or change their labels, refusals, and news that come late.
+// Generates scenarios for the ReplicaSet controller: scaling, Pod deletions,
+// label changes, refused requests and delayed watch events.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario, TimedStep } from '#kit';
@@ -7,7 +7,8 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'replicaset-controller';
-/** Two requests may get lost one after the other: each is missed after 30 s. */
+/** Seconds to settle. Two requests may be lost in a row, and each takes 30 s to
+ *  time out. */
 const REST = 85;
 
 const at = fc.integer({ min: 2, max: 50 });

@@ -1,4 +1,5 @@
-// People at work in a cluster in which the learner keeps the replicas.
+// The setting for generated user actions: a Deployment whose Pods the learner's
+// controller manages.
 
 import type { UserActions } from '#kit';
 

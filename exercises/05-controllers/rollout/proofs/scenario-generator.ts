@@ -1,5 +1,5 @@
-// Worlds for updates: a Deployment under all kinds of bounds, whose versions
-// come one after the other, work or not, and are scaled meanwhile.
+// Generates rollout scenarios: a Deployment with random bounds is updated to
+// working and broken images, and is scaled along the way.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario, TimedStep } from '#kit';
@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'deployment-controller';
-/** Time to rest: a write without an answer is given up after 30 s. */
+/** Seconds to settle. A lost write takes 30 s to time out. */
 const REST = 45;
 
 const at = fc.integer({ min: 8, max: 50 });
@@ -35,7 +35,7 @@ const pause = fc.record({ at, time: fc.integer({ min: 1, max: 20 }) })
 function manifest(
   replicas: number, maxSurge: number | string, maxUnavailable: number | string,
 ): string {
-  // Servers refuse a Deployment that could never move.
+  // The API server rejects a Deployment whose bounds are both 0.
   const isStuck = maxSurge === 0 && maxUnavailable === 0;
   return JSON.stringify({
     apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' },

@@ -1,4 +1,5 @@
-// People's doings in a cluster in which the learner's step moves each update.
+// The setting for generated user actions: a Deployment whose rollouts use the
+// learner's step.
 
 import type { UserActions } from '#kit';
 

@@ -1,5 +1,5 @@
-// Worlds for names: Services and Pods come, go and change their kind while a
-// program asks for them, and the server is away now and then.
+// Generates DNS scenarios: Services and Pods are created, deleted and changed
+// while a client looks them up, and the server sometimes crashes.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario, TimedStep } from '#kit';

@@ -1,4 +1,5 @@
-// People's doings in a cluster whose names the learner's function answers.
+// The setting for generated user actions: a cluster whose DNS server uses the
+// learner's function.
 
 import type { UserActions } from '#kit';
 

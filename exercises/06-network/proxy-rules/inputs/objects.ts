@@ -1,5 +1,5 @@
-// Services and slices for questions, and the words in which a message tells
-// them.
+// Builds the Services and EndpointSlices for test cases, and describes them in
+// messages.
 
 import type { discoveryv1, v1 } from '#engine';
 import type { Arguments } from '../driver.ts';
@@ -11,16 +11,17 @@ type Conditions = discoveryv1.EndpointConditions;
 export const SERVICE_NAME = 'kubernetes.io/service-name';
 export const MANAGED_BY = 'endpointslice.kubernetes.io/managed-by';
 
-/** Conditions that the cluster writes for the four states of a Pod. */
+/** The endpoint conditions for the four states of a Pod. */
 export const READY = { ready: true, serving: true, terminating: false };
 export const UNREADY = { ready: false, serving: false, terminating: false };
 export const DRAINING = { ready: false, serving: true, terminating: true };
 export const STOPPED = { ready: false, serving: false, terminating: true };
 
-/** Takes fields that are null or undefined, too, as a server may send them. */
+/** Also allows null and undefined fields, which an API server may send. */
 type Loose<T> = { readonly [K in keyof T]?: T[K] | null | undefined };
 
-/** `key` is 'web' or 'ferry/web'. */
+/** Builds a Service. `key` is a name such as 'web', or 'ferry/web' with a
+ *  namespace. */
 export function service(
   key: string, spec: Loose<v1.Service['spec']> = {},
 ): v1.Service {
@@ -36,7 +37,7 @@ export function service(
   } as v1.Service;
 }
 
-/** `key` is the Service's; '' makes a slice without labels. */
+/** Builds a slice for the Service `key`. With '', the slice has no labels. */
 export function slice(
   key: string, endpoints: readonly Endpoint[] | null | undefined,
   more: Loose<Slice> = {},
@@ -51,7 +52,8 @@ export function slice(
   }) as Slice;
 }
 
-/** Makes the endpoint with this number, from 0; `node` '' is none. */
+/** Builds the endpoint with this number, counted from 0. With '' for `node`, it
+ *  has no nodeName. */
 export function endpoint(
   number: number, conditions: Conditions = READY, node = 'node-2',
 ): Endpoint {
@@ -82,7 +84,7 @@ function present(fields: object): object {
     .filter(([, value]) => value !== undefined));
 }
 
-/** Tells all of a question that an answer may depend on. */
+/** Describes everything in a test case that the result may depend on. */
 export function describeCase({ services, slices, on }: Arguments): string {
   const hasNodes = services.some(({ spec }) =>
     [spec.internalTrafficPolicy, spec.externalTrafficPolicy].includes('Local'))
@@ -119,7 +121,7 @@ function describeService({ metadata, spec }: v1.Service): string {
   ].join(', ');
 }
 
-/** Number of a slice's endpoints that are told one by one. */
+/** How many of a slice's endpoints a message lists. */
 const LISTED_MAX = 4;
 
 function describeSlice(
@@ -149,7 +151,8 @@ function lackOf(field: string, list: unknown): string {
   return `${field} ${JSON.stringify(list) ?? 'absent'}`;
 }
 
-/** Says 'ready' alone for the usual case, and else what each field holds. */
+/** Returns 'ready' for an ordinary ready endpoint, and otherwise lists all
+ *  three conditions. */
 export function describeConditions(conditions: Conditions): string {
   const { ready, serving, terminating } = conditions;
   if (ready && serving && terminating === false) return 'ready';

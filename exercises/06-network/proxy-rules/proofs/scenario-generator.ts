@@ -1,5 +1,5 @@
-// Worlds for rules: Services whose Pods fail and go, whose policies and ports
-// change, and a kube-proxy that is away meanwhile.
+// Generates kube-proxy scenarios: Pods fail probes and are deleted, Services
+// change their policies and ports, and kube-proxy is paused or crashes.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario, TimedStep } from '#kit';
@@ -7,16 +7,16 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'kube-proxy/node-1';
-/** Time to rest: a deleted Pod serves for four seconds. */
+/** Seconds to settle. A deleted Pod keeps serving for four seconds. */
 const REST = 8;
 
 const at = fc.integer({ min: 6, max: 20 });
 
 interface App {
   readonly file: string;
-  /** Service whose spec changes, as kubectl names it. */
+  /** The kubectl arguments that select the Service to patch. */
   readonly service: string;
-  /** Targets of traffic. */
+  /** The destinations of the generated traffic. */
   readonly asked: readonly string[];
   readonly pods: readonly (readonly [namespace: string, name: string])[];
 }
@@ -39,7 +39,8 @@ const SPECS = [
   { ports: [{ name: 'other', port: 80, targetPort: 8080 }] },
 ];
 
-/** Lets a Pod fail its probe for a while, and then perhaps go. */
+/** Generates an optional readiness failure for a Pod, followed by an optional
+ *  deletion. */
 function lifeOf([namespace, name]: App['pods'][number]) {
   const failure = fc.record({ at, time: fc.integer({ min: 2, max: 12 }) });
   return fc.tuple(fc.option(failure, { freq: 2 }), fc.option(at, { freq: 2 }))

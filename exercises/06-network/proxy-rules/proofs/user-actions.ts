@@ -1,5 +1,5 @@
-// People's doings in a cluster in which the learner's rules are those of one
-// node, where a Pod is ready as long as a Service answers it.
+// The setting for generated user actions: one node uses the learner's rules,
+// and has a Pod that is ready only while it can reach a Service.
 
 import type { UserActions } from '#kit';
 

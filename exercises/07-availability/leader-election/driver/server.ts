@@ -1,6 +1,7 @@
-// Plays all of a story but the candidate: the API server with its one Lease,
-// the rival, the network and the dates. Stage and judge each have one, and the
-// same requests get the same answers from both.
+// Simulates the candidate's environment in a script: the API server with its
+// one Lease, the rival, the network and the wall clocks. It is deterministic,
+// so the driver's instance and the model's give the same responses to the same
+// requests.
 
 import { formatTime, keyParts } from '#engine';
 import type { coordinationv1, Millis } from '#engine';
@@ -11,27 +12,28 @@ import type { Edit, RequestFault, Script, ScriptEvent, Target }
 
 export type Spec = coordinationv1.LeaseSpec;
 
-/** Fields of a spec whose change is a sign of life. */
+/** The spec fields in which any change counts as a heartbeat. */
 export const FIELDS = [
   'holderIdentity', 'leaseDurationSeconds', 'acquireTime', 'renewTime',
   'leaseTransitions',
 ] as const;
 
-/** Request in short. A write is told by how it differs from its basis. */
+/** A compact form of a request. A write is recorded as its difference from the
+ *  Lease that it is based on. */
 export interface Request {
   readonly verb: 'get' | 'create' | 'update';
-  /** Time-out; absent if it is 5 s. */
+  /** The timeout. Absent if it is 5 s. */
   readonly ms?: Millis;
-  /** Version that a write carries. */
+  /** The resourceVersion that a write carries. */
   readonly on?: string;
-  /** New values by their place in FIELDS; null takes a field away. */
+  /** The changed values, by their index in FIELDS. Null removes a field. */
   readonly set?: Readonly<Record<number, unknown>>;
-  /** Words for any other difference, or for a wrong key. */
+  /** Names any other changed field, or says that the key was wrong. */
   readonly odd?: string;
 }
 
 export interface Answer {
-  /** Time at which the answer arrives; a frozen candidate gets it later. */
+  /** When the response arrives. A frozen candidate receives it later. */
   readonly at: Millis;
   readonly lease?: Lease;
   readonly reason?: string;
@@ -40,9 +42,9 @@ export interface Answer {
 export const TIMEOUT_MS = 5_000;
 const SLOW_MS = 3_000;
 const RENEWS_MS = 2_000;
-/** Life of a rival that has written its name in. */
+/** How long the rival keeps renewing after it takes the Lease. */
 const RIVAL_LEADS_MS = 6_000;
-/** Date at the begin of each story: 2026-12-01T08:00:00Z. */
+/** The wall-clock time at which every script starts: 2026-12-01T08:00:00Z. */
 const EPOCH_MS = 1_796_112_000_000;
 
 export class Server {
@@ -71,7 +73,7 @@ export class Server {
     });
   }
 
-  /** Gives the basis of a Lease that is created. */
+  /** The empty Lease that a create is based on. */
   get blank(): Lease {
     return {
       apiVersion: 'coordination.k8s.io/v1', kind: 'Lease',
@@ -79,12 +81,13 @@ export class Server {
     } as Lease;
   }
 
-  /** Finds the object from which a write was made. */
+  /** Returns the Lease that a write is based on. */
   basisOf({ verb, on = '' }: Request): Lease | undefined {
     return verb === 'create' ? this.blank : this.#versions.get(on);
   }
 
-  /** Gives the date of the candidate's machine, or of its rival's. */
+  /** Returns the wall-clock time on the candidate's machine, or on the
+   *  rival's. */
   dateAt(at: Millis, isOwn = true): string {
     let wall = EPOCH_MS + at;
     for (const each of this.#script.events) {
@@ -96,13 +99,13 @@ export class Server {
       String(ms).padStart(3, '0')}000Z`;
   }
 
-  /** Gives the time at which the candidate gets what is due at `at`. */
+  /** Returns `at`, or the end of the freeze if the candidate is frozen then. */
   thawed(at: Millis): Millis {
     const span = this.#freezes.find(([from, to]) => from < at && at < to);
     return span === undefined ? at : this.thawed(span[1]);
   }
 
-  /** Serves a request at the instant at which it is sent. */
+  /** Handles a request at the instant at which it is sent. */
   serve(at: Millis, request: Request): Answer {
     this.#catchUp(at);
     const mishap =
@@ -132,7 +135,8 @@ export class Server {
     return { lease: this.#store({ ...basis!, spec: specOf(basis!, request) }) };
   }
 
-  /** Begins the freezes that wait for such a request, and finds its mishap. */
+  /** Starts the freezes that this request triggers, and returns the fault that
+   *  hits it, if any. */
   #injectFaults(at: Millis, target: Target): RequestFault | undefined {
     let found: RequestFault | undefined;
     for (const each of this.#script.events) {
@@ -224,7 +228,7 @@ function changesTo({ leaseTransitions = 0 }: Spec, date: string) {
   } satisfies Record<string, Spec>;
 }
 
-/** Gives the spec that a write has. */
+/** Returns the spec that results from applying a write to `basis`. */
 export function specOf(basis: Lease, { set = {} }: Request): Spec {
   const spec: Record<string, unknown> = { ...basis.spec };
   for (const [i, field] of FIELDS.entries()) {

@@ -1,5 +1,5 @@
-// Worlds for an election: managers crash and come back, the learner's freezes,
-// and its requests are slow, refused or lost.
+// Generates election scenarios: managers crash and restart, the learner's
+// manager freezes, and its requests are delayed, refused or lost.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario } from '#kit';
@@ -8,13 +8,15 @@ import type { Arbitrary } from 'fast-check';
 
 const YOURS = 'kube-controller-manager/cp-1';
 const OTHER = 'kube-controller-manager/cp-2';
-/** Seconds in which a leader gives up, and another takes over. */
+/** Seconds to settle, enough for a leader to give up and another to take
+ *  over. */
 const REST = 30;
 
 const at = fc.integer({ min: 1, max: 30 });
 const time = fc.integer({ min: 1, max: 30 });
 
-// Freezes spare the other manager, which would work on after a thaw.
+// The other manager is never frozen, because it would keep working after it
+// resumes.
 const outage = fc.tuple(fc.constantFrom(
   [YOURS, 'crash'] as const, [YOURS, 'pause'] as const,
   [OTHER, 'crash'] as const,

@@ -1,4 +1,4 @@
-// People's doings in a cluster in which one of two controller managers runs on
+// The setting for generated user actions: one of two controller managers uses
 // the learner's election.
 
 import type { UserActions } from '#kit';

@@ -1,5 +1,5 @@
-// States of one member in a scenario, and the moves between them. Each is
-// worked out once, however many orderings pass through it.
+// The states of one member in a simulated cluster, and the moves between them.
+// Each is computed once, however many orderings pass through it.
 
 import type { Action, Input, MemberId, Saved, Seat } from '../contract.ts';
 import { numberIn } from '../driver.ts';
@@ -11,11 +11,11 @@ import { expectationOf, following, isBehind, startFault, stepFault }
   from '../model.ts';
 import type { Fault, Model, Send } from '../model.ts';
 
-/** Message on the network. It stays there, and so may arrive late, often or
- *  never. */
+/** A message on the network. It is never removed, so it may arrive late,
+ *  repeatedly or not at all. */
 export interface Packet {
   readonly number: number;
-  /** Index of the member that it is for. */
+  /** The index of the recipient. */
   readonly to: number;
   readonly input: Input;
 }
@@ -23,11 +23,12 @@ export interface Packet {
 interface Facts {
   readonly answer: Answer;
   readonly disk: Saved;
-  /** Undefined once the member has departed from its duties. */
+  /** The reference model's state. Undefined once the member has deviated from
+   *  it. */
   readonly model: Model | undefined;
-  /** Letters that it has ever sent, by number. */
+  /** Every packet that the member has sent, sorted by number. */
   readonly sent: readonly Packet[];
-  /** Terms in which it has led. */
+  /** The terms in which the member has been the leader. */
   readonly led: readonly number[];
   readonly timeouts: number;
   readonly crashes: number;
@@ -35,20 +36,21 @@ interface Facts {
 
 export interface MemberState extends Facts {
   readonly number: number;
-  /** Number of all its facts but what it has sent. */
+  /** An id for this state that ignores `sent`. */
   readonly core: number;
-  /** Known moves by a letter's number, and those that need no letter. */
+  /** The cached moves for receiving each packet, by its number. `own` caches
+   *  the moves that need no packet. */
   readonly heard: (readonly Move[] | undefined)[];
   own?: readonly Move[];
 }
 
 export interface Move {
   readonly id: MemberId;
-  /** Undefined: the member only starts. */
+  /** Undefined if the member only starts or restarts. */
   readonly input: Input | undefined;
   readonly done: readonly Action[];
   readonly hasCrashed: boolean;
-  /** Undefined where the learner's function gave no answer. */
+  /** The resulting state. Undefined if the learner's answer was invalid. */
   readonly to: MemberState | undefined;
   readonly faults: readonly Fault[];
 }
@@ -63,7 +65,8 @@ interface Evaluation {
 
 const TIMEOUT: Input = { type: 'timeout' };
 
-/** Letters of one scenario, numbered as they come. */
+/** The packets of one cluster, numbered in the order in which they first
+ *  appear. */
 export class Network {
   readonly #numbers = new Map<string, number>();
   readonly #packets: Packet[] = [];
@@ -88,7 +91,8 @@ export class Member {
   readonly #network: Network;
   readonly #respond: Responder;
   readonly #answers = new Map<string, Answer | string>();
-  /** Judgements by a state's core, which alone they depend on. */
+  /** Cached evaluations by the state's `core`, since they do not depend on
+   *  `sent`. */
   readonly #evaluated: Map<Input, Evaluation>[] = [];
   readonly #cores = new Map<string, number>();
   readonly #locals = new Map<string, MemberState>();
@@ -106,7 +110,7 @@ export class Member {
     this.#respond = respond;
   }
 
-  /** Number of questions that the learner's functions were asked. */
+  /** The number of distinct calls made to the learner's functions. */
   get asked(): number {
     return this.#answers.size;
   }
@@ -118,13 +122,14 @@ export class Member {
       { input: undefined, done: [], hasCrashed: false }, []);
   }
 
-  /** Moves by a letter. */
+  /** The moves that receiving this packet can cause. */
   hears(local: MemberState, { number, input }: Packet): readonly Move[] {
     return local.heard[number] ??= this.#own.isDown ? []
       : this.#steps(local, input);
   }
 
-  /** Moves by its timer and by a crash. Leaders' timers cost nothing. */
+  /** The moves that a timeout or a crash can cause. A leader's timeouts do not
+   *  count against its limit. */
   acts(local: MemberState): readonly Move[] {
     const { answer, timeouts, crashes } = local;
     return local.own ??= [
@@ -136,8 +141,9 @@ export class Member {
     ];
   }
 
-  /** Gives the whole step, and those that a crash cuts short before a save. A
-   *  crash before a send needs no move: that message may be lost anyway. */
+  /** Returns the complete step, and each variant that a crash interrupts before
+   *  a save. A crash before a send needs no move, because that message may be
+   *  lost anyway. */
   #steps(local: MemberState, input: Input): readonly Move[] {
     const known = this.#evaluated[local.core] ??= new Map<Input, Evaluation>();
     if (!known.has(input)) known.set(input, this.#evaluate(local, input));
@@ -185,7 +191,7 @@ export class Member {
     return this.#move({ ...facts, answer, model }, cause, faults);
   }
 
-  /** Performs actions, and adds to `faults` the harm that they do. */
+  /** Performs the actions, and adds any safety violations to `faults`. */
   #after(facts: Facts, actions: readonly Action[], faults: Fault[]): Facts {
     let { disk, sent } = facts;
     for (const action of actions) {
@@ -266,7 +272,8 @@ export class Member {
   }
 }
 
-/** Finds the vote that a letter gives. Who asks has voted for itself. */
+/** Returns the vote that a packet implies. A member that requests votes has
+ *  voted for itself. */
 function voteIn({ input, to }: Packet): Saved | undefined {
   if (input.type === 'vote') return { term: input.term, vote: input.from };
   return input.type === 'voteReply' && input.isGranted

@@ -1,10 +1,10 @@
-// Explores all orderings of small scenarios, breadth first. Orderings that lead
-// to the same states and the same messages are followed once.
+// A breadth-first search of all message orderings in small clusters. Orderings
+// that lead to the same states and messages are followed only once.
 //
-// Messages stay on the network, so one more of them only adds to what can
-// happen. Where a member can send something and stay as it is, the search
-// therefore takes that step alone, and misses nothing. Such steps clutter a
-// story, so a second search without this short cut finds the shortest one.
+// Messages stay on the network, so sending one more only adds possibilities. If
+// a member can send something without changing its state, the search therefore
+// takes only that step, and misses nothing. Such steps clutter a trace, so a
+// second search without this shortcut finds the shortest one.
 
 import type { Responder } from '../driver.ts';
 import { nameOf } from '../inputs.ts';
@@ -16,16 +16,17 @@ import type { MemberState, Move } from './member.ts';
 export interface Found {
   readonly fault: Fault;
   readonly setup: Setup;
-  /** First start of each member, and what follows. */
+  /** Each member's initial start. `moves` is the trace that follows. */
   readonly starts: readonly Move[];
   readonly moves: readonly Move[];
 }
 
 export interface Explored {
   readonly found: ReadonlyMap<RuleId, Found>;
-  /** Tells whether a member has come to lead by the rules. */
+  /** Whether some member became the leader without deviating from the model. */
   readonly hasElected: boolean;
-  /** Number of states in each scenario, and whether these are all. */
+  /** For each cluster, the number of states and whether the search was
+   *  exhaustive. */
   readonly sizes: readonly Size[];
 }
 
@@ -34,15 +35,16 @@ interface Size {
   readonly isWhole: boolean;
 }
 
-/** Bounds of one scenario. Only a file that breaks rules meets them, or one
- *  whose state keeps growing; its longest orderings are then left out. */
+/** Limits per cluster. Only code that breaks rules or whose state keeps growing
+ *  reaches them, and its longest orderings are then skipped. */
 const STATES_MAX = 12_000;
 const CALLS_MAX = 2_000;
-/** Questions in all after which each further scenario gets only a few, so that
- *  the record of answers fits into a ConfigMap. */
+/** After this many calls in total, each remaining cluster gets only CALLS_FEW,
+ *  so that the record of answers fits into a ConfigMap. */
 const TOTAL_CALLS = 30_000;
 const CALLS_FEW = 150;
-/** States between two pauses, since a turn has a deadline. */
+/** The number of states between pauses, because each turn in the sandbox has a
+ *  time limit. */
 const TURN = 2_000;
 
 interface SearchNode {
@@ -51,7 +53,7 @@ interface SearchNode {
   readonly move?: Move;
 }
 
-/** Yields whenever it may pause. */
+/** Searches all clusters, and yields wherever the caller may pause. */
 export function* explore(
   setups: readonly Setup[], respond: Responder,
 ): Generator<undefined, Explored> {
@@ -90,7 +92,8 @@ export function exploreAtOnce(
   }
 }
 
-/** Prefers an ordering with real harm, and then the shorter one. */
+/** Prefers an ordering that violates a safety property, and then the shorter
+ *  one. */
 function isBetter(one: Found, known: Found | undefined): boolean {
   if (known === undefined) return true;
   return one.fault.isUnsafe === known.fault.isUnsafe
@@ -123,7 +126,8 @@ class Search {
   readonly #nodes: SearchNode[] = [];
   readonly #seen = new Set<number | string>();
 
-  /** Given a fault, it takes no short cut, and ends at the first such one. */
+  /** With `sought`, the search takes no shortcut and stops at the first fault
+   *  of that kind. */
   constructor(cluster: Cluster, sought?: Fault) {
     this.#cluster = cluster;
     this.#sought = sought;
@@ -194,7 +198,8 @@ class Search {
     }, before, move);
   }
 
-  /** Keeps the first fault of each property, or the first with real harm. */
+  /** Keeps each rule's first safety violation or, if it has none, its first
+   *  fault. */
   #note(fault: Fault, node?: SearchNode, last?: Move): void {
     const known = this.found.get(fault.rule)?.fault;
     if (known !== undefined && (known.isUnsafe || !fault.isUnsafe)) return;
@@ -205,7 +210,8 @@ class Search {
   }
 }
 
-/** Five numbers below this fit into one, which a Set finds fastest. */
+/** Five state numbers below this limit can be packed into one number, which is
+ *  the fastest kind of key for a Set. */
 const DIGIT = 1_024;
 
 function keyOf(locals: readonly MemberState[]): number | string {

@@ -1,5 +1,5 @@
-// Holds one election among three members, on the cluster's clock and with a
-// network that loses nothing. The winner opens a counter of the ferry shop.
+// Runs one election among three members, on the cluster's clock and a reliable
+// network. The winner creates a Pod for the ferry shop.
 
 import type { ComponentContext, Millis, New, v1 } from '#engine';
 import type { MemberId, Seat } from '../contract.ts';
@@ -8,10 +8,11 @@ import { nameOf } from '../inputs.ts';
 import { stateText } from '../messages.ts';
 
 const MEMBERS = [0, 1, 2].map(nameOf);
-/** Members wait between this time and twice as long, as in etcd. */
+/** A member's election timeout is between one and two times this, as in
+ *  etcd. */
 const ELECTION_MS: Millis = 1_000;
 const NETWORK_MS: Millis = 5;
-/** Ends an election in which nobody wins, or members answer without end. */
+/** Stops an election that has no winner or in which members reply forever. */
 const STEPS_MAX = 200;
 
 const LEADER_POD: New<v1.Pod> = {

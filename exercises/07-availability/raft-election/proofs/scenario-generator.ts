@@ -1,5 +1,5 @@
-// Worlds for an election: clusters of three to five whose members begin with
-// any terms, votes and logs, and of which some time out, crash or are down.
+// Generates clusters of three to five members with random terms, votes and
+// logs. Some members time out, crash or are down.
 
 import { scenarioOf } from '#kit';
 import type { GeneratedScenario } from '#kit';

@@ -1,4 +1,5 @@
-// People's doings in a cluster in which an elected member opens a counter.
+// The setting for generated user actions: a timed election whose winner creates
+// a Pod.
 
 import type { UserActions } from '#kit';
 

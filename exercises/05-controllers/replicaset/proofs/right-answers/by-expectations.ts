@@ -1,5 +1,5 @@
-// Follows upstream: expectations by the set's key, and everything at once,
-// deletes too. Owners are changed by merge patches.
+// Follows upstream: tracks expectations by ReplicaSet key, and sends creates
+// and deletes in parallel. Changes owners with merge patches.
 
 import type {
   appsv1, ComponentContext, Key, New, Reconcile, v1,

@@ -1,5 +1,5 @@
-// Keeps no cache of Pods at all: each call lists them at the server, which
-// knows of every write.
+// Uses no Pod cache. Each reconcile lists the Pods from the API server, which
+// has seen every write.
 
 import type {
   appsv1, ComponentContext, New, Reconcile, v1,
@@ -77,7 +77,7 @@ export function keepReplicas(ctx: ComponentContext): Reconcile {
   };
 }
 
-/** Sorts the Pods by one number each, the smallest first. */
+/** Sorts Pods into deletion order by encoding each one's rank as a number. */
 function inOrder(mine: readonly v1.Pod[]): v1.Pod[] {
   const text = (pod: v1.Pod): string => {
     const { spec: { nodeName }, status: { phase } } = pod;

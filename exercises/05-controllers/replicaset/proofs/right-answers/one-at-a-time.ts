@@ -1,5 +1,5 @@
-// Creates and deletes one Pod after the other, and waits each time until its
-// informer shows it. So it needs no memory.
+// Creates and deletes one Pod at a time, and waits for the informer to show
+// each change, so it needs no expectations.
 
 import type {
   appsv1, ComponentContext, New, Reconcile, v1,
@@ -11,7 +11,8 @@ import {
 import { FAILURE } from '../../contract.ts';
 
 const LOOK_MS = 50;
-/** Looks after which a Pod that has not shown must have come and gone. */
+/** After this many polls, assume that the Pod was created and deleted
+ *  unseen. */
 const LOOKS_MAX = 200;
 
 export function keepReplicas(ctx: ComponentContext): Reconcile {
@@ -83,7 +84,7 @@ async function own(
     { strategic: { metadata: { ownerReferences } } });
 }
 
-/** Finds the Pod that is missed least. */
+/** Returns the best Pod to delete. */
 function worst(family: readonly v1.Pod[]): v1.Pod {
   const crowd = ({ spec }: v1.Pod): number =>
     family.filter((pod) => pod.spec.nodeName === spec.nodeName).length;

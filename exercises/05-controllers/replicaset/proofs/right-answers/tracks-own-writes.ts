@@ -1,5 +1,5 @@
-// Counts without waiting for its own writes to come back: what it has made is
-// there, and what it has deleted is gone. Its Pods have names of its own.
+// Does not wait for its writes to reach the cache: it counts the Pods that it
+// created and ignores those that it deleted. It generates Pod names itself.
 
 import type {
   appsv1, ComponentContext, New, Reconcile, v1,
@@ -10,7 +10,7 @@ import {
 } from '#engine';
 import { FAILURE } from '../../contract.ts';
 
-/** Merits of a Pod, the most important first. */
+/** Reasons to keep a Pod, the most important first. */
 const MERITS: readonly ((pod: v1.Pod, crowd: number) => number)[] = [
   ({ spec }) => Number(Boolean(spec.nodeName)),
   ({ status }) => Number(status.phase === 'Running'),
@@ -28,7 +28,8 @@ class Keeper {
   readonly #ctx: ComponentContext;
   readonly #sets;
   readonly #pods;
-  /** Made or adopted, and not seen so yet: as the server answered. */
+  /** Pods that were created or adopted but are not in the cache as such yet, as
+   *  the API server returned them. */
   readonly #made = new Map<string, v1.Pod>();
   readonly #deleted = new Set<string>();
 

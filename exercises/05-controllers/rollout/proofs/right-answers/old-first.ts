@@ -1,5 +1,5 @@
-// Takes all old Pods that may go, and fills their room with new ones in the
-// same answer.
+// Removes as many old Pods as allowed, and replaces them with new ones in the
+// same step.
 
 import type { Rollout, SetNow, Sizes } from '../../contract.ts';
 

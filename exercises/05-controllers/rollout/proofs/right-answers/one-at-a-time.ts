@@ -1,5 +1,5 @@
-// Changes one number by one in each answer: the new version first, then an old
-// Pod that is not available, then the newest of the others.
+// Changes one size by one Pod per step. It prefers the new version, then an
+// unavailable old Pod, then the newest old version.
 
 import type { Rollout, Sizes } from '../../contract.ts';
 

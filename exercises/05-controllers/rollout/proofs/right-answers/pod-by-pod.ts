@@ -1,5 +1,5 @@
-// Lists every old Pod, those that are not available in front, and cuts off the
-// beginning of the list.
+// Lists every old Pod, unavailable ones first, and removes Pods from the front
+// of that list.
 
 import type { Rollout, Sizes } from '../../contract.ts';
 

@@ -1,5 +1,5 @@
-// Plays the update forward in its head, Pod by Pod, as far as it can go before
-// another Pod gets ready, and answers where it has come to.
+// Simulates the rollout one Pod at a time until it has to wait for a Pod to
+// become ready, and returns the sizes at that point.
 
 import type { Rollout, Sizes } from '../../contract.ts';
 
@@ -29,7 +29,7 @@ export class Plan {
     return this.old.reduce((sum, { size }) => sum + size, 0);
   }
 
-  /** Gives false where nothing may move any more. */
+  /** Adds or removes one Pod. Returns false if the bounds allow neither. */
   move(): boolean {
     const { replicas, newSet } = this.#now;
     if (this.newSize < replicas

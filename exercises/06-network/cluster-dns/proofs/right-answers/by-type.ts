@@ -1,5 +1,5 @@
-// Gives each type of record a function, and asks all of them whether a name
-// exists. Targets keep the capitals of the question.
+// Has one function per record type, and calls all of them to decide whether a
+// name exists. Targets keep the letter case of the query.
 
 import type { discoveryv1, v1 } from '#engine';
 import type { Answer, DnsRecord, Question } from '../../contract.ts';
@@ -7,7 +7,7 @@ import type { Answer, DnsRecord, Question } from '../../contract.ts';
 type Slice = discoveryv1.EndpointSlice;
 
 interface Place {
-  /** Labels before the Service's name. */
+  /** The labels before the Service's name. */
   readonly labels: readonly string[];
   readonly whole: string;
   readonly spec: v1.Service['spec'];

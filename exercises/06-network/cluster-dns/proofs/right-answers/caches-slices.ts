@@ -1,13 +1,13 @@
-// Keeps an index of each slice for as long as its version is the same, and
-// gives records in turn, as a server that balances the load.
+// Caches an index of each slice by resourceVersion, and rotates the records
+// like a round-robin DNS server.
 
 import type { discoveryv1, v1 } from '#engine';
 import type { Answer, DnsRecord, Question } from '../../contract.ts';
 
 type Slice = discoveryv1.EndpointSlice;
 
-/** Record with the labels before the Service's name, and whether it counts for
- *  a headless Service alone. */
+/** A record, with the labels before the Service's name and whether it applies
+ *  only to a headless Service. */
 type Entry = readonly [prefix: string, DnsRecord, isHeadless: boolean];
 
 const indexes = new Map<string, readonly Entry[]>();

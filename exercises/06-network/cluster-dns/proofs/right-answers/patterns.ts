@@ -1,4 +1,5 @@
-// Reads the name with one pattern, and has a branch for each form of it.
+// Parses the name with one regular expression, and has a branch for each form
+// of name.
 
 import type { discoveryv1, v1 } from '#engine';
 import type { Answer, DnsRecord, Question } from '../../contract.ts';

@@ -1,4 +1,4 @@
-// Writes out the whole zone as lines for each question, and looks the name up.
+// Generates the whole zone for every query, and looks the name up in it.
 
 import type { discoveryv1, v1 } from '#engine';
 import type { Answer, DnsRecord, Question } from '../../contract.ts';

@@ -1,5 +1,5 @@
-// Compiles a Service again only if it or one of its slices has another version.
-// Endpoints that may not receive stay in the list, with no chance.
+// Recompiles a Service only if its resourceVersion or that of one of its slices
+// changed. Ineligible endpoints stay in the list with a chance of 0.
 
 import type { discoveryv1, NodeName, v1 } from '#engine';
 import type { Rule } from '../../contract.ts';

@@ -1,5 +1,5 @@
-// Gives each endpoint a rank, and takes all of the best one. Slices are looked
-// up in an index, and the targets stand in reverse.
+// Ranks the endpoints and uses all that have the best rank. It looks slices up
+// in an index, and lists the targets in reverse.
 
 import type { discoveryv1, NodeName, v1 } from '#engine';
 import type { Rule, Target } from '../../contract.ts';

@@ -1,5 +1,5 @@
-// Goes through the slices once and sorts each endpoint into pools, by Service
-// and name of the port. A rule takes the first pool that is not empty.
+// Sorts the endpoints of all slices into pools by Service and port name, in one
+// pass. Each rule uses the first pool that is not empty.
 
 import type { discoveryv1, NodeName, v1 } from '#engine';
 import type { Rule, Target } from '../../contract.ts';

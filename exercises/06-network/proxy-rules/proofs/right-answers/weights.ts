@@ -1,6 +1,7 @@
-// Keeps an endpoint that is in two slices twice, with half the weight each. A
-// chance is a weight's part of all that are left, to ten places as iptables
-// has them. Connections that only other nodes could take find no target.
+// Lists an endpoint that is in two slices twice, with half the weight each
+// time. A chance is the target's fraction of the remaining weight, rounded to
+// ten decimal places as in iptables. It drops connections with an empty list of
+// targets.
 
 import type { discoveryv1, NodeName, v1 } from '#engine';
 import type { Rule, Target } from '../../contract.ts';
@@ -26,7 +27,7 @@ export function compile(
     }));
 }
 
-/** Gives the entries that could receive at all. */
+/** Returns the endpoints that are ready, or terminating and still serving. */
 function entriesOf(
   { metadata }: v1.Service, { name = '' }: v1.ServicePort,
   slices: readonly Slice[],

@@ -1,5 +1,5 @@
-// Needs no loop: each answer sets the next timer, and an alarm ends the work.
-// It stops as soon as it reads another's name.
+// Uses no loop. Each response sets the next timer, and a separate timer stops
+// the work. It also stops as soon as it reads another holder's name.
 
 import { isNotFound, keyParts } from '#engine';
 import type { Key } from '#engine';

@@ -1,5 +1,5 @@
-// Races each wait of a leader against the end of its time, and leaves by an
-// exception.
+// Races each of a leader's waits against its deadline, and throws to leave the
+// loop.
 
 import { isNotFound, keyParts } from '#engine';
 import type { Key } from '#engine';

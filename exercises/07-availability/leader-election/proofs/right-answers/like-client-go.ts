@@ -1,5 +1,5 @@
-// Writes without a read while all goes well, dates a try at its begin, and
-// takes the 2 s more that client-go does.
+// Like client-go, it renews without reading first while its writes succeed,
+// takes the timestamp at the start of an attempt, and uses the extra 2 s.
 
 import { isNotFound, keyParts } from '#engine';
 import type { Key } from '#engine';

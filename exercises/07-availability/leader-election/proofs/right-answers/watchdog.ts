@@ -1,5 +1,5 @@
-// Keeps the Lease in one loop, while another looks at the clock four times a
-// second and ends the work.
+// Renews the Lease in one loop, while a watchdog checks the clock four times a
+// second and stops the work.
 
 import { isNotFound, keyParts } from '#engine';
 import type { Key } from '#engine';

@@ -1,4 +1,4 @@
-// Keeps a state of its own shape for each role. Its leader sends heartbeats at
+// Uses a different state shape for each role. Its leader sends heartbeats on
 // every step.
 
 import type { Action, Input, Message, Saved, Seat, Step }

@@ -1,5 +1,5 @@
-// Keeps the latest term in which each member said yes, and never clears that.
-// It also counts its campaigns, which no rule needs.
+// Remembers the last term in which each member granted its vote, and never
+// clears that. It also counts its campaigns, which no rule needs.
 
 import type {
   Action, Input, Message, Saved, Seat, State, Step,

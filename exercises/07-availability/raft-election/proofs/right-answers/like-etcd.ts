@@ -1,5 +1,5 @@
-// Makes an object anew for each step, and keeps a tally of all answers, as
-// etcd-io/raft does.
+// Creates a new object for each step and tallies all replies, as etcd-io/raft
+// does.
 
 import type {
   Action, Input, Message, Role, Saved, Seat, Step,

@@ -1,5 +1,5 @@
-// Works on a copy of the state, and saves at each change and before each
-// message, as the paper's figure 2 reads.
+// Mutates a copy of the state, and saves after each change and before each
+// message, following Figure 2 of the Raft paper.
 
 import type {
   Action, Input, Message, Role, Saved, Seat, Step,
