@@ -1,6 +1,6 @@
-// Every proof of an exercise, in two groups. `clusterwright check` runs both.
-// `npm test` always runs the quick group, and runs the expensive one only when
-// the exercise's inputs have changed.
+// The proofs that `clusterwright check` runs to validate an exercise, in two
+// groups. `npm test` always runs the quick group, and runs the expensive one
+// only when the exercise's inputs have changed.
 
 import type { Verdict } from '@clusterwright/grader';
 import type { LoadedExercise } from '../course/exercises.ts';
@@ -36,7 +36,8 @@ export interface ProofScope {
   readonly leftOut: readonly Extra[];
 }
 
-/** Returns the verdicts of the starter and the solution. */
+/** Yields the quick proofs, and returns the verdicts of the starter and the
+ *  solution. */
 export async function* quickProofs(
   loaded: LoadedExercise, tools: ProofTools,
 ): AsyncGenerator<Proof, readonly Verdict[], void> {

@@ -1,5 +1,5 @@
-// Plays a text beside the solution, in the same world with the same seed, and
-// compares what users can see of the two clusters.
+// Runs an answer and the solution in the same scenario with the same seed, and
+// compares the user-visible state of the two clusters.
 
 import type { Component } from '@clusterwright/engine';
 import type { Exercise, World } from '@clusterwright/grader';
@@ -17,7 +17,7 @@ export class Beside {
   constructor(exercise: Exercise, solution: Component) {
     this.#exercise = exercise;
     const play = this.#player(solution);
-    // Every text meets the same worlds, and the solution plays them once.
+    // All answers run in the same scenarios, so cache the solution's runs.
     const played = new Map<string, Promise<Played>>();
     this.#solution = (world, seed) => {
       const key = JSON.stringify([seed, world]);
@@ -27,14 +27,15 @@ export class Beside {
     };
   }
 
-  /** Undefined: nobody could tell them from each other in this world, or only
-   *  with some seeds. */
+  /** Returns how the answer's run differs from the solution's, or undefined if
+   *  they match in this scenario or differ only with some seeds. */
   apart(text: Component, world: World): Promise<Apart | undefined> {
     return apartIn(world, SEED,
       { solution: this.#solution, other: this.#player(text) });
   }
 
-  /** Whether they differ with one seed, which chance may have done. */
+  /** Whether the two runs differ with a single seed, which may be due to
+   *  chance. */
   async mayDiffer(text: Component, world: World): Promise<boolean> {
     return await apartWith(world, SEED,
       { solution: this.#solution, other: this.#player(text) }) !== undefined;

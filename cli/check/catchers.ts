@@ -1,4 +1,4 @@
-// Which of an exercise's scenarios show that a text is wrong.
+// Finds which of an exercise's scenarios catch a wrong answer.
 
 import { SubmissionError } from '@clusterwright/grader';
 import type { Exercise } from '@clusterwright/grader';
@@ -9,17 +9,17 @@ import type { Fault } from './fault.ts';
 import { TextPlayer } from './text-player.ts';
 
 export interface Catch {
-  /** The only scenario that shows it; undefined: several do, or it does not
-   *  even load. */
+  /** The only scenario that catches the answer. Undefined if several do, or if
+   *  the answer fails to load. */
   readonly only?: string;
-  /** Whether it shows with derived seeds alone. */
+  /** Whether the answer fails only with hidden (derived) seeds. */
   readonly isHidden: boolean;
 }
 
 export class Catchers {
   readonly #loaded: LoadedExercise;
   readonly #judge: TextJudge;
-  /** The exercise, and the stages before it. */
+  /** The exercise, followed by its earlier stages. */
   readonly #exercises: readonly Exercise[];
 
   private constructor(
@@ -36,14 +36,15 @@ export class Catchers {
     return new Catchers(loaded, judge, await earlierOf(loaded.exercise));
   }
 
-  /** Whether any does, with the seeds that are written down. */
+  /** Whether any scenario catches the answer using only the public seeds. */
   async catches(text: string): Promise<boolean> {
     const found = await this.#in(text, async (player) =>
       await this.#publicFault(player) !== undefined);
     return found ?? true;
   }
 
-  /** Undefined: none does, with any seed. */
+  /** Reports whether a single scenario catches the answer. Returns undefined if
+   *  no scenario catches it with any seed. */
   async onlyCatch(text: string): Promise<Catch | undefined> {
     const found = await this.#in(text, async (player) => {
       const open = await this.#publicFault(player);
@@ -69,7 +70,8 @@ export class Catchers {
     return [{ ...exercise, spec: { ...spec, scenarios } }, ...earlier];
   }
 
-  /** Undefined: the text does not load. */
+  /** Calls `ask` with a player for the source `text`. Returns undefined if the
+   *  source fails to load. */
   async #in<T>(
     text: string, ask: (player: TextPlayer) => Promise<T>,
   ): Promise<T | undefined> {

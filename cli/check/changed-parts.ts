@@ -1,20 +1,20 @@
-// Which functions of a learner's file a near-miss has changed, so that the line
-// that a verdict marks can be held against them.
+// Finds the functions that a known wrong answer changes in the solution, to
+// check that the line marked by its verdict is in one of them.
 
 import ts from 'typescript';
 
-/** A function, a method or another statement of the file. */
+/** A top-level function, class member or variable statement. */
 export interface Part {
   readonly name: string;
-  /** First and last line, from 1. */
+  /** The first and last line numbers, 1-based. */
   readonly from: number;
   readonly to: number;
   readonly text: string;
   readonly isFunction: boolean;
 }
 
-/** Parts of `after` that `before` lacks, and those that use a constant that is
- *  new or has another value. */
+/** Returns the declarations of `after` that are new or changed since `before`,
+ *  plus those that use a new or changed constant. */
 export function changedParts(before: string, after: string): readonly Part[] {
   const old = new Set(partsOf(before).map(({ text }) => text));
   const parts = partsOf(after);

@@ -1,5 +1,5 @@
-// Chooses among many worlds a few that together tell most wrong answers from
-// the solution, and no right one.
+// Selects a few generated scenarios that together catch as many wrong answers
+// as possible without failing any correct answer.
 
 import type { World } from '@clusterwright/grader';
 import type { Beside } from './beside.ts';
@@ -9,22 +9,26 @@ import type { Apart } from '../../grader/outcomes/index.ts';
 
 export interface Chosen {
   readonly world: World;
-  /** Who differs in it, of those that were still sought. */
+  /** The wrong answers that this scenario catches, among those still being
+   *  sought when it was selected. */
   readonly tells: readonly string[];
 }
 
 const WORLDS_MAX = 15;
-/** Each is played in every verdict. */
+/** Limit on the total simulated time, since grading runs every scenario. */
 const SECONDS_MAX = 900;
 const WORLDS_MIN = 10;
-/** Whoever asks without end takes seconds in each world. In milliseconds. */
+/** CPU time in milliseconds after which an answer is dropped. An answer that
+ *  sends requests endlessly takes seconds per scenario. */
 const WORK_MAX = 5_000;
-/** What a smaller world has to tell still; others may be told by the next. */
+/** How many wrong answers a shrunk scenario must still catch. Later scenarios
+ *  may catch the rest. */
 const HELD_MAX = 3;
 
 export class Choice {
   readonly chosen: Chosen[] = [];
-  /** A right answer that differs, by its name: one of them is wrong. */
+  /** Correct answers whose outcome differs from the solution's, by name. Either
+   *  the answer or the solution has a bug. */
   readonly misjudged = new Map<string, Apart>();
   readonly #beside: Beside;
   readonly #answers: Answers;
@@ -46,13 +50,13 @@ export class Choice {
       .filter((name) => !this.#told.has(name));
   }
 
-  /** It is among the chosen already, and stays. */
+  /** Registers a scenario that was selected earlier and is always kept. */
   async begin(world: World): Promise<void> {
     this.#keep(world, await this.#tells(world, this.#sought));
   }
 
-  /** Keeps it, made smaller, if it tells somebody whom none has told; or, as
-   *  long as there are few worlds, two whom only one has. */
+  /** Shrinks and keeps the scenario if it catches a wrong answer that no other
+   *  does or, while few are selected, two that only one other catches. */
   async look(world: World): Promise<void> {
     const found = await this.#tells(world, this.#sought);
     if (!this.#isWorth(found)) return;
@@ -86,7 +90,7 @@ export class Choice {
       const { name } = answer;
       if (this.#workOf(answer) > WORK_MAX) return false;
       const times = this.#told.get(name) ?? 0;
-      // Whom the first world tells, any world does.
+      // An answer that the first scenario catches fails in any scenario.
       return times === 0 || (times === 1 && !first?.tells.includes(name)
         && this.chosen.length < WORLDS_MIN);
     });

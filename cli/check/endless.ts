@@ -1,16 +1,17 @@
-// Ends the loops of a text that would never end: a changed condition easily
-// does that, and nobody in this process could stop it.
+// Adds an iteration limit to the loops in a source file. A mutated condition
+// easily causes an infinite loop, which could not be interrupted in-process.
 
 import ts from 'typescript';
 import { edited } from '../../grader/sandbox/index.ts';
 import type { Edit } from '../../grader/sandbox/index.ts';
 
-/** More than any answer takes in a world. */
+/** More loop iterations than any answer needs in one scenario. */
 const ROUNDS_MAX = 1_000_000;
 const ROUND = 'if (($rounds += 1) > ROUNDS_MAX) throw new Error("endless");'
   .replace('ROUNDS_MAX', String(ROUNDS_MAX));
 
-/** Only loops with a block are looked at. */
+/** Returns the source with loop guards. Only loops with a block body get
+ *  one. */
 export function withoutEndless(text: string): string {
   const source = ts.createSourceFile('own.ts', text, ts.ScriptTarget.ES2023);
   const edits: Edit[] = [];

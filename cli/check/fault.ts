@@ -1,20 +1,21 @@
-// What is wrong with a text in one trial. A verdict has more to say of it, but
-// an author's proofs ask of hundreds of texts and worlds.
+// A minimal description of why an answer fails a trial. A full verdict says
+// more, but validating an exercise takes hundreds of answers and scenarios.
 
 import { checkSpecs, messageOf } from '@clusterwright/grader';
 import type { Exercise, ScenarioSpec } from '@clusterwright/grader';
 import type { Finding } from '../../grader/judge/finding.ts';
 
 export interface Fault {
-  /** The check that fails, or the gate that closes. */
+  /** The ID of the failed check, or of the gate (a requirement common to all
+   *  exercises) that failed. */
   readonly id: string;
   readonly message: string;
   readonly scenario: ScenarioSpec;
   readonly seed: string;
 }
 
-/** What the trial ended by; else the first check that fails, in the order in
- *  which the exercise declares them; else an error that nobody handled. */
+/** Returns the error that ended the trial early, or else the first failed check
+ *  in declaration order, or else the first unhandled error. */
 export function faultIn(
   { spec }: Exercise,
   { spec: { scenario, seed }, ended, outcomes, trouble }: Finding,

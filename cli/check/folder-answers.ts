@@ -1,11 +1,11 @@
-// Answers that lie in a folder, as if each were the learner's file. Those whose
-// names begin with right- are right, all others are wrong.
+// Reads a folder of extra answers, each a complete learner's file. Files named
+// right-* are correct answers, and all others are wrong.
 
 import { basename } from 'node:path';
 import { namesIn, readText } from '../course/files.ts';
 
 export interface FolderAnswers {
-  /** By name. */
+  /** Source code by file name, without the extension. */
   readonly right: ReadonlyMap<string, string>;
   readonly wrong: ReadonlyMap<string, string>;
 }

@@ -1,6 +1,6 @@
-// Adds to an exercise's worlds.yaml, in which every learner's file is played:
-// of the many worlds that could be made up the few that tell wrong answers from
-// the solution whom no world there tells.
+// Extends an exercise's worlds.yaml, the scenarios that every submission runs
+// in. Generates many scenarios and keeps the few that catch wrong answers that
+// the existing ones miss.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -69,7 +69,8 @@ export async function* keepProofs(
     untold.length === 0 ? '' : `; not ${untold.join(', ')}`}`);
 }
 
-/** First what is easily understood; then a mishap and some people in turn. */
+/** Returns the candidate scenarios: simple ones first, then random user actions
+ *  alternating with injected faults. */
 async function candidates(
   loaded: LoadedExercise, people: UserActions, own: Component,
   { count, seed }: Pick<OutcomeRuns, 'count' | 'seed'>,
@@ -102,7 +103,8 @@ async function callsIn(
   return callsOf(cluster.entries(), exercise.spec.slot);
 }
 
-/** What was right six times may be wrong the fiftieth. */
+/** Repeats the exercise's typical change `times` times, `every` seconds apart.
+ *  An answer that handles 6 repetitions may still fail at 50. */
 function grown(
   { fixture, usual, again, rest }: UserActions, times: number, every: number,
 ): World {
@@ -114,8 +116,8 @@ function grown(
   };
 }
 
-/** The usual change comes after some quiet minutes, in which an answer may have
- *  forgotten something or given up. */
+/** Makes the typical change after a long idle period, during which an answer
+ *  may have lost state or stopped retrying. */
 function quiet({ fixture, usual, again, rest }: UserActions): World {
   const from = secondsOf(usual.run) + QUIET_SECONDS;
   return {
@@ -131,7 +133,7 @@ const HEAD = `\
 # must expose a wrong answer that no other does, and accept all correct ones.
 `;
 
-/** What stands there stays as it is, with its comments. */
+/** Appends scenarios to the file, preserving its contents and comments. */
 function addWorlds(path: string, added: readonly Chosen[]): void {
   if (added.length === 0) return;
   const before = existsSync(path) ? readFileSync(path, 'utf8') : HEAD;

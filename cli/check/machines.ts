@@ -1,4 +1,5 @@
-// What becomes of machines and nodes in made-up worlds, by fast-check.
+// fast-check generators for node failures, taints and cordons in generated
+// scenarios.
 
 import { outageSteps } from '../../grader/kit/generated-scenarios.ts';
 import type { TimedStep, UserActions }
@@ -9,7 +10,7 @@ import type { Arbitrary } from 'fast-check';
 const TURNS = 10;
 const BETWEEN = 8;
 
-/** One thing after which nodes are not as they were. */
+/** Returns generators that each produce the steps of one change to a node. */
 export function onMachines(
   { nodes = [], also = [], until }: UserActions,
 ): Arbitrary<TimedStep[]>[] {
@@ -48,7 +49,7 @@ function failures(
 
 const anyNode = fc.constantFrom('node-1', 'node-2', 'node-3');
 
-/** What a node has from then on. */
+/** Generates a step that replaces a node's taints. */
 function tainted(at: Arbitrary<number>): Arbitrary<TimedStep[]> {
   return fc.record({
     at, node: anyNode, taints: fc.subarray([

@@ -1,4 +1,4 @@
-// Pods with all that people write into a spec, by fast-check.
+// fast-check generators for Pod specs that use a wide range of fields.
 
 import type { UserActions } from '../../grader/kit/generated-scenarios.ts';
 import fc from 'fast-check';
@@ -18,8 +18,8 @@ const common = {
     ({ preStop: { exec: { command: ['sleep', String(time)] } } }))),
 };
 
-/** Servers get a configuration of their own: two as they come would want the
- *  same port of their Pod, and the second would end. */
+/** Servers get a custom config file. With the defaults, two in the same Pod
+ *  would bind the same port, and the second would exit. */
 const web = fc.record({
   image: fc.constant('nginx:1.27'), ...common,
   args: fc.constant(['-c', '/etc/own.conf']),
@@ -30,7 +30,7 @@ const store = fc.record({
   image: fc.constant('redis:7'), ...common,
   args: fc.constant(['/etc/own.conf']),
 });
-/** It is deaf to SIGTERM, so it takes its whole grace period to leave. */
+/** A container that ignores SIGTERM, so it uses its whole grace period. */
 const sleeper = fc.record({
   image: fc.constant('busybox:1.36'), ...common,
   command: fc.constant(['sleep', '3600']),
@@ -50,7 +50,7 @@ function named(prefix: string, containers: readonly object[]): object[] {
   return containers.map((each, i) => ({ name: `${prefix}-${i}`, ...each }));
 }
 
-/** What a container asks of the node that it is to have. */
+/** A container's resource requests and host ports, which affect scheduling. */
 const demands = fc.record({
   resources: maybe(fc.record({
     cpu: fc.constantFrom('100m', '1', '3', '5'),
@@ -66,7 +66,7 @@ const tolerations = fc.array(fc.record({
   tolerationSeconds: fc.constantFrom(undefined, 20, 0, 7, 45),
 }).map(({ tolerationSeconds, ...each }) => ({
   ...each, operator: 'Exists',
-  // Only with this effect the server takes a time.
+  // The API server accepts tolerationSeconds only with NoExecute.
   ...each.effect === 'NoExecute' ? { tolerationSeconds } : {},
 })), { maxLength: 2 });
 
@@ -91,7 +91,7 @@ const places = fc.record({
   })),
 });
 
-/** The `spec` of a Pod, with the containers init-0, app-0 and so on. */
+/** Generates a Pod `spec` with containers named init-0, app-0 and so on. */
 export function podSpecs(
   { also = [], hasSidecars = true }: Pick<UserActions, 'also' | 'hasSidecars'>,
 ): Arbitrary<object> {

@@ -1,7 +1,7 @@
-// The worlds in which one thing goes wrong: a scenario in which else all goes
-// well, and a mishap for a kind of request that the learner's part makes. The
-// first call of a kind is made when nothing is there yet, the last when all is
-// well, so both are hit.
+// Builds scenarios with a single injected fault: the exercise's normal
+// scenario, plus one failure of a request type that the learner's component
+// sends. Both the first and the last call of each type are targeted, because
+// the first sees an empty cluster and the last sees a settled one.
 
 import type { JournalEntry } from '@clusterwright/engine';
 import type { World } from '@clusterwright/grader';
@@ -9,7 +9,7 @@ import type { UserActions } from '../../grader/kit/generated-scenarios.ts';
 import { parseDuration } from '../../grader/scenario/index.ts';
 import { secondsOf } from './smaller-world.ts';
 
-/** By method, 'pods.create', when it was called: in milliseconds. */
+/** Call times in milliseconds, by method name such as 'pods.create'. */
 export type Calls = ReadonlyMap<string, readonly number[]>;
 
 const BINDS = new Map([['binding', 'bind'], ['eviction', 'evict']]);
@@ -37,15 +37,17 @@ function methodOf(entry: JournalEntry): string | undefined {
     : `${resource}.${short}`;
 }
 
-/** What can go wrong with a request. The container runtime is on the kubelet's
- *  own machine, so nothing gets lost on the way there: it can only refuse. */
+/** The faults that can be injected into a request. The container runtime is
+ *  local to the kubelet, so its calls are never lost and can only be
+ *  refused. */
 const MISHAPS = [
   'lose request of METHOD of SLOT once', 'lose reply of METHOD of SLOT once',
   'refuse METHOD of SLOT with 409 once', 'refuse METHOD of SLOT with 500 once',
   'slow METHOD of SLOT by 10s before the write once',
 ];
 
-/** `calls` are those of the usual scenario. */
+/** Returns one scenario per fault and injection time. `calls` must come from a
+ *  run of the exercise's normal scenario. */
 export function mishapWorlds(
   { fixture, usual, rest }: UserActions, slot: string, calls: Calls,
 ): readonly World[] {
@@ -62,14 +64,15 @@ export function mishapWorlds(
     const moments = times.length > 1 ? [0, (before + last) / 2] : [0];
     return [
       ...moments.flatMap((at) => steps.map((step) => worldWith(at, step))),
-      // At a moment, so that it hits both who makes this call and who does not.
+      // Replace the component at a fixed time, so that the fault also hits
+      // answers that never make this call.
       ...[...new Set([times[0]!, last])].map((at) =>
         worldWith(at + 1, `replace ${slot}`)),
     ];
   });
 }
 
-/** Among those that are there, in order of time. */
+/** Inserts a step at `at` milliseconds, keeping the steps in time order. */
 function withStep(
   steps: readonly string[], at: number, step: string,
 ): string[] {

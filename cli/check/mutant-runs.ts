@@ -1,6 +1,6 @@
-// The proof that an exercise catches what is wrong: its mutants, played one
-// after the other. Who still passes is either caught by a further check or
-// scenario, or listed with the reason why nobody could tell it from right.
+// Mutation testing for an exercise: runs mutants of the solution and expects
+// them to fail. A survivor needs either a new check or scenario, or an entry in
+// equal-mutants.txt that explains why it is equivalent.
 
 import type { LoadedExercise } from '../course/exercises.ts';
 import type { TextJudge } from '../judging/judging.ts';
@@ -12,7 +12,7 @@ import type { Mutant } from './mutants.ts';
 import { broken, holds } from './proof.ts';
 import type { Proof } from './proof.ts';
 
-/** Of 100 mutants that differ from the solution, so many have to be caught. */
+/** The percentage of non-equivalent mutants that must be caught. */
 const CAUGHT_MIN = 95;
 
 export interface MutantRuns {
@@ -20,7 +20,7 @@ export interface MutantRuns {
   readonly note: (done: number, of: number) => void;
 }
 
-/** Of so many of them, evenly spread. */
+/** Tests an evenly spaced sample of `count` mutants. */
 export async function sampleProof(
   loaded: LoadedExercise, count: number, { judge, note }: MutantRuns,
 ): Promise<Proof> {
@@ -33,13 +33,13 @@ export async function sampleProof(
     const isCaught = await catchers.catches(mutant.text);
     if (!isCaught) passed.push(mutant);
   }
-  // Of a few, one that passes says little.
+  // In a small sample, a single survivor is not significant.
   const most = chosen.length < all.length ? 1 : 0;
   return caughtProof(loaded, { of: chosen.length, passed, most });
 }
 
-/** Of all of them, and for each scenario what is caught by no other. `hear` is
- *  given the mutants that pass. */
+/** Tests all mutants, and reports what each scenario alone catches. `hear`
+ *  receives the surviving mutants. */
 export async function* mutantProofs(
   loaded: LoadedExercise,
   { judge, note }: MutantRuns,
@@ -79,7 +79,7 @@ function caughtProof(
   { of, passed, most }: {
     readonly of: number;
     readonly passed: readonly Mutant[];
-    /** So many may pass, whatever their share. */
+    /** This many survivors are allowed regardless of the percentage. */
     readonly most: number;
   },
 ): Proof {
@@ -97,7 +97,7 @@ function caughtProof(
 
 type Caught = Catch & { readonly name: string };
 
-/** What would be missed without each scenario. */
+/** Reports the wrong answers that would be missed without each scenario. */
 function* scenarioProofs(
   { exercise: { spec } }: LoadedExercise, caught: readonly Caught[],
 ): Generator<Proof, void, void> {
@@ -112,7 +112,7 @@ function* scenarioProofs(
   }
 }
 
-/** So many of them, with the same distance from one to the next. */
+/** Picks `count` evenly spaced items. */
 function spread<T>(all: readonly T[], count: number): readonly T[] {
   if (count >= all.length) return all;
   return Array.from({ length: count }, (_, i) =>

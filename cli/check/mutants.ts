@@ -1,14 +1,14 @@
-// Every way in which the solution can be wrong in one place, as far as a
-// program can think of it. What still passes is a hole in the exercise.
+// Generates mutants of the solution with Stryker, each with one small change. A
+// mutant that still passes reveals a gap in the exercise's checks.
 
 import type { Mutant as Found, StrykerOptions }
   from '@stryker-mutator/api/core';
 import type { Logger } from '@stryker-mutator/api/logging';
 
 export interface Mutant {
-  /** 'EqualityOperator' */
+  /** The name of the Stryker mutator, such as 'EqualityOperator'. */
   readonly kind: string;
-  /** In the solution, from 1. */
+  /** The mutated line of the solution, 1-based. */
   readonly line: number;
   readonly text: string;
 }
@@ -22,7 +22,8 @@ const SILENT: Logger = {
   isWarnEnabled: no, isErrorEnabled: no, isFatalEnabled: no,
 };
 
-/** packages.ts knows whether they are there. */
+/** Imports the optional Stryker packages. packages.ts checks that they are
+ *  installed. */
 async function tools() {
   const [{ createInstrumenter }, { commonTokens }, { createInjector }]
     = await Promise.all([
@@ -33,7 +34,7 @@ async function tools() {
   return { createInstrumenter, commonTokens, createInjector };
 }
 
-/** In the order in which the solution reads. */
+/** Returns all mutants of the solution, sorted by line. */
 export async function mutantsOf(solution: string): Promise<Mutant[]> {
   const { createInstrumenter, commonTokens, createInjector } = await tools();
   const instrumenter = createInjector()
@@ -57,8 +58,8 @@ export async function mutantsOf(solution: string): Promise<Mutant[]> {
   })).sort((a, b) => a.line - b.line);
 }
 
-/** The lines that differ, as an entry of near-misses.txt or of
- *  equal-mutants.txt has them. */
+/** Formats a mutant's changed lines as a `replace` block for near-misses.txt or
+ *  equal-mutants.txt. */
 export function changeOf(solution: string, mutant: string): string {
   const [before, after] = [solution.split('\n'), mutant.split('\n')];
   let start = 0;

@@ -1,12 +1,12 @@
-// Two runs that differ, for whoever has to say which one is right: the world,
-// and below it what became of each thing, in both.
+// Formats the differences between two runs so that an author can decide which
+// is correct: the scenario, then each differing value over time in both runs.
 
 import { valuesAt } from '../../grader/outcomes/index.ts';
 import type { Apart, Difference } from '../../grader/outcomes/index.ts';
 import { cut } from '../terminal/wrap.ts';
 import { scenarioText } from './worlds.ts';
 
-/** What differs later mostly follows from what differs first. */
+/** Show only the first few differences, which usually cause the later ones. */
 const SHOWN_MAX = 4;
 const CELL = 32;
 

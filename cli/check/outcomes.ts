@@ -1,5 +1,6 @@
-// Proofs by outcome: no check is asked. Whoever is right leaves users the same
-// cluster as the solution does, whatever people do with it.
+// Validates an exercise by comparing outcomes instead of running checks. A
+// correct answer must produce the same user-visible cluster state as the
+// solution, whatever users do.
 
 import { comparedIn } from '@clusterwright/grader';
 import type { UserActions } from '../../grader/kit/generated-scenarios.ts';
@@ -17,18 +18,18 @@ import type { Proof } from './proof.ts';
 import { smallestWorld } from './smallest-world.ts';
 
 export interface OutcomeRuns {
-  /** Who is being played. */
+  /** Progress callback, called with the name of the answer being run. */
   readonly note: (name: string) => void;
-  /** So many worlds are made up, besides those in worlds.yaml. */
+  /** How many scenarios to generate, in addition to those in worlds.yaml. */
   readonly count: number;
-  /** The same seed gives the same worlds. */
+  /** The random seed for generating scenarios. */
   readonly seed: number;
-  /** A folder with further answers: folder-answers.ts says which are right. */
+  /** A folder of extra answers. See folder-answers.ts for the naming rule. */
   readonly wrong?: string;
 }
 
-/** One proof for each right answer that differs, else one of all; then how
- *  many near-misses do. */
+/** Yields a failure for each correct answer that differs from the solution, or
+ *  one success if none does. Then reports how many wrong answers differ. */
 export async function* outcomeProofs(
   loaded: LoadedExercise, { note, count, seed, wrong }: OutcomeRuns,
 ): AsyncGenerator<Proof, void, void> {
@@ -38,7 +39,7 @@ export async function* outcomeProofs(
     return;
   }
   const { exercise, folder, solution, rightAnswers, nearMisses } = loaded;
-  // It loads fast-check, which learners do without.
+  // Imported lazily because it needs fast-check, which learners don't install.
   const { worldsOf } = await import('./people.ts');
   const worlds = worldsOf(people, exercise.spec.slot);
   const beside = new Beside(exercise, await ownComponent(folder, solution));
@@ -87,7 +88,8 @@ export async function* outcomeProofs(
     missed.length === 0 ? '' : `; not ${missed.join(', ')}`}`);
 }
 
-/** Reads the exercise's people.ts. Undefined where it has none. */
+/** Loads the exercise's proofs/user-actions.ts, or returns undefined if it has
+ *  none. */
 export async function peopleOf(
   { folder }: LoadedExercise,
 ): Promise<UserActions | undefined> {
@@ -96,7 +98,8 @@ export async function peopleOf(
   return (await partOf<Module>(folder, file))?.people;
 }
 
-/** `title` is what could not be proved. */
+/** The failure to report when an exercise has no user-actions.ts. `title` names
+ *  the proof that needs the file. */
 export function withoutPeople(title: string): Proof {
   return broken(title, 'nobody says what people do there',
     'Write proofs/user-actions.ts, which says what users work with.');

@@ -1,7 +1,6 @@
-// A text of ours as the component that a learner's file would become, in this
-// process: a sandbox takes four times as long, and protects from nobody here.
-// Each incarnation loads the text anew, as a sandbox does, so that it finds
-// nothing of the one before in its variables.
+// Loads trusted source code as a component in this process. A sandbox would be
+// four times slower, and its isolation is not needed here. As in a sandbox, the
+// module is reloaded on every restart so that no state survives.
 
 import { createRequire, registerHooks } from 'node:module';
 import { join } from 'node:path';
@@ -12,7 +11,7 @@ import { topOf } from '../course/own-exercises.ts';
 
 const SCHEME = 'own-text:';
 const require = createRequire(import.meta.url);
-/** By the address that each has among the files of its exercise. */
+/** Module sources, keyed by a virtual URL inside the exercise's folder. */
 const sources = new Map<string, string>();
 let count = 0;
 
@@ -29,19 +28,19 @@ registerHooks({
 
 type Harness = { readonly harness: (learner: unknown) => Component };
 
-/** `folder` is the exercise's. */
+/** Wraps the source `text` in the harness of the exercise in `folder`. */
 export async function ownComponent(
   folder: string, text: string,
 ): Promise<Component> {
   const base = pathToFileURL(join(topOf(folder), folder, 'own.ts'));
   const { harness } = await import(new URL('harness.ts', base).href) as Harness;
   const { javaScript } = stripTypes('own.ts', text);
-  // What it logs is of no interest.
+  // Discard the answer's console output.
   const source = `const console = { log() {}, warn() {}, error() {} };${
     javaScript}`;
   return (ctx) => {
     count += 1;
-    // Node knows a module that is required by its path.
+    // Node caches modules by path, so every load needs a new one.
     const url = new URL(`own-${count}.ts`, base).href;
     sources.set(url, source);
     const learner: unknown = require(`${SCHEME}${url}`);

@@ -1,5 +1,5 @@
-// Packages that only authors need, so that npm does not bring them with the
-// runner. Where they are missing, the proofs that take them are left out.
+// Optional packages that only exercise authors need, and that npm does not
+// install with the CLI. Proofs that need a missing package are skipped.
 
 import { relative, sep } from 'node:path';
 import { readText, ROOT } from '../course/files.ts';
@@ -13,7 +13,7 @@ const EXTRAS = {
 
 export type Extra = keyof typeof EXTRAS;
 
-/** Of these proofs the ones that cannot be made here. */
+/** Returns the proofs in `wanted` whose packages are not installed. */
 export function unprovable(wanted: readonly Extra[]): readonly Extra[] {
   return wanted.filter((extra) => !EXTRAS[extra].every(isInstalled));
 }
@@ -27,7 +27,8 @@ function isInstalled(name: string): boolean {
   }
 }
 
-/** The command stands in one line, however long: it is to be copied. */
+/** Explains which proofs were skipped. The install command is never wrapped, so
+ *  that it can be copied. */
 export function leftOutText(
   extras: readonly Extra[], width: number,
 ): string {
@@ -38,7 +39,7 @@ export function leftOutText(
   ].join('\n');
 }
 
-/** In the versions that the course's own exercises are proved with. */
+/** Builds an `npm install` command pinned to the versions the course uses. */
 function installCommand(extras: readonly Extra[]): string {
   const { devDependencies } = JSON.parse(readText(ROOT, 'package.json')) as {
     readonly devDependencies: Readonly<Record<string, string>>;
@@ -48,7 +49,8 @@ function installCommand(extras: readonly Extra[]): string {
   return ['npm install', ...placeOption(), ...names].join(' ');
 }
 
-/** They belong beside the runner, wherever the exercises are. */
+/** Returns the `--prefix` option that installs packages next to the CLI,
+ *  regardless of where the exercises are. */
 function placeOption(): readonly string[] {
   const at = ROOT.lastIndexOf(`${sep}node_modules${sep}`);
   const home = relative('', at === -1 ? ROOT : ROOT.slice(0, at + 1));

@@ -1,6 +1,6 @@
-// What people do with any cluster, by fast-check: they make Pods and take them
-// away, programs end, machines and the learner's component fail. An exercise's
-// people.ts only says where.
+// fast-check generators for scenarios that suit any exercise: Pods are created
+// and deleted, containers exit, and nodes and the learner's component fail. An
+// exercise's user-actions.ts only supplies the parameters.
 
 import { outageSteps, scenarioOf }
   from '../../grader/kit/generated-scenarios.ts';
@@ -12,8 +12,9 @@ import type { Arbitrary } from 'fast-check';
 import { onMachines } from './machines.ts';
 import { podSpecs } from './made-pods.ts';
 
-/** `slot` is the learner's. In half of the worlds there are Pods that look like
- *  the one that matters: its name elsewhere, or one that begins alike. */
+/** Generates scenarios for the learner's component in `slot`. Half of them have
+ *  lookalike Pods, with a similar name or the same name in another
+ *  namespace. */
 export function worldsOf(people: UserActions, slot: string): Arbitrary<World> {
   const onNodes = onMachines(people);
   return fc.boolean().chain((hasAlike) => {
@@ -47,7 +48,8 @@ interface PodName {
   readonly namespace: string;
 }
 
-/** After the namespaces, and before it gets quiet. */
+/** Generates a time in seconds, after namespace creation and before the final
+ *  idle period. */
 const timeIn = ({ until }: UserActions) => fc.integer({ min: 2, max: until });
 
 function podNames(
@@ -66,7 +68,8 @@ interface MadePod {
   readonly happeningsOf: (file: string) => TimedStep[];
 }
 
-/** Some leave, and some of these come back under the same name. */
+/** Generates a Pod's lifecycle. Some Pods are deleted, and some of those are
+ *  recreated with the same name. */
 function madePod(
   people: UserActions, pod: Arbitrary<PodName>, mayReturn: boolean,
 ): Arbitrary<MadePod> {

@@ -1,4 +1,5 @@
-// Proof that the solution does in the ferry shop what the exercise says.
+// Verifies that the solution performs the actions that the exercise declares
+// for the ferry shop demo, which is shown after a learner passes.
 
 import { playShop, ShopError } from '../../grader/shop/index.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
@@ -6,7 +7,7 @@ import { hop } from '../hop.ts';
 import { broken, holds } from './proof.ts';
 import type { Proof } from './proof.ts';
 
-/** Gives no proof for an exercise without the key `shop`. */
+/** Yields nothing for an exercise without a `shop` key. */
 export async function* shopProofs(
   { exercise, reference }: LoadedExercise,
 ): AsyncGenerator<Proof, void, void> {

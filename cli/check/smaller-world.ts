@@ -1,5 +1,5 @@
-// Makes a world that shows something smaller, as long as it still does: it ends
-// sooner, and less happens in it.
+// Shrinks a scenario to a shorter run with fewer steps, as long as it still
+// reproduces a failure.
 
 import type { World } from '@clusterwright/grader';
 import { fewest } from '../../grader/outcomes/index.ts';
@@ -43,7 +43,7 @@ export function secondsOf(duration: string): number {
   return parseDuration(duration)! / 1000;
 }
 
-/** Files that no step names any more go, too. */
+/** Replaces the scenario's steps and drops files that no step refers to. */
 function withSteps(world: World, steps: readonly string[]): World {
   const files = Object.entries(world.files ?? {})
     .filter(([name]) => steps.some((step) => step.includes(name)));

@@ -1,5 +1,5 @@
-// Looks through made-up worlds for one that shows something, and makes it as
-// small as it goes, so that a person can read it.
+// Searches generated scenarios for one that fails, and shrinks it with
+// fast-check so that it is easy to read.
 
 import type { World } from '@clusterwright/grader';
 import type { Arbitrary } from 'fast-check';
@@ -7,19 +7,20 @@ import type { Arbitrary } from 'fast-check';
 export interface MadeWorlds {
   readonly worlds: Arbitrary<World>;
   readonly count: number;
-  /** The same seed gives the same worlds. */
+  /** The random seed for generating scenarios. */
   readonly seed: number;
-  /** So many smaller worlds are tried; 0: the first that shows it will do. */
+  /** The maximum number of shrink attempts. 0 disables shrinking. */
   readonly triesMax?: number;
 }
 
-/** `shownBy` says what a world shows, if anything; from the first one on it is
- *  told what the smallest so far has shown. */
+/** Returns the finding of the smallest failing scenario. `shownBy` returns a
+ *  scenario's finding, if any. While shrinking, it also receives the finding of
+ *  the smallest scenario so far. */
 export async function smallestWorld<T>(
   { worlds, count, seed, triesMax = 100 }: MadeWorlds,
   shownBy: (world: World, before?: T) => Promise<T | undefined>,
 ): Promise<T | undefined> {
-  // packages.ts knows whether it is there.
+  // An optional package. packages.ts checks that it is installed.
   const { asyncProperty, check } = await import('fast-check');
   let shown: T | undefined;
   let tries = 0;
@@ -30,7 +31,7 @@ export async function smallestWorld<T>(
     shown = found ?? shown;
     return found === undefined;
   };
-  // A promise that nobody looks at is the affair of who left it.
+  // An unhandled rejection in the answer under test must not crash the search.
   const ignore = (): void => {};
   process.on('unhandledRejection', ignore);
   try {

@@ -1,5 +1,5 @@
-// Plays trials of one text and tells what is wrong in the first that goes
-// wrong: all that matters of a mutant.
+// Runs an answer's trials and reports only the first failure, which is all that
+// mutation testing needs.
 
 import { PUBLIC_KEY } from '@clusterwright/grader';
 import type { Exercise } from '@clusterwright/grader';
@@ -10,14 +10,14 @@ import { faultIn } from './fault.ts';
 import type { Fault } from './fault.ts';
 
 export interface Played {
-  /** By default only the seeds that are written down. */
+  /** Which seeds to run. Defaults to the public ones. */
   readonly seeds?: 'public' | 'all';
-  /** Whether something has to happen in some scenario that proves the text
-   *  right, as a verdict demands. */
+  /** Whether the exercise's witness check must pass non-vacuously in some
+   *  scenario, as a verdict requires. */
   readonly needsWitness?: boolean;
 }
 
-/** Who plays the trials of one text. */
+/** Runs the trials of one answer on a pool of trial hosts. */
 export class TextPlayer {
   readonly #hosts: readonly TrialHost[];
 
@@ -25,9 +25,10 @@ export class TextPlayer {
     this.#hosts = hosts;
   }
 
-  /** In the order of a verdict; undefined: nothing is wrong. The exercises are
-   *  that of the text and stages before it, with any scenarios.
-   *  SubmissionError: the text does not load. */
+  /** Returns the first failure in the order a verdict uses, or undefined if all
+   *  trials pass. `exercises` holds the answer's exercise and its earlier
+   *  stages, with any scenarios. Throws SubmissionError if the answer fails to
+   *  load. */
   async firstFault(
     exercises: readonly Exercise[],
     { seeds = 'public', needsWitness = false }: Played = {},
@@ -36,7 +37,7 @@ export class TextPlayer {
       seeds, stopAtFirst: true,
     });
     await this.#hosts[0]!.loaded();
-    // Evidence costs two more runs, and nobody would read it.
+    // Skip collecting evidence, which costs two more runs and is unused here.
     const shown = exercises.flatMap(({ checks }) => [...checks.keys()]);
     for (const host of this.#hosts) {
       trials.join({

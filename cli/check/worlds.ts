@@ -1,6 +1,6 @@
-// Worlds that an exercise's worlds.ts makes up: what is right has to pass in
-// all of them, and where one tells a mistake from the solution that passes the
-// exercise's own scenarios, these lack something.
+// Property-based testing with an exercise's scenario-generator.ts. Correct
+// answers must pass in every generated scenario. If one catches a mutant that
+// passes the exercise's fixed scenarios, those have a gap.
 
 import type { Component } from '@clusterwright/engine';
 import type { Exercise, ScenarioSpec, World } from '@clusterwright/grader';
@@ -24,17 +24,18 @@ import type { Proof } from './proof.ts';
 import { smallestWorld } from './smallest-world.ts';
 
 export interface WorldRuns {
-  /** Whose worlds are being played. */
+  /** Progress callback, called with the name of the answer being run. */
   readonly note: (name: string) => void;
   readonly count: number;
-  /** The same seed gives the same worlds. */
+  /** The random seed for generating scenarios. */
   readonly seed: number;
-  /** By name, changed solutions that pass the exercise's own scenarios. */
+  /** The source of each mutant that passes the fixed scenarios, by name. */
   readonly passing: ReadonlyMap<string, string>;
 }
 
-/** One proof of all that is right, or one for each text that a check
- *  misjudges; then one for each mistake that shows in a world. */
+/** Yields a failure for each correct answer that a check rejects, or one
+ *  success if there is none. Then yields a failure for each surviving mutant
+ *  that a generated scenario catches. */
 export async function* worldProofs(
   loaded: LoadedExercise,
   { note, count, seed, passing }: WorldRuns,
@@ -43,7 +44,7 @@ export async function* worldProofs(
   const { worlds } = await partOf<Module>(loaded.folder,
     proofFile(loaded.folder, 'scenario-generator.ts')) ?? {};
   if (worlds === undefined) {
-    // A teacher's own may do without.
+    // The generator is optional for a teacher's own exercises.
     if (topOf(loaded.folder) !== ROOT) return;
     yield broken('worlds', 'there are none',
       'Write proofs/scenario-generator.ts, which generates them.');
@@ -88,14 +89,15 @@ export async function* worldProofs(
   }
 }
 
-/** A check that is asked in some scenarios only is asked in every world. */
+/** Returns a copy of the exercise in which every check applies to every
+ *  scenario, and which has no recordings. */
 export function withAllChecks({ spec, ...exercise }: Exercise): Exercise {
   const checks = spec.checks.map((check) =>
     ({ ...check, on: 'all' as const, except: [] }));
   return { ...exercise, spec: { ...spec, checks, recordings: [] } };
 }
 
-/** A world in which something is wrong. */
+/** A generated scenario and the failure that it produces. */
 interface Shown {
   readonly scenario: ScenarioSpec;
   readonly fault: Fault;
@@ -107,7 +109,7 @@ async function faultOf(
   const spec = { scenario, seed: String(scenario.seeds[0]), ordering: [] };
   const trial = await playTrial(exercise, spec, { slot: component, hop });
   const finding = await findingOf(exercise, trial, {
-    // Evidence is for learners.
+    // Only learners need evidence, so skip collecting it.
     evidenceOf: async () => undefined, sameOutcome: async () => pass(),
   });
   return faultIn(exercise, finding);
@@ -117,7 +119,7 @@ function shownText({ scenario, fault: { id, message } }: Shown): string {
   return `${id}: ${message}\n\n${scenarioText(scenario)}`;
 }
 
-/** As exercise.yaml has it. */
+/** Formats a scenario as YAML that can be pasted into exercise.yaml. */
 export function scenarioText(scenario: ScenarioSpec): string {
   return stringify([scenario], { lineWidth: 0 }).trimEnd()
     .replace(/^/gm, '  ');

@@ -1,5 +1,5 @@
-// All that is known to be wrong, or may be: the near-misses, what lies in a
-// folder, and a sample of the solution's mutants.
+// Loads the answers used to select scenarios. The wrong ones come from
+// near-misses.txt, an optional folder, and a sample of the solution's mutants.
 
 import fc from 'fast-check';
 import type { Component } from '@clusterwright/engine';
@@ -21,7 +21,7 @@ export interface Answers {
 
 const MUTANTS = 16;
 
-/** `folder` has further answers. */
+/** Loads the exercise's correct and wrong answers, plus any in `folder`. */
 export async function answersOf(
   loaded: LoadedExercise, seed: number, folder: string | undefined,
 ): Promise<Answers> {

@@ -1,5 +1,5 @@
-// Finds the exercises, and reads what the judge needs of one. Whoever only
-// plays trials needs nothing else, and no TypeScript.
+// Finds exercises and loads the files needed for grading. Code that only runs
+// trials needs nothing more, and avoids loading the TypeScript compiler.
 
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -14,8 +14,8 @@ import { knowDoors, topOf, tops } from './own-exercises.ts';
 
 const FOLDER = /^\d\d-[a-z0-9-]+$/;
 
-/** 'exercises/NN-part/slug', in the course's order; by default a teacher's own
- *  are among them. */
+/** Returns paths of the form 'exercises/NN-part/slug' in course order. Without
+ *  `root`, a teacher's own exercises are included. */
 export function exerciseFolders(root?: string): string[] {
   if (root === undefined) return tops().flatMap(exerciseFolders);
   return namesIn(root, 'exercises').filter((part) => FOLDER.test(part))
@@ -24,7 +24,8 @@ export function exerciseFolders(root?: string): string[] {
     .filter((folder) => existsSync(join(root, folder, 'exercise.yaml')));
 }
 
-/** The exercise's folder. Throws a sentence if there is none. */
+/** Returns an exercise's folder, or throws an error that lists the valid
+ *  slugs. */
 export function folderNamed(slug: string, root?: string): string {
   const folders = exerciseFolders(root);
   const folder = folders.find((each) => basename(each) === slug);
@@ -34,7 +35,7 @@ export function folderNamed(slug: string, root?: string): string {
     didYouMean(slug, known)}`);
 }
 
-/** The stages before an exercise, in their order. */
+/** Loads the earlier stages of an exercise, in order. */
 export function earlierOf({ spec }: Exercise): Promise<Exercise[]> {
   return Promise.all(spec.earlier.map((slug) => {
     const folder = folderNamed(slug);
@@ -60,7 +61,7 @@ export async function readExercise(
   });
 }
 
-/** Our solution under the exercise's harness, for this process. */
+/** Loads the reference solution in its harness, as an in-process component. */
 export async function referenceOf(
   root: string, folder: string,
 ): Promise<Component> {
@@ -69,8 +70,8 @@ export async function referenceOf(
   return harness(await load<unknown>(root, folder, 'solution.ts'));
 }
 
-/** What a module of an exercise exports, which not every exercise has.
- *  Undefined where it has none. */
+/** Imports an optional module of an exercise. Returns undefined if the file
+ *  does not exist. */
 export async function partOf<T>(
   folder: string, name: string,
 ): Promise<T | undefined> {

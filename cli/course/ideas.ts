@@ -1,5 +1,5 @@
-// Looks up the ideas of lessons that a text names, so that the terminal can say
-// where they are to be read.
+// Resolves references to a lesson's numbered ideas, so that the CLI can print
+// where to read them.
 
 import { join, relative } from 'node:path';
 import { parseYaml } from '@clusterwright/grader';
@@ -10,18 +10,19 @@ import { namesIn, readText, ROOT } from './files.ts';
 export interface Reading {
   /** Title of the lesson. */
   readonly title: string;
-  /** Ideas as the text names them: 'ideas 2 to 4'. */
+  /** The reference as written in the text, such as 'ideas 2 to 4'. */
   readonly ideas: string;
-  /** Path of the lesson's source, as seen from the current folder. */
+  /** The lesson's source file, relative to the working directory if inside
+   *  it. */
   readonly file: string;
   /** Line of that file at which the first of the ideas begins. */
   readonly line: number;
-  /** Address below the course's site: 'course/rollouts/#idea-3'. */
+  /** The URL relative to the course site, such as 'course/rollouts/#idea-3'. */
   readonly page: string;
 }
 
-/** Leaves out ideas that the course does not have, as a teacher's own exercise
- *  may name them. */
+/** Resolves the lesson references in `text`. Skips those that the course does
+ *  not have, which can occur in a teacher's own exercise. */
 export function readingsIn(text: string): readonly Reading[] {
   return splitAtIdeas(text)
     .flatMap(({ named }) => (named && readingOf(named)) ?? []);

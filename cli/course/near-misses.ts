@@ -1,33 +1,33 @@
-// Near-misses: plausible mistakes, each a few lines changed in the solution.
-// One file holds all of an exercise, so that a mistake is seen at a glance and
-// no old copy of the solution stays behind when the solution changes.
+// Parses near-misses.txt, an exercise's known wrong answers. Each is a small
+// patch to the solution, so the mistake is easy to see and no stale copy of the
+// solution is left behind when the solution changes. The format is:
 //
 //   # NAME: what it gets wrong
-//   #   over as many lines as it takes
+//   # optionally continued
 //   expect CHECK
-//   message WORDS of that check
-//     over as many lines as they take
-//   elsewhere WHY the marked line stands in none of the changed functions
+//   message TEXT that the check reports
+//     optionally continued
+//   elsewhere WHY the marked line is outside the changed functions
 //
 //   replace
-//   lines of the solution, found exactly once
+//   lines that occur exactly once in the solution
 //   ----
-//   what stands there instead
+//   their replacement
 
-/** The solution with something changed. */
+/** A patched copy of the solution. */
 export interface Variant {
   readonly name: string;
-  /** What is wrong with it, or why nothing is. */
+  /** What is wrong with the variant, or why it is still correct. */
   readonly about: string;
-  /** The whole of it, as a learner's file. */
+  /** The complete source, as a learner would submit it. */
   readonly text: string;
 }
 
 export interface NearMiss extends Variant {
-  /** The check that it fails first, and in which words. */
+  /** The first check that this answer fails, and the expected message. */
   readonly check: string;
   readonly message: string;
-  /** Why the verdict marks a line in a function that it did not change. */
+  /** Why the verdict marks a line outside the functions that were changed. */
   readonly elsewhere?: string;
 }
 
@@ -39,7 +39,8 @@ interface Change {
   readonly to: readonly string[];
 }
 
-/** By name, in the file's order. Throws one sentence with file and line. */
+/** Returns the wrong answers by name, in file order. Throws an error with the
+ *  file and line if the format is invalid. */
 export function readNearMisses(
   text: string,
   solution: string,
@@ -61,7 +62,8 @@ export function readNearMisses(
   });
 }
 
-/** The same without `expect` and `message`: for what is no mistake. */
+/** Like `readNearMisses`, but for correct variants, which have no `expect` or
+ *  `message`. */
 export function readVariants(
   text: string,
   solution: string,
@@ -97,7 +99,7 @@ function readParts<T extends Variant>(
 
 interface Place {
   readonly where: string;
-  /** The line before the part's first. */
+  /** The 0-based index of the entry's first line. */
   readonly start: number;
 }
 
@@ -122,7 +124,8 @@ function readVariant(
   return { name, about: [begins, ...more].join(' '), text };
 }
 
-/** 'message a' and its indented lines; undefined if there is none. */
+/** Returns the text after `key`, joined with its indented continuation lines,
+ *  or undefined if the key is missing. */
 function valueOf(key: string, head: readonly string[]): string | undefined {
   const at = head.findIndex((line) => line.startsWith(`${key} `));
   if (at < 0) return undefined;
@@ -145,7 +148,7 @@ function changesIn(lines: readonly string[], firstLine: number): Change[] {
   });
 }
 
-/** Without the blank lines that set it apart. */
+/** Removes leading and trailing blank lines. */
 function trimmed(lines: readonly string[]): readonly string[] {
   const from = lines.findIndex((line) => line.trim() !== '');
   const to = lines.findLastIndex((line) => line.trim() !== '');

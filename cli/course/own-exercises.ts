@@ -1,7 +1,7 @@
-// A teacher's own exercises, outside the project. The environment variable
-// CLUSTERWRIGHT_EXERCISES names the folder with exercises/NN-part/NAME in it.
-// Only the environment does: checks are code that runs here as it is, so no
-// folder that somebody handed in may bring any.
+// Locates a teacher's own exercises outside the project.
+// CLUSTERWRIGHT_EXERCISES names a folder that contains exercises/NN-part/NAME.
+// Only this environment variable can set it: checks run unsandboxed, so a
+// submitted folder must never be able to supply them.
 
 import { existsSync } from 'node:fs';
 import { registerHooks } from 'node:module';
@@ -12,7 +12,8 @@ import { namesIn, ROOT, runnable } from './files.ts';
 
 export const OWN_EXERCISES = 'CLUSTERWRIGHT_EXERCISES';
 
-/** The project, and the teacher's folder if there is one. UsageError. */
+/** Returns the project root, plus the teacher's folder if one is set. Throws
+ *  UsageError if that folder has no exercises directory. */
 export function tops(): readonly string[] {
   const named = process.env[OWN_EXERCISES];
   if (!named) return [ROOT];
@@ -22,7 +23,8 @@ export function tops(): readonly string[] {
     + `it, found "${named}"`);
 }
 
-/** Which of them has 'exercises/90-own/keep-two'. */
+/** Returns the root that contains an exercise folder such as
+ *  'exercises/90-own/keep-two'. */
 export function topOf(folder: string): string {
   return tops().find((top) =>
     existsSync(join(top, folder, 'exercise.yaml'))) ?? ROOT;
@@ -59,8 +61,9 @@ function siblingFor(
 
 const hooked = new Set<string>();
 
-/** Node looks for `#engine` and for packages around a file. Of an exercise
- *  that stands elsewhere, they are ours. */
+/** Registers a resolve hook so that exercises outside the project can import
+ *  `#engine` and the other aliases. Node would otherwise look for aliases and
+ *  packages only near the importing file. */
 export function knowDoors(top: string): void {
   if (top === ROOT || hooked.has(top)) return;
   hooked.add(top);

@@ -1,7 +1,7 @@
-// What somebody may have meant by a word that is not known.
+// Suggests a correction for a mistyped word.
 import { closestMatch } from 'leven';
 
-/** The known word that is nearest to this one; undefined if none is near. */
+/** Returns the known word closest to `word`, or undefined if none is close. */
 export function nearWord(
   word: string, known: readonly string[],
 ): string | undefined {
@@ -15,7 +15,8 @@ export function nearWord(
       : known.find((each) => each.startsWith(typed)));
 }
 
-/** Who types fast has all letters, and two of them in each other's place. */
+/** Sorts a word's letters, so that words with transposed letters compare
+ *  equal. */
 function lettersOf(word: string): string {
   return [...word].sort().join('');
 }

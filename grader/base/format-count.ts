@@ -1,4 +1,4 @@
-// Writes numbers into sentences, for the terminal and the page alike.
+// Formats numbers for messages in both the CLI and the browser.
 
 /** Groups digits by three: '20 000'. */
 export function grouped(count: number): string {

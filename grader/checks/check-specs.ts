@@ -1,18 +1,18 @@
-// All checks of an exercise: those that it declares, and the two that need no
-// code of its own.
+// Lists all checks of an exercise: those it declares, plus the built-in outcome
+// and recording checks.
 
 import { SAME_OUTCOME } from '../exercise/exercise.ts';
 import type { CheckSpec, ExerciseSpec } from '../exercise/exercise.ts';
 import { OUTCOME_HINTS, outcomeCheckSpec } from './outcome-check.ts';
 import { recordingCheckSpec } from './recording-check.ts';
 
-/** In the order in which they are told. */
+/** Returns the exercise's checks in the order in which they are reported. */
 export function checkSpecs(spec: ExerciseSpec): readonly CheckSpec[] {
   const more = [outcomeCheckSpec(spec), recordingCheckSpec(spec)];
   return [...spec.checks, ...more.filter((check) => check !== undefined)];
 }
 
-/** By check, three tiers each. */
+/** Returns the three levels of hints for each check, by check ID. */
 export function hintsOf(
   { hints, outcomes }: ExerciseSpec,
 ): Readonly<Record<string, readonly string[]>> {

@@ -1,6 +1,6 @@
-// `same-outcome`: whatever happens to the cluster, users have the same one as
-// with the course's own solution. It is asked in made-up worlds, and says
-// nothing about how somebody gets there.
+// The `same-outcome` check: in generated scenarios, the user-visible cluster
+// state must match that of the reference solution. It does not constrain how
+// the learner's code gets there.
 
 import { z } from 'zod';
 import type { Outcome } from '../kit/check.ts';
@@ -16,7 +16,7 @@ import type { Trial } from '../judge/trial.ts';
 export const OUTCOME_SENTENCE = 'In other worlds, too, users have the same '
   + 'cluster as with the course\'s own solution.';
 
-/** For an exercise that has no hints of its own for it. */
+/** Default hints for exercises that define none for this check. */
 export const OUTCOME_HINTS = [
   'What happened to the cluster just before the two runs part?',
   'Open the failure: the run stands still at that moment, with the other one '
@@ -31,7 +31,8 @@ export function outcomeCheckSpec(spec: ExerciseSpec): CheckSpec | undefined {
   return { id: SAME_OUTCOME, ...spec.outcomes, on, except: [] };
 }
 
-/** The scenarios in which a learner's part is held against our solution. */
+/** Returns the scenarios in which the learner's component is compared with the
+ *  reference solution. */
 export function comparedIn(
   { scenarios }: Pick<ExerciseSpec, 'scenarios'>,
 ): readonly ScenarioSpec[] {
@@ -43,14 +44,15 @@ const world = z.strictObject({
   run: z.string(),
   steps: z.array(z.string()),
   files: z.record(z.string(), z.string()).optional(),
-  /** Only what differs at the end counts. */
+  /** Whether to compare only the final state. */
   atEnd: z.boolean().default(false),
 });
 
-/** Every third world has a seed that nobody can know by heart. */
+/** Every third scenario uses a hidden seed, so its result can't be
+ *  hard-coded. */
 const HIDDEN_EACH = 3;
 
-/** The scenarios of a worlds.yaml. Names are 'world-1' and so on. */
+/** Parses a worlds.yaml into scenarios named 'world-1', 'world-2' and so on. */
 export function madeScenarios(
   data: unknown, where: string,
 ): readonly ScenarioSpec[] {
@@ -72,8 +74,8 @@ export function playedIn({ cluster, ended, run }: Trial): Played {
   return { outcome, ...ended && { ended: ended.message } };
 }
 
-/** Asks one check about a trial. `solved` tells what our solution has come to
- *  there, which only this exercise's comparison needs. */
+/** Evaluates one check on a trial. `solved` returns the reference solution's
+ *  result for the same trial, and is called only for `same-outcome`. */
 export async function outcomeOn(
   { checks }: Exercise, id: string, trial: Trial,
   solved: () => Promise<Played>,
@@ -83,7 +85,7 @@ export async function outcomeOn(
     : checks.get(id)!.run(trial.run);
 }
 
-/** Compares two runs of one world with one seed. */
+/** Compares two runs of the same scenario with the same seed. */
 export function besideOutcome(
   world: World, other: Played, solution: Played,
 ): Outcome {
@@ -91,8 +93,9 @@ export function besideOutcome(
   return outcomeFrom({ world, solution, other, differences });
 }
 
-/** Undefined: nobody could tell them apart. A world in which nothing is to be
- *  done proves nothing, but not all of them are so. */
+/** Converts a comparison into a check result. Undefined means that the runs
+ *  match, which is a pass. A scenario with nothing to do passes vacuously, but
+ *  an exercise always has others. */
 export function outcomeFrom(apart: Apart | undefined): Outcome {
   const failure = apart && failureIn(apart);
   return failure === undefined ? pass() : fail(failure);

@@ -1,15 +1,15 @@
-// The first wrong step of a run, as a row of both timelines: what the learner
-// did that a failure names, or what was due by then and had not come. A row
-// that is equal on both sides is never it.
+// Finds the first wrong step in the paired timelines of the learner's run and
+// the reference run: either the action that a failure names, or one that was
+// due but missing. A row that is equal in both runs is never marked.
 
 import { objectName, pairTimelines, partedRow } from '@clusterwright/engine';
 import type { EntryOf, JournalEntry, PairedRow } from '@clusterwright/engine';
 import type { Failure, Run } from '../kit/check.ts';
 
 export interface Marked {
-  /** In order of time. */
+  /** The paired timeline rows, in time order. */
   readonly rows: readonly PairedRow[];
-  /** One of them; undefined where no step differs. */
+  /** The row to mark as wrong, or undefined if no step differs. */
   readonly wrong?: PairedRow;
 }
 
@@ -28,7 +28,7 @@ export function markedRows(
   if (own?.wrong !== undefined) return own;
   const due = nearestTo(failure,
     rows.filter((row) => isMissing(row, run, failure.at)));
-  // It was done, but in another way.
+  // The learner's code took this step, but differently.
   if (due?.yours !== undefined) return { rows, wrong: due };
   if (due !== undefined) {
     const wrong = { ...due, at: failure.at, referenceAt: due.at };
@@ -40,8 +40,8 @@ export function markedRows(
   return extra === undefined ? { rows } : { rows, wrong: extra };
 }
 
-/** The learner's step that a failure names. What others did is the occasion
- *  and not the fault. */
+/** Returns the journal entry that a failure names, if the learner's component
+ *  caused it. Another actor's step is only the trigger, not the mistake. */
 export function stepNamed(
   { actor }: Run, { entries }: Pick<Failure, 'entries'>,
 ): JournalEntry | undefined {
@@ -50,10 +50,10 @@ export function stepNamed(
   return who === actor ? entry : undefined;
 }
 
-/** Writes that are stored a little sooner or later are no difference. */
+/** Writes stored within this many milliseconds count as simultaneous. */
 const APART_MS = 50;
 
-/** With the learner's step marked, unless the reference did it, too. */
+/** Marks the learner's step as wrong, unless the reference took it too. */
 function doneRows(
   rows: readonly PairedRow[], named: JournalEntry, yours: Run, reference: Run,
 ): Marked {
@@ -71,15 +71,16 @@ function doneRows(
   return { rows: inOrder(rows, done, parted), wrong: parted[0]! };
 }
 
-/** A request stands where it was sent, because that is what its sender chose.
- *  A millisecond may be the one in which the world changed. */
+/** Places a wrong request at its send time, which is what the sender controls.
+ *  Times must match exactly, since the cluster can change within a
+ *  millisecond. */
 function askedRow(
   row: PairedRow, named: EntryOf<'request'>, yours: Run, reference: Run,
 ): PairedRow | undefined {
   const same = nearestLike(named, reference);
   const at = same?.sentAt;
   if (at === named.sentAt) return undefined;
-  // One that the learner made as well, at its time, is not this one.
+  // Pair the two only if no other request by the learner matches more closely.
   const isIt = same !== undefined && nearestLike(same, yours) === named;
   return {
     ...row, at: named.sentAt / 1000, isEqual: false,
@@ -87,7 +88,8 @@ function askedRow(
   };
 }
 
-/** The run's request of this kind that was sent nearest to it. */
+/** Finds the request in `run` with the same actor, key, verb and status code
+ *  that was sent closest in time to the given one. */
 function nearestLike(
   { actor, key, code, request: { verb }, sentAt }: EntryOf<'request'>,
   run: Run,
@@ -100,15 +102,16 @@ function nearestLike(
     .toSorted((a, b) => apart(a) - apart(b))[0];
 }
 
-/** What the reference did by then, and the learner did not. */
+/** Whether the reference took this step by time `by` and the learner did
+ *  not. */
 function isMissing(row: PairedRow, { actor }: Run, by: number): boolean {
   return row.actor === actor && !row.isEqual && row.reference !== undefined
     && row.kind !== 'request' && row.at <= by
     && (row.yoursAt === undefined || row.yoursAt > by);
 }
 
-/** The one that has most words in common with the failure; of several the
- *  last, because what was due before did not make the check fail. */
+/** Returns the row that shares the most words with the failure. Ties go to the
+ *  latest row, because earlier ones did not make the check fail. */
 function nearestTo(
   { entries = [], expected = '', happened = '' }: Named,
   rows: readonly PairedRow[],

@@ -1,5 +1,5 @@
-// What the learner's lines had in hand each time they ran: read out of a run
-// that was played with a probe behind each statement.
+// Extracts the variable values at each line of the learner's code from a run
+// that was instrumented with a probe after each statement.
 
 import type { Millis } from '@clusterwright/engine';
 import type { Run } from '../kit/check.ts';
@@ -8,7 +8,7 @@ export interface Moment {
   /** Virtual time. */
   readonly at: Millis;
   readonly values: readonly (readonly [name: string, value: string])[];
-  /** What it decided by, or gave back. */
+  /** The value of the statement's condition, or the value that it returned. */
   readonly result?: string;
 }
 
@@ -16,22 +16,22 @@ export interface LineValues {
   readonly line: number;
   /** The last line of the statement. */
   readonly to: number;
-  /** How often it ran. */
+  /** How many times the statement ran. */
   readonly count: number;
-  /** All, or the first and the last few. */
+  /** The values at each execution, or at only the first and last few. */
   readonly moments: readonly Moment[];
 }
 
 const MARK = '\u0002';
-/** Of each line, at the beginning and at the end. */
+/** How many executions of each line to keep at the start and at the end. */
 const KEPT = 3;
 
-/** As grader/sandbox/value-probe.ts says it. */
+/** The record format that grader/sandbox/value-probe.ts logs. */
 interface Said extends Omit<LineValues, 'moments'> {
   readonly had: readonly Omit<Moment, 'at'>[];
 }
 
-/** In the order in which the lines ran first. */
+/** Returns the recorded values per line, in order of first execution. */
 export function valuesIn(run: Run): LineValues[] {
   const lines = new Map<number, LineValues>();
   for (const { actor, at, text } of run.of('says')) {
@@ -52,7 +52,7 @@ export function valuesIn(run: Run): LineValues[] {
   return [...lines.values()];
 }
 
-/** Of the statements that a line belongs to, the innermost. */
+/** Returns the values of the innermost statement that contains line `at`. */
 export function valuesAt(
   lines: readonly LineValues[], at: number,
 ): LineValues | undefined {
@@ -60,7 +60,8 @@ export function valuesAt(
     .toSorted((a, b) => b.line - a.line || a.to - b.to)[0];
 }
 
-/** 'pod = Pod ferry/web', '→ true' */
+/** Formats one execution's values, such as 'pod = Pod ferry/web' and '→
+ *  true'. */
 export function wordsOf({ values, result }: Moment): string[] {
   return [
     ...values.map(([name, value]) => `${name} = ${value}`),
@@ -68,7 +69,8 @@ export function wordsOf({ values, result }: Moment): string[] {
   ];
 }
 
-/** It comes out of a learner's realm, so it may say anything. */
+/** Parses a probe record. It comes from the learner's code, so it is
+ *  untrusted. */
 function readSaid(text: string): readonly Said[] {
   try {
     const said = JSON.parse(text.slice(MARK.length)) as unknown;

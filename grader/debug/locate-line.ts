@@ -1,14 +1,14 @@
-// Which line of the learner's made the wrong step, and what the names there
-// stood for at that moment: read out of a run that was played with probes.
+// Finds the line of the learner's code that caused a wrong step, and its
+// variable values at that moment, from a run instrumented with probes.
 
 import type { EntryOf, JournalEntry } from '@clusterwright/engine';
 import type { Failure, Run } from '../kit/check.ts';
 import type { Lens, OtherLine } from '../verdict/verdict.ts';
 
-/** As grader/sandbox/probe.ts says it. */
+/** A source line and its values, as logged by grader/sandbox/probe.ts. */
 interface Place {
   readonly line: number;
-  /** The first line of its function. */
+  /** The first line of the enclosing function. */
   readonly of: number;
   readonly values: readonly (readonly [string, string])[];
   readonly result?: string;
@@ -18,32 +18,34 @@ interface Said extends Place {
   readonly asked?: number;
   /** Methods that the statement calls. */
   readonly calls: readonly string[];
-  /** Its function was over then. */
+  /** Whether the function returned at this statement. */
   readonly isEnd?: boolean;
-  /** Where the function was called. */
+  /** The call site of the enclosing function. */
   readonly by?: Place;
-  /** How a function ended that it had called for what it has in hand. */
+  /** The return statement of the function that supplied this line's values. */
   readonly from?: Place;
 }
 
-/** A lens without the lines' text, which only the judge has. */
+/** A marked line (`Lens`) without its source text, which the grader adds
+ *  later. */
 export type FoundLens = Omit<Lens, 'code' | 'other'>
   & { readonly other?: Omit<OtherLine, 'code'> };
 
-/** By check, the line that led to its failure, where there is one. */
+/** The line that caused each check's failure, if known, by check ID. */
 export type Lenses = ReadonlyMap<string, FoundLens>;
 
-/** The line that a failure names: an error was thrown there. */
+/** Matches the source location of a thrown error in a failure message. */
 const NAMED = /\([\w-]+\.ts:(\d+)\)/;
 const CODE_MAX = 100;
 const MARK = '\u0001';
 
-/** Undefined if no line of the learner's had run by then. */
+/** Returns the line to blame for a failure, or undefined if none of the
+ *  learner's code had run by then. */
 export function lensOf(run: Run, failure: Failure): FoundLens | undefined {
   const { asked, entries, isOrder, part } = failure;
   if (part !== undefined) return partOf(run, asked, part);
   if (asked !== undefined) return found(answering(run, failure), { isOrder });
-  // What no timeline shows is no step of a line's.
+  // A failure without journal entries cannot be traced to a line.
   if (entries?.length === 0) return undefined;
   const known = shownBy(run, failure);
   if (known !== undefined) return found(known);
@@ -59,7 +61,8 @@ export function lensOf(run: Run, failure: Failure): FoundLens | undefined {
     ?? last.findLast(({ isEnd }) => isEnd) ?? last.at(-1));
 }
 
-/** Where an error was thrown, or what was left alone. */
+/** Finds the line that threw the error, or the return that skipped an object
+ *  that the failure is about. */
 function shownBy(
   run: Run, { at, happened, about = [] }: Failure,
 ): Moment | undefined {
@@ -80,7 +83,8 @@ function answering(
   return all.findLast(({ calls }) => calls.includes(step.call)) ?? all.at(-1);
 }
 
-/** Finds who returned one part of an answer, or the line that returned all. */
+/** Finds the line that returned one part of a test case's answer, or else the
+ *  line that returned the whole answer. */
 function partOf(
   run: Run, asked: number | undefined, part: string,
 ): FoundLens | undefined {
@@ -100,8 +104,8 @@ function saidIn(run: Run, until: number): Moment[] {
     .flatMap(({ at, text }) => readSaid(text).map((each) => ({ ...each, at })));
 }
 
-/** Beside the line stands what explains it best: where a wrong value came from,
- *  or who called the function. */
+/** Marks a line, along with the related line that explains it best: the source
+ *  of a wrong value, or the function's call site. */
 function found(
   said: Moment | undefined, { isOrder, isGiven = true }: Blame = {},
 ): FoundLens | undefined {
@@ -113,7 +117,7 @@ function found(
 }
 
 interface Blame {
-  /** The step came in the wrong order, which its function's caller chose. */
+  /** The step was out of order, so the function's caller is to blame. */
   readonly isOrder?: boolean | undefined;
   /** The step was given a wrong value. */
   readonly isGiven?: boolean | undefined;
@@ -135,9 +139,9 @@ function lensOn(
   };
 }
 
-/** Where the answer was decided: what a function only hands on, another one
- *  has said. If another question was rightly given the answer that is missing
- *  here, the function that gave it there has let this one pass. */
+/** Finds the line that decided a test case's answer, skipping functions that
+ *  only pass it on. If a similar case (`like`) correctly got the answer that is
+ *  missing here, blames the function that produced it in that case. */
 function decided(
   all: readonly Moment[], like: readonly Moment[],
 ): Moment | undefined {
@@ -146,8 +150,8 @@ function decided(
     ?? sourceIn(all) ?? all.at(-1);
 }
 
-/** Which function gave the answer first. That it gave none, all may have said,
- *  and only the last of them means the answer. */
+/** Finds the first return of the final answer. If that is undefined, which any
+ *  function may return, only the last return counts. */
 function sourceIn(all: readonly Moment[]): Moment | undefined {
   const last = all.findLast(({ isEnd }) => isEnd);
   const hasAnswer = (last?.result ?? String(undefined)) !== String(undefined);
@@ -155,7 +159,7 @@ function sourceIn(all: readonly Moment[]): Moment | undefined {
     isEnd && result === last?.result) : last;
 }
 
-/** With what stands in its lines of the learner's file. */
+/** Adds the source text of the marked lines from the learner's file. */
 export function quoted({ other, ...lens }: FoundLens, file = ''): Lens {
   const lines = file.split(/\r?\n/);
   const codeAt = (line: number): string =>
@@ -169,13 +173,13 @@ export function quoted({ other, ...lens }: FoundLens, file = ''): Lens {
 interface Behind {
   readonly methods: readonly string[];
   readonly at: number;
-  /** Names of what it was about. */
+  /** The names of the objects that the call refers to. */
   readonly about: readonly string[];
-  /** What is wrong lies in what it was given, and not in when it was made. */
+  /** Whether the call's arguments were wrong, as opposed to its timing. */
   readonly isGiven?: boolean;
 }
 
-/** Methods of a client, by the verb of the request that they make. */
+/** The client methods that send each request verb. */
 const METHODS: Readonly<Record<string, readonly string[]>> = {
   create: ['create', 'bind', 'evict', 'event', 'exec'],
   update: ['update', 'updateStatus'],
@@ -183,7 +187,7 @@ const METHODS: Readonly<Record<string, readonly string[]>> = {
   delete: ['delete'],
 };
 
-/** The learner's call that led to an entry, if one did. */
+/** Returns the learner's call that produced a journal entry, if any. */
 function callBehind(
   run: Run, entry: JournalEntry | undefined,
 ): Behind | undefined {
@@ -199,8 +203,7 @@ function callBehind(
   };
 }
 
-/** What the container runtime was asked for when a process began or got a
- *  signal. */
+/** Returns the container runtime call that started or signaled a process. */
 function runtimeCall(
   run: Run, { pod, container, what, signal, at }: EntryOf<'process'>,
 ): Behind | undefined {
@@ -214,7 +217,8 @@ function runtimeCall(
   };
 }
 
-/** The last of such calls, if it can be, about the same. */
+/** Finds the last statement that called one of the methods, preferring those
+ *  whose values mention the same objects. */
 function madeBy(
   { methods, about }: Behind, said: readonly Moment[],
 ): Moment | undefined {
@@ -226,13 +230,14 @@ function madeBy(
   return all.findLast((each) => score(each) === most);
 }
 
-/** The learner's request behind an entry. */
+/** Returns the learner's API request that produced a journal entry. */
 function requestOf(run: Run, entry: JournalEntry | undefined) {
   if (entry === undefined) return undefined;
   if (entry.kind === 'request') {
     return entry.actor === run.actor ? entry : undefined;
   }
-  // Harnesses may tell of an answer in the turn in which it arrives.
+  // A harness may log a response while handling it, so follow the entry's
+  // cause.
   if (entry.kind === 'says') {
     return run.of('request').find(({ actor, index }) =>
       actor === run.actor && index === entry.cause);
@@ -245,7 +250,8 @@ function requestOf(run: Run, entry: JournalEntry | undefined) {
     && isBetween(sentAt, at));
 }
 
-/** It comes out of a learner's realm, so it may say anything. */
+/** Parses a probe record. It comes from the learner's code, so it is
+ *  untrusted. */
 function readSaid(text: string): readonly Said[] {
   try {
     const said = JSON.parse(text.slice(MARK.length)) as unknown;

@@ -1,19 +1,20 @@
-// Finds where a hint or a task names ideas of a lesson: 'lesson heartbeats,
-// idea 5' or 'lesson mass-failure, ideas 2 to 4'. The page makes links of these
-// places, and the terminal says where to read them.
+// Finds references to a lesson's numbered ideas in a hint or task, such as
+// 'lesson heartbeats, idea 5' or 'lesson mass-failure, ideas 2 to 4'. The site
+// turns them into links, and the CLI prints where to read them.
 
 export interface NamedIdeas {
   /** Slug of the lesson. */
   readonly lesson: string;
-  /** Ideas as the text names them: 'ideas 2 to 4'. */
+  /** The reference as written in the text, such as 'ideas 2 to 4'. */
   readonly ideas: string;
-  /** Number of the first of them. */
+  /** The number of the first idea referenced. */
   readonly first: string;
 }
 
 export interface TextPiece {
   readonly text: string;
-  /** Absent for the text between two such places. */
+  /** The parsed reference, or undefined for the plain text between
+   *  references. */
   readonly named?: NamedIdeas;
 }
 
@@ -21,7 +22,7 @@ const IDEA
   = /(lesson [a-z]+(?:-[a-z]+)*,\s+ideas? \d+(?:(?:,| and| to)\s+\d+)*)/;
 const PARTS = /^lesson ([a-z-]+),\s+(ideas? (\d+).*)$/s;
 
-/** Cuts a text before and behind each place that names ideas. */
+/** Splits a string into lesson references and the plain text between them. */
 export function splitAtIdeas(whole: string): readonly TextPiece[] {
   return whole.split(IDEA).map((text, index) => {
     if (index % 2 === 0) return { text };

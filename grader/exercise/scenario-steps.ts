@@ -1,10 +1,11 @@
-// The steps of a scenario, for whoever reads them.
+// Pairs a scenario's steps with the manifests that they apply, for display.
 
 import type { Story } from '../kit/check.ts';
 
 export interface ToldStep {
   readonly step: string;
-  /** The lines of the manifest that it applies, where it is the first to. */
+  /** The lines of the manifest that the step applies. Empty if an earlier step
+   *  already showed it. */
   readonly manifest: readonly string[];
 }
 

@@ -1,5 +1,6 @@
-// Manifests of the ferry shop: counters that sell tickets, and the Service that
-// passengers ask. Nobody has described their image, so it answers at its port.
+// Manifests for the ferry shop demo: the `tickets` Deployment and its Service.
+// The simulator has no definition of their image, so by default it responds on
+// its container port.
 
 function tickets(replicas: number, cpu: string, more = ''): string {
   return `apiVersion: apps/v1
@@ -33,17 +34,17 @@ spec:
 }
 
 export const SHOP_FILES: Readonly<Record<string, string>> = {
-  // Machine 1 has room for three of these.
+  // Three of these Pods fit on node-1.
   'tickets.yaml': tickets(2, '1200m'),
-  // Machine 1 has room for two of these, and three are wanted.
+  // Only two of these three replicas fit on node-1.
   'wide-counters.yaml': tickets(3, '1500m'),
-  // Counters that open only once the timetable has a name.
+  // Pods that start only once the name `timetable` resolves in DNS.
   'waiting-counters.yaml': tickets(2, '1200m', `
       initContainers:
       - name: wait
         image: busybox:1.36
         command: [sh, -c, 'until nslookup timetable; do sleep 1; done']`),
-  // Stalls fill both machines, and these counters matter more.
+  // High-priority Pods, for use when stalls.yaml has filled both nodes.
   'urgent-counters.yaml': `apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
 metadata: {name: urgent}
@@ -65,7 +66,7 @@ spec:
         image: ferry/souvenirs:1.0
         resources: {requests: {cpu: 1900m}}
 `,
-  // Machine 2 gets this one, whatever a scheduler thinks.
+  // A Pod that is bound to node-2 directly, bypassing the scheduler.
   'counter.yaml': `apiVersion: v1
 kind: Pod
 metadata: {name: tickets-c, labels: {app: web}}

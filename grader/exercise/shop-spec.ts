@@ -1,5 +1,5 @@
-// Schema of what an exercise says about the ferry shop: a cluster of two
-// machines in which the learner's component works once it has passed.
+// Schema of an exercise's `shop` key, which configures the ferry shop demo: a
+// two-node cluster that runs the learner's component after it passes.
 
 import { z } from 'zod';
 import type { ScenarioSpec } from './exercise.ts';
@@ -14,14 +14,13 @@ const duration = z.string().refine(
 );
 const deed = z.enum(DEED_NAMES);
 
-/**
- * Blanks of a sentence. `old`: the counter that the component was last busy
- * with · `new`: the one that the last deed is about, `machine`: its machine,
- * `there`: passengers who bought a ticket there since · `places`: which
- * counters were sent where · `after`: time until the component's last deed,
- * `waits`: until each · `sold`: passengers who bought a ticket anywhere since,
- * `vain`: the others.
- */
+/** Placeholders for the `says` sentence:
+ *  - old: the Pod that the component last acted on
+ *  - new, machine: the Pod of the last action, and its node
+ *  - places: which Pods were placed on which nodes
+ *  - after, waits: the time until the component's last action, or until each
+ *  - there, sold: requests served since then by the new Pod, or by any Pod
+ *  - vain: requests that failed since then */
 const BLANKS = [
   'old', 'new', 'machine', 'places', 'after', 'waits', 'there', 'sold', 'vain',
 ] as const;
@@ -34,27 +33,29 @@ const sentence = z.string().min(1).max(300).refine(
 );
 
 export const shopSchema = z.strictObject({
-  /** 'kubelet': "Your kubelet is on duty." */
+  /** The component's name in the headline, as in "Your kubelet is on duty." */
   name: z.string().min(1).max(30),
-  /** Names this exercise's part of the cluster in a word or two. */
+  /** A one- or two-word label for this exercise's part of the cluster. */
   part: z.string().min(1).max(12),
-  /** Slot of the learner's component; by default the exercise's own. */
+  /** The slot that the learner's component fills. Defaults to the
+   *  exercise's. */
   slot: z.string().optional(),
-  /** Options of the command `cluster` that the slot needs: 'dns=pods'. */
+  /** Options that the slot needs for the `cluster` command, such as
+   *  'dns=pods'. */
   cluster: z.string().regex(/^[\w=. -]{1,100}$/).optional(),
-  /** Component that writes the deeds, if the learner's writes nothing and only
-   *  makes them possible. */
+  /** The component that performs the actions, if the learner's component only
+   *  enables them and writes nothing itself. */
   through: z.string().optional(),
-  /** Steps of a scenario, which may apply the shop's own files. */
+  /** Scenario steps, which may apply the manifests in SHOP_FILES. */
   steps: z.array(z.string().max(400)).min(1).max(20),
-  /** Time at which the picture begins; `run` is the one at which it ends. */
+  /** The demo's animation starts at `from` and ends at `run`. */
   from: duration,
   run: duration,
-  /** Deeds that the learner's component has to do, in this order. */
+  /** Actions that the learner's component must perform, in this order. */
   deeds: z.array(deed).min(1).max(5),
-  /** Deeds that have to follow, whoever does them. */
+  /** Actions that must follow, performed by any component. */
   then: z.array(deed).max(5).default([]),
-  /** Tells what it did, after the headline "Your kubelet is on duty." */
+  /** The sentence below the headline that describes what the component did. */
   says: sentence,
 });
 
@@ -75,11 +76,12 @@ export function shopScenario(shop: ShopSpec): ScenarioSpec {
   };
 }
 
-/** `kubectl -n ferry apply -f tickets.yaml` reads a file of the shop. */
+/** Matches the manifest name in a step like `kubectl apply -f tickets.yaml`. */
 const FILE = /(?<=-f )[\w-]+\.yaml$/;
 
-/** Writes the shop as a session of /cluster/, with the learner's `file` in
- *  `slot`. No two commands of a session have the same time. */
+/** Formats the demo as a session for the site's /cluster/ page, with the
+ *  learner's `file` in `slot`. Commands in a session must have distinct
+ *  times. */
 export function shopText(
   shop: ShopSpec, { slot, file }: { slot: string; file: string },
 ): string {

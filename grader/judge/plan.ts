@@ -1,8 +1,8 @@
-// Which trials a submission has, and in which order. One engine would play
-// them so, one after the other; several take what comes next, and the verdict
-// is the same. First comes each scenario once, the shortest first, because
-// most of what is wrong shows there; then the other seeds and orderings; and
-// last the stages before, which this learner has passed with all seeds.
+// Plans a submission's trials and their order. The verdict is the same whether
+// one engine runs them or several do in parallel. Each scenario runs once
+// first, shortest first, because that finds most bugs. The other seeds and
+// orderings follow, and then the earlier stages, which the learner already
+// passed with all seeds.
 
 import type { Exercise } from '../exercise/exercise.ts';
 import type { Finding } from './finding.ts';
@@ -12,9 +12,9 @@ import { seedsOf, writtenSeeds } from '../exercise/seeds.ts';
 import type { TrialSpec } from './trial.ts';
 
 export interface PlanOptions {
-  /** 'public': only the seeds that are written down. Default 'all'. */
+  /** 'public' skips the hidden seeds. Defaults to 'all'. */
   readonly seeds?: 'public' | 'all';
-  /** Only this scenario, seed and ordering, to look at one failure. */
+  /** Runs only this scenario, seed and ordering, to reproduce one failure. */
   readonly only?: {
     readonly scenario?: string;
     readonly seed?: string;
@@ -22,26 +22,25 @@ export interface PlanOptions {
   };
 }
 
-/** A trial with its place in the order. */
+/** A trial and its position in the plan. */
 export interface Play {
   readonly exercise: Exercise;
   readonly spec: TrialSpec;
-  /** Grows in the order of playing. */
+  /** The sort key. Trials with lower ranks run first. */
   readonly rank: number;
-  /** Whether it is the first of its scenario. */
+  /** Whether this is the first trial of its scenario. */
   readonly isFirst: boolean;
-  /** The rank behind which its other orderings come, if it leads to any. */
+  /** The rank after which this trial's alternative orderings run, if any. */
   readonly orderingsAfter?: number;
 }
 
-/** More orderings than a scenario can ask for. */
+/** The gap between ranks, larger than any scenario's number of orderings. */
 const PLACE = 10_000;
-/** More ranks than an exercise can have. */
+/** The rank offset between stages, larger than any rank within one exercise. */
 const STAGE = 100_000 * PLACE;
 
-/** The trials that are known from the beginning: those of the submission's
- *  exercise, then of each stage before it every scenario once, but for those
- *  that are that stage's own. */
+/** Returns the trials known up front: all those of the submitted exercise, then
+ *  one per scenario of each earlier stage, except scenarios marked `own`. */
 export function playsOf(
   exercises: readonly Exercise[], key: string, options: PlanOptions,
 ): Play[] {
@@ -65,8 +64,8 @@ export function playsOf(
   });
 }
 
-/** The first seed of each scenario, the shortest scenario first. Made-up worlds
- *  come last: what the exercise itself asks for is told in plainer words. */
+/** Returns each scenario's first trial, shortest first. Generated scenarios
+ *  come last because the handwritten ones give clearer failure messages. */
 function firstsOf(specs: readonly TrialSpec[]): TrialSpec[] {
   const runs = (spec: TrialSpec): number => parseDuration(spec.scenario.run)!;
   const isMade = ({ scenario: { outcome } }: TrialSpec): number =>
@@ -77,8 +76,8 @@ function firstsOf(specs: readonly TrialSpec[]): TrialSpec[] {
     .toSorted((a, b) => isMade(a) - isMade(b) || runs(a) - runs(b));
 }
 
-/** The orderings that a scenario asks for with its first seed, once it is clear
- *  how many messages there were to choose from. */
+/** Returns the extra trials that rerun a scenario's first seed with other
+ *  message orderings. The first run supplies the number of choices. */
 export function otherOrderings(
   { exercise, spec, orderingsAfter }: Play, { counts }: Finding,
 ): Play[] {
@@ -90,7 +89,7 @@ export function otherOrderings(
   }));
 }
 
-/** In declared order. */
+/** Returns one trial per scenario and seed, in declaration order. */
 function specsOf(
   { spec: { slug, scenarios } }: Exercise,
   key: string,

@@ -1,18 +1,18 @@
-// An engine in another thread or process that plays trials for a judge here.
-// Both ends of the wire: what is asked has a number, and so has its answer.
+// Runs trials on an engine in another thread or process. This file has both
+// ends of the protocol, which matches responses to requests by ID.
 
 import type { Finding } from './finding.ts';
 import type { Lenses } from '../debug/locate-line.ts';
 import type { Program } from '../sandbox/sandbox.ts';
 import type { TraceJob, TrialHost, TrialJob } from './trial-host.ts';
 
-/** Carries what structured clones can. */
+/** A message channel for values that support structured cloning. */
 export interface Link {
   post(message: unknown): void;
   listen(hear: (message: unknown) => void): void;
 }
 
-/** A program and whose it is. The other end loads the exercise by itself. */
+/** A compiled submission. The remote end loads the exercise itself. */
 export interface Submitted {
   /** The exercise's slug. */
   readonly exercise: string;
@@ -25,7 +25,7 @@ type Request =
   | { readonly trace: TraceJob }
   | { readonly close: true };
 type Asked = Request & { readonly id: number };
-/** What there is to say: nothing where something was opened or closed. */
+/** A response's payload, which is undefined for `open` and `close`. */
 type Found = Finding | Lenses | undefined;
 interface Answer {
   readonly id: number;
@@ -38,7 +38,7 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
-/** The judge's end: one submission after the other. */
+/** The client end, used by the grader. It handles one submission at a time. */
 export class RemoteEngine {
   readonly #link: Link;
   readonly #atOnce: number;
@@ -54,7 +54,7 @@ export class RemoteEngine {
 
   open(submitted: Submitted): TrialHost {
     const loaded = this.#ask({ open: submitted });
-    // Nobody may be waiting for it.
+    // Avoid an unhandled rejection if the caller never awaits `loaded`.
     loaded.catch(() => {});
     return {
       atOnce: this.#atOnce,
@@ -69,7 +69,7 @@ export class RemoteEngine {
     };
   }
 
-  /** The other end is gone: nothing more comes from there. */
+  /** Rejects all pending and future requests after the remote end has died. */
   lose(fault: Error): void {
     this.#fault = fault;
     for (const { reject } of this.#waiting.values()) reject(fault);
@@ -94,7 +94,7 @@ export class RemoteEngine {
   }
 }
 
-/** The other end. `open` makes what plays the trials of a submission. */
+/** The server end. `open` creates the host that runs a submission's trials. */
 export function serveTrials(
   link: Link, open: (submitted: Submitted) => Promise<TrialHost>,
 ): void {

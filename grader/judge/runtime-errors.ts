@@ -1,18 +1,20 @@
-// Errors of the language that a learner's code runs into. A controller's
-// worker goes on after any error, as it should after one of the API; but code
-// that reads a field of undefined has not passed, whatever came of the rest.
+// Detects JavaScript errors such as TypeError in the learner's code. A
+// controller's worker requeues after any error, which is right for API errors,
+// but code that reads a field of undefined must not pass even if it recovers.
 
 import type { Trouble } from './finding.ts';
 import { MISTAKE_WORDS } from '../sandbox/mistake-words.ts';
 import type { Thrown } from '../verdict/verdict.ts';
 
-/** 'TypeError (keep-one.ts:2)': all that is the same on every host. */
+/** Matches 'TypeError (keep-one.ts:2)', the part of an error message that is
+ *  the same in every JavaScript runtime. */
 const MISTAKE = new RegExp(
   `\\b(${Object.keys(MISTAKE_WORDS).join('|')}) \\(([\\w-]+\\.ts):(\\d+)\\)$`);
 const SURVIVED = ' requeued after error: ';
 
-/** What a worker met and went on after. An Error that the code throws itself
- *  is a way to ask for another call, and no mistake. */
+/** Returns the JavaScript errors that a worker caught and requeued after. An
+ *  Error thrown on purpose is a valid way to request a retry, so it is
+ *  ignored. */
 export function mistakesIn(says: readonly Trouble[]): Trouble[] {
   return says.filter(({ text }) =>
     text.includes(SURVIVED) && MISTAKE.test(text));
@@ -20,8 +22,8 @@ export function mistakesIn(says: readonly Trouble[]): Trouble[] {
 
 const HAS_LINE = /\([\w-]+\.ts:\d+\)$/;
 
-/** What the learner's code threw most often, that of its own errors first: they
- *  say on which line. A worker only calls it again. */
+/** Returns the most frequent error that made a worker requeue. Errors with a
+ *  line number in the learner's file take precedence. */
 export function thrownIn(says: readonly Trouble[]): Thrown | undefined {
   const counts = new Map<string, Thrown>();
   for (const { at, text } of says) {
@@ -38,13 +40,13 @@ export function hasLine({ message }: Thrown): boolean {
   return HAS_LINE.test(message);
 }
 
-/** A statement that begins with a request, and so waits for nothing. */
+/** Matches a statement that starts with a client call, which is not awaited. */
 const UNAWAITED = /^\s*(?:[\w$.#]+\.)?client\.(?!events)\w+\.\w+\(/;
-/** How the kernel words a refusal that the component did not wait for. */
+/** The simulation kernel's message for a failed call that was never awaited. */
 const UNSEEN = 'nobody looked at a failed call';
 
-/** With what the error means and the line that it is about; `code` is the
- *  learner's file. */
+/** Appends an explanation and the offending source line to an error message.
+ *  `code` is the learner's file. */
 export function explained(message: string, code = ''): string {
   const lines = code.split(/\r?\n/);
   if (message.includes(UNSEEN)) {

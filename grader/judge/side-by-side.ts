@@ -1,6 +1,6 @@
-// One scenario played twice, with the learner's part and with the engine's own,
-// and a sentence that says whether and where the two runs differ. Page and
-// runner show it after a pass; it pays no points.
+// Runs one scenario with the learner's component and again with the built-in
+// one, and summarizes where the runs differ. The site and the CLI show this
+// after a pass. It does not affect the score.
 
 import { pairTimelines } from '@clusterwright/engine';
 import type { Hop, SlotFill } from '@clusterwright/engine';
@@ -14,34 +14,35 @@ import { playTrial } from './trial.ts';
 import type { Trial } from './trial.ts';
 import type { PairedStep } from '../verdict/verdict.ts';
 
-/** Plain data. Its texts may quote what a learner's code has written. */
+/** The comparison as plain data. Its strings may quote the learner's output. */
 export interface SideBySide {
   readonly scenario: string;
   readonly seed: string;
   /** Heading of the second run: "the engine's" or "our solution". */
   readonly other: string;
   readonly sentence: string;
-  /** Tells whether users have the same cluster in both runs. */
+  /** Whether the user-visible cluster state is the same in both runs. */
   readonly isSameToUsers: boolean;
-  /** Steps of both runs, in order of time. */
+  /** The steps of both runs, in time order. */
   readonly steps: readonly PairedStep[];
-  /** Indices from and before which the steps are worth a first look. */
+  /** The range of steps to show first. `to` is exclusive. */
   readonly focus: readonly [from: number, to: number];
 }
 
 export interface Sides {
   readonly yours: SlotFill;
-  /** Stands in where the engine has no component for the slot. */
+  /** Used when the engine has no built-in component for the slot. */
   readonly solution: SlotFill;
   readonly hop: Hop;
 }
 
-/** Steps of each run that are paired. Pairing takes their square in memory. */
+/** The maximum number of steps to pair per run. Pairing needs quadratic
+ *  memory. */
 const STEPS_MAX = 1_500;
 const FOCUS = { before: 3, all: 12 } as const;
 const QUOTE_MAX = 100;
 
-/** Throws a sentence for an exercise without the key `side_by_side`. */
+/** Runs the comparison. Throws if the exercise has no `side_by_side` key. */
 export async function playSideBySide(
   exercise: Exercise, { yours, solution, hop }: Sides,
 ): Promise<SideBySide> {
@@ -53,7 +54,7 @@ export async function playSideBySide(
   const seed = String(writtenSeeds(scenario.seeds)[0] ?? 1);
   const play = (fill: SlotFill): Promise<Trial> =>
     playTrial(exercise, { scenario, seed, ordering: [] }, { slot: fill, hop });
-  // Slots of an exercise's own controllers are the only empty ones.
+  // Only an exercise's custom controllers have no built-in equivalent.
   const hasOwn = !slot.startsWith('controllers/');
   const other = hasOwn ? 'the engine\'s' : 'our solution';
   const mine = await play(yours);
@@ -70,12 +71,12 @@ export async function playSideBySide(
 }
 
 function stepsOf({ run }: Trial, other: Trial): readonly PairedStep[] {
-  // Lines of a log are no deeds, and would part two runs that do the same.
+  // Ignore log lines, which would make two equivalent runs look different.
   const deedsOf = ({ entries }: Trial['run']): typeof entries => entries
     .filter((entry) => entry.kind !== 'says' || entry.trouble !== undefined);
   const rows = pairTimelines(deedsOf(run), deedsOf(other.run),
     { actor: run.actor, most: STEPS_MAX });
-  // Leaves out later rows: long runs are cut, each at another step.
+  // Drop later rows, because each long run is truncated at a different step.
   return rows.slice(0, STEPS_MAX).map((row) => {
     const step = { ...row, isFirstWrong: false };
     Reflect.deleteProperty(step, 'entry');
@@ -83,7 +84,8 @@ function stepsOf({ run }: Trial, other: Trial): readonly PairedStep[] {
   });
 }
 
-/** Begins before the first difference, or else at the first fault. */
+/** Returns a range of steps around the first difference, or else around the
+ *  first injected fault. */
 function focusOf(steps: readonly PairedStep[]): SideBySide['focus'] {
   const apart = steps.findIndex(({ isEqual }) => !isEqual);
   const middle = apart >= 0 ? apart
@@ -93,7 +95,8 @@ function focusOf(steps: readonly PairedStep[]): SideBySide['focus'] {
   return [from, Math.min(steps.length, from + FOCUS.all)];
 }
 
-/** `seenFrom` is the second from which users can tell the runs apart. */
+/** Summarizes the comparison in one sentence. `seenFrom` is the time in seconds
+ *  of the first user-visible difference. */
 function sentenceOn(
   steps: readonly PairedStep[], other: string, seenFrom: number | undefined,
 ): string {

@@ -1,14 +1,14 @@
-// Keeps the runs of our own solution in made-up worlds. Everybody's answer is
-// held against the same ones, so each is played once.
+// Caches the reference solution's runs in generated scenarios. Every submission
+// is compared with the same runs, so each is needed only once.
 
 import type { ScenarioSpec } from '../exercise/exercise.ts';
 import type { Played } from '../outcomes/index.ts';
 import type { TrialSpec } from './trial.ts';
 
-/** Runs by scenario, and by the seed of the made-up world. */
+/** Cached runs by scenario, then by seed. */
 const SOLVED = new WeakMap<ScenarioSpec, Map<string, Promise<Played>>>();
 
-/** Plays it by `play` unless it is known. */
+/** Returns the cached run for a trial, calling `play` on a cache miss. */
 export function solved(
   { scenario, seed }: TrialSpec, play: () => Promise<Played>,
 ): Promise<Played> {

@@ -1,5 +1,5 @@
-// Who plays the trials of a submission: an engine with a sandbox of its own.
-// A judge has one in its own thread, and may have others beside it.
+// A trial host runs a submission's trials on an engine with its own sandbox.
+// The grader has one in its own thread, and may use more in parallel.
 
 import type { Hop, RealmEnd, SlotFill } from '@clusterwright/engine';
 import type { Outcome } from '../kit/check.ts';
@@ -22,42 +22,45 @@ import { playTrial } from './trial.ts';
 import type { Trial, TrialSpec } from './trial.ts';
 
 export interface TrialJob {
-  /** Whose trial it is: the slug of the submission's exercise, or of one of
-   *  the stages before it. */
+  /** The slug of the trial's exercise: the submitted one or an earlier
+   *  stage. */
   readonly exercise: string;
   readonly spec: TrialSpec;
-  /** Checks whose failure needs no evidence: an earlier trial has it. */
+  /** Checks that need no evidence, because an earlier trial already supplied
+   *  it. */
   readonly shown: readonly string[];
 }
 
-/** A trial that is played once more, to see which lines were wrong. */
+/** A request to rerun a failed trial with probes, to find the lines at
+ *  fault. */
 export interface TraceJob extends Pick<TrialJob, 'exercise' | 'spec'> {
-  /** Checks that fail in it. */
+  /** The IDs of the checks that failed in this trial. */
   readonly checks: readonly string[];
-  /** If they fail by wrong answers, which questions these were. */
+  /** The indices of the failed test cases, if the checks are based on cases. */
   readonly asked: readonly number[];
 }
 
 export interface TrialHost {
-  /** How many trials are best played at once. */
+  /** The preferred number of concurrent trials. */
   readonly atOnce: number;
-  /** Settles once it can play. SubmissionError: the program does not load. */
+  /** Resolves when the host is ready. Rejects with SubmissionError if the
+   *  program fails to load. */
   loaded(): Promise<void>;
-  /** A trial that ends in a crash or a missed deadline takes with it what
-   *  else is played here; the next one begins in a fresh sandbox. */
+  /** Runs one trial. A crash or a missed deadline also ends the other trials
+   *  running on this host, and the next trial gets a fresh sandbox. */
   play(job: TrialJob): Promise<Finding>;
-  /** Plays a trial again and records the values that the learner's lines had.
-   *  Call it again only after the last call has ended. */
+  /** Reruns a trial and records the values at the learner's lines. Calls must
+   *  not overlap. */
   trace(job: TraceJob): Promise<Lenses>;
-  /** Ends whatever is still played. */
+  /** Stops any trials that are still running. */
   close(): Promise<void>;
 }
 
 export interface Played {
   readonly program: Program;
-  /** The submission's exercise and the stages before it. */
+  /** The submitted exercise and its earlier stages. */
   readonly exercises: readonly Exercise[];
-  /** Our own solution in the slot, for the timeline beside the learner's. */
+  /** The reference solution, whose timeline is shown next to the learner's. */
   readonly reference: SlotFill;
 }
 
@@ -66,18 +69,18 @@ export interface HostTools {
   readonly hop: Hop;
 }
 
-/** While a component thinks in its thread, the clusters of other trials go on
- *  in ours. */
+/** The default number of concurrent trials. While one waits for the sandbox's
+ *  thread, the other trials' clusters can advance in this one. */
 export const AT_ONCE = 4;
 
-/** Plays in the thread that it is made in. */
+/** A trial host that runs in the current thread. */
 export class LocalTrialHost implements TrialHost {
   readonly atOnce: number;
   readonly #played: Played;
   readonly #tools: HostTools;
-  /** Undefined after one was given up. */
+  /** The current sandbox. Reset to undefined when it is closed or crashes. */
   #sandbox: Promise<Sandbox> | undefined;
-  /** Where runs that failed are played again, with probes. */
+  /** The sandbox for rerunning failed trials with probes. */
   #tracing: Promise<Sandbox> | undefined;
 
   constructor(played: Played, tools: HostTools) {
@@ -114,8 +117,8 @@ export class LocalTrialHost implements TrialHost {
     });
   }
 
-  /** A difference between two runs can be chance, or come of what people did
-   *  because of it. */
+  /** Confirms a difference with more runs. It may be due to chance, or to user
+   *  commands that had different effects in the two runs. */
   async #confirmed(
     exercise: Exercise, { scenario, seed }: TrialSpec, mine: PlayedOut,
     shown: readonly string[],
@@ -131,7 +134,7 @@ export class LocalTrialHost implements TrialHost {
         : playedIn(await this.#playIn(sandbox, exercise, specIn(world, each)))),
     };
     const apart = await apartIn(scenario, seed, players);
-    // Learners are told of one trial alone, which is an earlier one here.
+    // Only the first failing trial is reported, so don't minimize later ones.
     if (apart === undefined || shown.includes(SAME_OUTCOME)) {
       return outcomeFrom(apart);
     }
@@ -145,11 +148,11 @@ export class LocalTrialHost implements TrialHost {
     const { program } = this.#played;
     if (program.traced === undefined) return lenses;
     const exercise = this.#exercise(slug);
-    // Questions have a trial of their own, and are asked once.
+    // Test cases run once, in their own trial, so their sandbox is not cached.
     const opened = asked.length > 0 ? this.#open(tracedProgram(program, asked))
       : this.#tracing ??= this.#open(tracedProgram(program));
     const sandbox = await opened.catch((error: unknown) => {
-      // The file has a name of its own that the probe has, too.
+      // A name in the learner's file collides with one that the probe uses.
       if (error instanceof SubmissionError) return undefined;
       throw error;
     });
@@ -161,7 +164,7 @@ export class LocalTrialHost implements TrialHost {
     for (const check of checks) {
       const outcome = await outcomeOn(exercise, check, trial, () =>
         this.#solved(exercise, spec));
-      // With probes a run may go another way; then it says nothing.
+      // Probes can change a run. If the check now passes, mark no line.
       const lens = outcome.holds ? undefined : lensOf(run, outcome.failure);
       if (lens !== undefined) lenses.set(check, lens);
     }
@@ -196,7 +199,7 @@ export class LocalTrialHost implements TrialHost {
     }
   }
 
-  /** What the realms hold is given back when the trial is over. */
+  /** Runs a trial in the sandbox, then frees the realms that it created. */
   async #playIn(
     sandbox: Sandbox, exercise: Exercise, spec: TrialSpec,
   ): Promise<Trial> {
@@ -214,7 +217,7 @@ export class LocalTrialHost implements TrialHost {
     }
   }
 
-  /** What our solution has come to there. */
+  /** Returns the reference solution's outcome for a trial, from the cache. */
   #solved(exercise: Exercise, spec: TrialSpec): Promise<PlayedOut> {
     return solved(spec, () => this.#reference(exercise, spec).then(playedIn));
   }
@@ -225,7 +228,8 @@ export class LocalTrialHost implements TrialHost {
   }
 }
 
-/** A budget ends a trial and harms nobody else. */
+/** Whether a trial's early end also killed its sandbox. Exceeding a budget ends
+ *  only that trial. */
 export function hasEndedSandbox({ ended }: Pick<Finding, 'ended'>): boolean {
   return ended !== undefined && ended.kind !== 'budget';
 }

@@ -1,9 +1,8 @@
-// Pure questions: what a learner's function answers without a cluster is asked
-// in bulk. An exercise lists the values that matter for each field, and all
-// combinations of a few of them are asked. The harness asks, in the learner's
-// realm, and leaves the answers in a ConfigMap; a check finds them in the
-// journal and compares, where the learner's code does not reach.
-// A harness takes this file into that realm, so it imports only what is there.
+// Runs test cases in bulk against a learner's function that needs no cluster.
+// The harness runs them in the learner's realm and stores the outputs in a
+// ConfigMap. A check reads that from the journal and compares the outputs out
+// of reach of the learner's code. This file is loaded into the realm, so it may
+// import only modules that are available there.
 
 import type {
   ComponentContext, Informer, Millis, Process, v1,
@@ -12,9 +11,8 @@ import type { Run } from './check.ts';
 import { caught } from '../sandbox/errors.ts';
 import { beginQuestion } from '../sandbox/probe.ts';
 
-/** All ways to choose at most `most` values, one from a list. Those with the
- *  fewest come first, so that the first question with a wrong answer is the
- *  smallest. */
+/** Yields every combination of up to `most` values, at most one from each list.
+ *  Smaller combinations come first, so the first failing case is minimal. */
 export function* combinations<Value>(
   lists: readonly (readonly Value[])[],
   most: number,
@@ -36,7 +34,8 @@ function* chosen<Value>(
   }
 }
 
-/** Like the objects of an informer: who tries to change them gets an error. */
+/** Freezes an object recursively, so that mutating it throws, as it does for
+ *  objects in an informer's cache. */
 export function deepFreeze<T>(value: T): T {
   if (typeof value === 'object' && value !== null) {
     Object.values(Object.freeze(value)).forEach(deepFreeze);
@@ -44,23 +43,24 @@ export function deepFreeze<T>(value: T): T {
   return value;
 }
 
-/** A scenario that wants a harness to ask gives a node this annotation. */
+/** A scenario sets this annotation on a node to make the harness run its
+ *  cases. */
 const ASK = 'clusterwright/questions';
 
-/** `about` tells the questions of one stage from those of another whose harness
- *  is the same. */
+/** Whether a node's annotation requests the test cases named `about`. The name
+ *  distinguishes stages that share a harness. */
 export function asksQuestions(node: v1.Node, about = 'all'): boolean {
   return node.metadata.annotations?.[ASK] === about;
 }
 
-/** Whether the run is there for questions only. */
+/** Whether this run exists only to run test cases. */
 export function isAsked(run: Run, about = 'all'): boolean {
   return run.objectsAt<v1.Node>('nodes', run.endedAt)
     .some((node) => asksQuestions(node, about));
 }
 
-/** Asks all that there is, as soon as a scenario wants it. Answers are cut
- *  after `textMax` characters. */
+/** Runs all test cases once a scenario requests them. Outputs are truncated to
+ *  `textMax` characters. */
 export function askWhenWanted<Asked>(
   ctx: ComponentContext,
   nodes: Informer<v1.Node>,
@@ -76,14 +76,14 @@ export function askWhenWanted<Asked>(
 }
 
 const ANSWERS = { namespace: 'default', name: 'answers' };
-/** So many answers make a turn, which has a deadline. */
+/** Test cases to run before yielding, because each turn has a deadline. */
 const TURN = 500;
-/** What is longer, or one of more different answers, is wrong in any case; and
- *  a ConfigMap has to hold them. */
+/** Limits on the length and the number of distinct outputs, so that they fit in
+ *  a ConfigMap. Correct code stays within both. */
 const TEXT_MAX = 100;
 const TEXTS_MAX = 500;
 
-/** Asks about one thing after the other and stores what is answered. */
+/** Runs the test cases in order and stores their outputs in a ConfigMap. */
 export function* storeAnswers<Asked>(
   { client, clock }: ComponentContext,
   all: Iterable<Asked>,
@@ -109,7 +109,8 @@ export function* storeAnswers<Asked>(
   });
 }
 
-/** Begins what answers a question, and may take its time. */
+/** Calls `begin`, attributing any asynchronous work that it starts to the test
+ *  case with index `question`. */
 export function withinCase<T>(question: number, begin: () => T): T {
   beginQuestion(question);
   try {
@@ -119,11 +120,11 @@ export function withinCase<T>(question: number, begin: () => T): T {
   }
 }
 
-/** How an answer begins that is none, because the function threw. */
+/** The prefix of a test case's output when the learner's function threw. */
 export const THREW = 'an error: ';
 
-/** What a function of the learner's answers. Where it throws, that is its
- *  answer to this question, and the others are asked all the same. */
+/** Calls the learner's function and returns its output. If it throws, the error
+ *  becomes the output, so that the remaining cases still run. */
 export function catchAsOutput(ask: () => string): string {
   try {
     return ask();
@@ -137,8 +138,8 @@ export function describeThrown(error: unknown): string {
     : String(error)}`;
 }
 
-/** What a function gives back that was to say something at once. Undefined if
- *  it may have done so. */
+/** Describes the result of a function that should have returned a value
+ *  synchronously: 'nothing' or 'a promise'. Returns undefined for any other. */
 export function describeMissing(given: unknown): string | undefined {
   if (given === undefined || given === null) return 'nothing';
   const isPromise = typeof (given as { then?: unknown }).then === 'function';
@@ -146,10 +147,10 @@ export function describeMissing(given: unknown): string | undefined {
 }
 
 export interface Answers {
-  /** When they were stored. */
+  /** When the outputs were stored. */
   readonly at: Millis;
-  /** In the order of the questions; none if nobody answered. They come out of
-   *  the learner's realm: any text at all. */
+  /** The outputs in case order, or empty if none were stored. They come from
+   *  the learner's code, so they are untrusted. */
   readonly texts: readonly string[];
 }
 

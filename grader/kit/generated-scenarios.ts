@@ -1,22 +1,22 @@
-// What the worlds of exercises have in common: things that happen, each at
-// some time. An exercise's worlds.ts says which, and fast-check combines them.
+// Building blocks for generated scenarios. An exercise's scenario-generator.ts
+// defines the possible timed steps, and fast-check combines them.
 
 import type { World } from '../exercise/exercise.ts';
 
-/** A step of the scenario language, and when it is done. */
+/** A step in the scenario language, and the time at which it runs. */
 export interface TimedStep {
-  /** In seconds. */
+  /** Seconds since the start of the scenario. */
   readonly at: number;
   readonly step: string;
 }
 
 export interface ScenarioParts extends Pick<World, 'fixture' | 'files'> {
   readonly happenings: readonly TimedStep[];
-  /** How many seconds the world goes on after the last of them. */
+  /** How many seconds the scenario keeps running after the last step. */
   readonly rest: number;
 }
 
-/** In order of time; of those at one time, in the order given. */
+/** Builds a scenario with its steps sorted by time. Ties keep their order. */
 export function scenarioOf(
   { fixture, files, happenings, rest }: ScenarioParts,
 ): World {
@@ -32,13 +32,13 @@ export function scenarioOf(
 
 export interface Outage {
   readonly at: number;
-  /** 'pause', 'crash' */
+  /** The fault to inject, such as 'pause' or 'crash'. */
   readonly what: string;
-  /** In seconds; null: for ever. */
+  /** The outage's duration in seconds, or null if it is permanent. */
   readonly time: number | null;
 }
 
-/** Somebody is away for a while. */
+/** Returns the steps that take a node or component down and bring it back. */
 export function outageSteps(
   name: string, { at, what, time }: Outage,
 ): TimedStep[] {
@@ -47,25 +47,29 @@ export function outageSteps(
     : [gone, { at: at + time, step: `start ${name}` }];
 }
 
-/** What an exercise's people.ts says of the cluster that its learner serves, so
- *  that worlds can be made of what people do with any cluster. */
+/** The parameters that an exercise's user-actions.ts supplies to the generic
+ *  scenario generator. */
 export interface UserActions {
   readonly fixture: string;
-  /** The Pod that matters there, or one that people may make. */
+  /** The namespace and name of the exercise's main Pod, or of one to create. */
   readonly namespace: string;
   readonly name: string;
-  /** Things happen for so many seconds, and then nothing does for so many. */
+  /** Steps occur during the first `until` seconds, and `rest` idle seconds
+   *  follow. */
   readonly until: number;
   readonly rest: number;
-  /** Machines that fail and come back; by default none do. */
+  /** Nodes that may fail and recover. Defaults to none. */
   readonly nodes?: readonly string[];
-  /** What people do there besides: they taint nodes and let Pods tolerate
-   *  that, or ask much of the node that a Pod is to have. */
+  /** Extra features to generate: 'taints' adds taints and tolerations, and
+   *  'demands' also adds cordons, resource requests and placement
+   *  constraints. */
   readonly also?: readonly ('taints' | 'demands')[];
-  /** Default true: whether Pods may have sidecars. */
+  /** Whether Pods may have sidecars. Defaults to true. */
   readonly hasSidecars?: boolean;
-  /** All goes well, and the learner's part has everything to do that it can. */
+  /** A scenario without faults that exercises all of the learner's
+   *  component. */
   readonly usual: Pick<World, 'run' | 'steps' | 'files'>;
-  /** A small change that may come many times. */
+  /** A scenario step that makes a small change and can be repeated many
+   *  times. */
   readonly again: string;
 }

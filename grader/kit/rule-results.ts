@@ -5,12 +5,12 @@ import { fail, pass } from './check.ts';
 import type { Check, Failure, Outcome, Run } from './check.ts';
 import { perRun } from './journal-queries.ts';
 
-/** What one run showed about each rule. A rule's name is its check's id. */
+/** The results of one run for each rule. A rule's name is its check's ID. */
 export interface RuleResults<Rule extends string = string> {
   /** The failure to report for each broken rule. */
   readonly failures: ReadonlyMap<Rule, Failure>;
-  /** Rules that the code kept in a situation where it had to act. Code that
-   *  does nothing breaks few rules, but it proves none. */
+  /** Rules that the code satisfied in a situation where it had to act. Code
+   *  that does nothing breaks few rules, but it proves none. */
   readonly proven: ReadonlySet<Rule>;
 }
 

@@ -1,5 +1,5 @@
-// Two answers to an exercise, played in the same world with the same seed, and
-// what users can see of the two clusters beside each other.
+// Runs the solution and another answer in the same scenario with the same seed,
+// and compares the user-visible state of the two clusters.
 
 import type { World } from '../exercise/exercise.ts';
 import { compare } from './compare.ts';
@@ -9,23 +9,23 @@ import type { Outcome } from './outcome.ts';
 
 export interface Played {
   readonly outcome: Outcome;
-  /** Why it ended early, if it did. */
+  /** The reason the run ended early, if it did. */
   readonly ended?: string;
 }
 
 /** Two runs that differ. */
 export interface Apart {
-  /** As both were played. */
+  /** The scenario as both runs actually executed it. */
   readonly world: World;
   readonly solution: Played;
   readonly other: Played;
-  /** None where only one of them ended early. */
+  /** Can be empty if the only difference is that `other` ended early. */
   readonly differences: readonly Difference[];
-  /** Less than the world, if less leads to the first difference. */
+  /** A minimized scenario that still reproduces the first difference. */
   readonly needed?: World;
 }
 
-/** Plays one answer. */
+/** Runs one answer in a scenario with the given seed. */
 export type Play = (world: World, seed: string) => Promise<Played>;
 
 export interface Players {
@@ -33,18 +33,19 @@ export interface Players {
   readonly other: Play;
 }
 
-/** Further seeds that have to show a difference, too. A race can make two right
- *  answers differ with one seed, but hardly with all. */
+/** Extra seeds that must also show a difference. A race can make two correct
+ *  answers differ with one seed, but rarely with all of them. */
 const CONFIRMING = ['2', '3', '4'];
 
-/** Undefined: nobody could tell them from each other in this world, or only
- *  with some seeds. */
+/** Returns how the two answers differ, or undefined if they match in this
+ *  scenario or differ only with some seeds. */
 export async function apartIn(
   world: World, seed: string, players: Players,
 ): Promise<Apart | undefined> {
   const found = await apartWith(world, seed, players);
   if (found === undefined) return undefined;
-  // Races make something late, or other; hardly ever is it missing for good.
+  // A race rarely leaves an object missing for good, so one more seed is
+  // enough.
   const isPlain = found.differences.length === 0 || found.differences
     .some(({ isAtEnd, path }) => isAtEnd && path.length === 0);
   const others = CONFIRMING.filter((each) => each !== seed);
@@ -54,8 +55,9 @@ export async function apartIn(
   return found;
 }
 
-/** People who are answered otherwise do something else from then on. So what
- *  they did is left out, all at once, and both are played again. */
+/** Compares the two answers with one seed. A kubectl command that got different
+ *  responses would make the runs diverge, so all such commands are removed and
+ *  both answers are run again. */
 export async function apartWith(
   world: World, seed: string, players: Players,
 ): Promise<Apart | undefined> {
@@ -73,7 +75,8 @@ export async function apartWith(
     ? { world, solution, other, differences } : undefined;
 }
 
-/** Of what this world is compared by. */
+/** Returns the differences that count in this scenario: all of them, or only
+ *  those that last to the end. */
 export function differencesIn(
   { outcome = 'always' }: Pick<World, 'outcome'>, a: Outcome, b: Outcome,
 ): readonly Difference[] {

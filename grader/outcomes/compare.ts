@@ -1,24 +1,26 @@
-// Two outcomes beside each other. They may differ for a moment: one answer is
-// quicker than another. What lasts, or is so at the end, users notice.
+// Compares two outcomes. Brief differences are ignored, because one answer may
+// be faster. Only those that persist or remain at the end are reported.
 
 import type { Outcome, Version } from './outcome.ts';
 
 export interface Difference {
-  /** Of what, as the outcomes' courses name it. */
+  /** The key in `Outcome.courses` of the object or process that differs. */
   readonly name: string;
-  /** In seconds: the longest stretch of time in which it differs. */
+  /** The start and end, in seconds, of the longest interval of difference. */
   readonly from: number;
   readonly to: number;
   readonly isAtEnd: boolean;
-  /** The first field that differs then; none: one of them is not there. */
+  /** The path of the first differing field. Empty if one run lacks the
+   *  object. */
   readonly path: readonly string[];
 }
 
-/** Seconds for which answers may differ: nobody notices. */
+/** Differences shorter than this many seconds are ignored. */
 export const MOMENT = 3;
 
-/** What differs for more than a moment or at the end, the first one first. `a`
- *  is held to be right: whoever tells more than it in Events does no harm. */
+/** Returns the differences that last at least MOMENT seconds or until the end,
+ *  earliest first. `a` is the reference, and extra Events in `b` are
+ *  allowed. */
 export function compare(a: Outcome, b: Outcome): readonly Difference[] {
   const end = Math.min(a.endedAt, b.endedAt);
   const names = new Set([...a.courses.keys(), ...b.courses.keys()]);
@@ -32,13 +34,14 @@ export function compare(a: Outcome, b: Outcome): readonly Difference[] {
   }).sort((x, y) => x.from - y.from);
 }
 
-/** An Event that comes later, or that only the other one has. */
+/** Whether the difference is only a late Event, or one that the reference
+ *  lacks. */
 function isMereTalk(name: string, { texts, isAtEnd }: Stretch): boolean {
   return name.startsWith('event ') && (!isAtEnd || texts[0] === '');
 }
 
 interface Stretch extends Pick<Difference, 'from' | 'to' | 'isAtEnd'> {
-  /** What either run had there when the stretch began. */
+  /** Each run's JSON value at the start of the interval. */
   readonly texts: readonly [string, string];
 }
 
@@ -60,7 +63,7 @@ function stretches(
     : [...found, { ...since, to: end, isAtEnd: true }];
 }
 
-/** One that lasts to the end says more than any other. */
+/** Returns the longest interval. One that lasts to the end always wins. */
 function longest(all: readonly Stretch[]): Stretch | undefined {
   const lengthOf = ({ from, to, isAtEnd }: Stretch): number =>
     (isAtEnd ? Infinity : to - from);
@@ -91,8 +94,8 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return value !== null && typeof value === 'object';
 }
 
-/** One row for each time at which either value has changed, as JSON; undefined
- *  where there is none. */
+/** Returns a row for each time at which the field changed in either run. Values
+ *  are JSON, or undefined where the field is absent. */
 export function valuesAt(
   { name, path }: Pick<Difference, 'name' | 'path'>, a: Outcome, b: Outcome,
 ): { readonly at: number; readonly values: readonly (string | undefined)[] }[] {
@@ -105,7 +108,7 @@ export function valuesAt(
     || values.join('\n') !== rows[i - 1]!.values.join('\n'));
 }
 
-/** A whole object is only said to be there. */
+/** Returns the JSON at `path`, or just 'there' for a whole object. */
 function valueIn(text: string, path: readonly string[]): string | undefined {
   if (text === '') return undefined;
   let value: unknown = JSON.parse(text);

@@ -1,23 +1,23 @@
-// Pods that the judged component makes for an owner, as those of a ReplicaSet.
-// Nobody cares which of them is which: their names are chance, and of several
-// that are alike any may go. So they are compared as a whole.
+// Groups the Pods that the graded component creates for an owner, such as a
+// ReplicaSet. They are compared as a group, because their names are random and
+// any of several equivalent Pods may be deleted.
 
 import { controllerOf } from '@clusterwright/engine';
 import type { ApiObject, EntryOf, Key, v1 } from '@clusterwright/engine';
 import { textOf } from './text.ts';
 
 interface Crew {
-  /** 'pods default/web-*' */
+  /** The group's name, such as 'pods default/web-*'. */
   readonly name: string;
-  /** Pod -> its text. */
+  /** Each Pod's normalized JSON, by key. */
   readonly members: Map<Key, string>;
 }
 
 export interface CrewNow {
   readonly name: string;
-  /** JSON; '' if none is left. */
+  /** The group as JSON, or '' if it has no Pods left. */
   readonly text: string;
-  /** Text of the Pod that the entry is about. */
+  /** The normalized JSON of the Pod that just changed. */
   readonly first: string;
 }
 
@@ -34,8 +34,8 @@ export class Crews {
     return this.#byPod.has(pod);
   }
 
-  /** Notes a change of a Pod and gives its crew as it stands then; undefined if
-   *  the Pod belongs to none. */
+  /** Records a change to a Pod and returns the new state of its group, or
+   *  undefined if the Pod is not in a group. */
   note(entry: EntryOf<'stored'>): CrewNow | undefined {
     const { resource, key, after } = entry;
     if (resource !== 'pods') return undefined;
@@ -69,7 +69,7 @@ export class Crews {
   }
 }
 
-/** Leaves out its name and its node. */
+/** Returns a Pod's normalized JSON without its name and node. */
 function memberText(object: ApiObject): string {
   const { metadata, spec } = object as v1.Pod;
   return textOf({

@@ -1,6 +1,6 @@
-// Leaves out what is not needed, in halves first and at last one by one.
+// Minimizes a list by removing halves, then smaller chunks, then single items.
 
-/** Shortens a list as long as `holds` is true of what is left. */
+/** Removes items from a list as long as `holds` is true for the remainder. */
 export async function fewest<T>(
   items: readonly T[], holds: (fewer: readonly T[]) => Promise<boolean>,
 ): Promise<readonly T[]> {

@@ -1,4 +1,4 @@
-// What a run has come to, and two runs beside each other.
+// Computes the user-visible outcome of a run, and compares two outcomes.
 
 export { apartIn, apartWith, differencesIn } from './beside.ts';
 export type { Apart, Play, Played, Players } from './beside.ts';

@@ -1,6 +1,5 @@
-// Finds out what of a world leads to a difference. A world has many steps and
-// Pods, and a learner has to read only those without which both answers leave
-// the same cluster.
+// Minimizes a scenario to the steps and manifests that cause a difference
+// between two answers, so that the learner has less to read.
 
 import type { World } from '../exercise/exercise.ts';
 import { parseDuration } from '../scenario/duration.ts';
@@ -9,10 +8,10 @@ import { apartWith } from './beside.ts';
 import type { Apart, Players } from './beside.ts';
 import { fewest } from './fewest.ts';
 
-/** Smaller worlds that are played at most, each with both answers. */
+/** The maximum number of smaller scenarios to try, each with both answers. */
 const TRIES_MAX = 14;
 
-/** Steps, and single objects of files, can be left out. */
+/** A removable piece of a scenario: a step, or one manifest in a file. */
 type Part =
   | { readonly step: string }
   | { readonly file: string; readonly manifest: string };
@@ -31,12 +30,13 @@ export async function neededOf(
       const found = await apartWith(worldOf(world, parts), seed, players);
       return found?.differences.some(same) ?? false;
     } catch (error) {
-      // Steps may need another: nothing is mended that was never slow.
+      // A step can depend on a removed one, such as undoing a fault never
+      // injected.
       if (error instanceof ScenarioError) return false;
       throw error;
     }
   };
-  // Steps that come later have not led there.
+  // Steps after the difference began cannot have caused it.
   const parts = partsOf(world).filter((part) =>
     !('step' in part) || secondOf(part.step) <= first.from);
   return worldOf(world, await fewest(parts, async (fewer) =>
@@ -55,7 +55,7 @@ function partsOf({ steps, files = {} }: World): readonly Part[] {
   ];
 }
 
-/** Leaves out files without objects, and the steps that apply them. */
+/** Rebuilds a scenario from `parts`, dropping empty files and their steps. */
 function worldOf(world: World, parts: readonly Part[]): World {
   const files: Record<string, string> = {};
   for (const part of parts) {

@@ -1,6 +1,6 @@
-// What users can see of a cluster over time: each stored object, and what runs
-// on the machines. Who did it, and by which requests, is left out; but not that
-// somebody asks without end, or for what nobody could want.
+// Records the user-visible state of a cluster over time: the stored objects and
+// the running containers. Individual requests are ignored, except for endless
+// request loops and clearly invalid writes.
 
 import type { EntryOf, JournalEntry } from '@clusterwright/engine';
 import { MOMENT } from './compare.ts';
@@ -8,38 +8,42 @@ import { Crews } from './crews.ts';
 import { textOf } from './text.ts';
 
 export interface Version {
-  /** In seconds. */
+  /** When this version appeared, in seconds. */
   readonly at: number;
-  /** JSON; '' says that it is not there. */
+  /** The value as JSON, or '' if the object does not exist. */
   readonly text: string;
 }
 
 export interface Outcome {
-  /** By 'pods default/web' or 'process default/web app', in order of time. */
+  /** The versions of each object or process in time order, keyed like 'pods
+   *  default/web' or 'process default/web app'. */
   readonly courses: ReadonlyMap<string, readonly Version[]>;
-  /** What kubectl's writes were answered, by the second of their command. */
+  /** The responses to kubectl's writes, by the second in which they were
+   *  sent. */
   readonly answers: ReadonlyMap<number, string>;
-  /** In seconds. */
+  /** When the run ended, in seconds. */
   readonly endedAt: number;
 }
 
-/** Reports and heartbeats. Of these people read the Events about what is
- *  theirs, and those of the component that is judged are noted apart. */
+/** Resources that hold reports and heartbeats, which are not compared as
+ *  objects. The graded component's Events are recorded separately, because
+ *  users do read them. */
 const UNSEEN = new Set([
   'events', 'events.events.k8s.io', 'leases.coordination.k8s.io',
   'endpointslices.discovery.k8s.io',
 ]);
 const WRITES = new Set(['create', 'update', 'patch', 'delete']);
 
-/** Words of refusals that chance cannot bring about. An object that has another
- *  UID by now can be in conflict, or make a patch invalid. */
+/** API error reasons that a race cannot cause. Conflict and Invalid are not
+ *  listed, because an object that was recreated with a new UID can cause
+ *  them. */
 const MISTAKES = new Set(['AlreadyExists', 'BadRequest', 'Forbidden',
   'MethodNotAllowed', 'UnsupportedMediaType']);
-/** In its last minute a component that has nothing to do may still ask so
- *  often. */
+/** The most requests that an idle component may send in a run's last minute. */
 const REQUESTS_MAX = 600;
 
-/** `endedAt` is in seconds, `actor` the component that is judged. */
+/** Builds a run's outcome from its journal. `endedAt` is in seconds, and
+ *  `actor` is the component being graded. */
 export function outcomeOf(
   entries: Iterable<JournalEntry>, endedAt: number, actor?: string,
 ): Outcome {
@@ -67,7 +71,8 @@ export function outcomeOf(
   return { courses: courses.all, answers, endedAt };
 }
 
-/** Finds the seconds in which the two runs answered kubectl differently. */
+/** Returns the seconds in which kubectl got different responses in the two
+ *  runs. */
 export function otherAnswers(a: Outcome, b: Outcome): readonly number[] {
   const seconds = new Set([...a.answers.keys(), ...b.answers.keys()]);
   return [...seconds].sort((x, y) => x - y)
@@ -75,7 +80,7 @@ export function otherAnswers(a: Outcome, b: Outcome): readonly number[] {
 }
 
 type Regarded = Partial<Record<'kind' | 'namespace' | 'name', string>>;
-/** Of either group that has Events. */
+/** The fields of an Event in either the core or the events.k8s.io API group. */
 interface EventFields {
   readonly reason?: string;
   readonly involvedObject?: Regarded;
@@ -85,7 +90,7 @@ interface EventFields {
 class Courses {
   readonly all = new Map<string, Version[]>();
   readonly #running = new Map<string, number>();
-  /** Time at which each object was made, in microseconds. */
+  /** Each object's creation time, in microseconds. */
   readonly #madeAt = new Map<string, number>();
   readonly #crews: Crews;
 
@@ -106,14 +111,15 @@ class Courses {
     const name = `${resource} ${key}`;
     const age = at - (this.#madeAt.get(name) ?? -Infinity);
     if (after === undefined && age > MOMENT * 1e6) {
-      // It is gone in both runs, but what it came to can differ.
+      // Both runs may delete the object, but its final state can still differ.
       const last = this.all.get(name)?.at(-1)?.text ?? '';
       this.#note(`last state of ${name}`, at, last);
     }
     this.#note(name, at, after === undefined ? '' : textOf(after));
     if (before === undefined && after !== undefined) {
       this.#madeAt.set(name, at);
-      // A wrong field may be overwritten at once, and still have led astray.
+      // A wrong initial value can mislead others even if it is soon
+      // overwritten.
       this.#note(`first state of ${name}`, at, textOf(after));
     }
   }

@@ -1,17 +1,19 @@
-// An object as a text without what two right answers may do differently.
+// Normalizes an object to JSON, without the details in which two correct
+// answers may differ.
 
 import type { ApiObject } from '@clusterwright/engine';
 
-/** Fields that say when, where by chance, how often or in which words. The
- *  images of a node stand in the order in which they were pulled. Two counts of
- *  a ReplicaSet are read by nobody but people. */
+/** Fields to ignore: timestamps, random IDs and addresses, counters and
+ *  messages. A node's images are listed in pull order, and no component reads
+ *  the two ReplicaSet counts. */
 const FREE_FIELDS = new RegExp('^(uid|resourceVersion|generation|managedFields'
   + '|containerID|podIPs?|hostIPs?|clusterIPs?|observedGeneration|imageID'
   + '|message|selfLink|restartCount|lastState|images'
   + '|fullyLabeledReplicas|terminatingReplicas'
   + '|.*(Time|Timestamp|At))$');
 
-/** A kubelet's last report comes before a Pod's sandbox goes, or after it. */
+/** Ignored because the kubelet's last status update races with sandbox
+ *  removal. */
 const FREE_CONDITION = 'PodReadyToStartContainers';
 
 const GENERATED_VOLUME = /^kube-api-access-\w+$/;
@@ -30,14 +32,15 @@ function visible(value: unknown): unknown {
   const isPlacing = fieldOf(value, 'type') === 'PodScheduled';
   return Object.fromEntries(fields.flatMap(([name, part]) => {
     if (isPlacing && name === 'message') return [['why', whyNowhere(part)]];
-    // When it was told to go is free; that it was is not.
+    // Compare whether the object is being deleted, but not since when.
     if (name === 'deletionTimestamp') return [['isLeaving', true]];
     if (name === 'timeAdded') return [['isDated', true]];
     return FREE_FIELDS.test(name) ? [] : [[name, visible(part)]];
   }));
 }
 
-/** Conditions and taints stand in any order, so each gets its own name. */
+/** Conditions and taints are unordered, so key them by name instead of
+ *  index. */
 function visibleItems(items: readonly unknown[]): unknown {
   const kept = items.filter((item) => fieldOf(item, 'type') !== FREE_CONDITION)
     .map((item) => ({ name: nameOf(item), item: visible(item) }));
@@ -64,8 +67,8 @@ function fieldOf(item: unknown, name: string): unknown {
   return (item as Readonly<Record<string, unknown>> | null)?.[name];
 }
 
-/** Why no node takes a Pod, which is all that its owner has to go by. Of
- *  several resources that a node lacks any may be named. */
+/** Normalizes the scheduler's reason for an unschedulable Pod, which users rely
+ *  on. If a node lacks several resources, any of them may be named. */
 function whyNowhere(message: unknown): string {
   const [reasons = ''] = String(message).split('. ');
   let lacking = 0;

@@ -1,4 +1,4 @@
-// A difference between two outcomes, in the words of a failed check.
+// Turns a difference between two outcomes into a check's failure message.
 
 import { objectName } from '@clusterwright/engine';
 import { parseDuration } from '../scenario/duration.ts';
@@ -8,8 +8,8 @@ import type { Apart } from './beside.ts';
 import { valuesAt } from './compare.ts';
 import type { Difference } from './compare.ts';
 
-/** Of the first thing that differs: what users see with the solution, and what
- *  they see with the other answer. */
+/** Describes the first difference as expected (the solution's value) and actual
+ *  (the other answer's). */
 export function failureIn(
   { world, solution, other, differences, needed = world }: Apart,
 ): Failure | undefined {
@@ -28,7 +28,7 @@ export function failureIn(
   };
 }
 
-/** 'pod/web there', 'status.phase of pod/web "Running"' */
+/** Describes a value, such as 'status.phase of pod/web "Running"'. */
 function said(
   { name, path }: Difference, value: string | undefined,
 ): string {
@@ -61,7 +61,7 @@ function said(
     ?? `${field} of ${object} ${value ?? 'not there'}${when}`;
 }
 
-/** Words the fields by which the server marks what somebody has deleted. */
+/** Describes the fields that the API server sets on an object being deleted. */
 function leavingSaid(
   field: string, value: string | undefined, object: string,
 ): string | undefined {
@@ -81,7 +81,7 @@ function processSaid(container: string, value: string | undefined): string {
     : `${container} ${JSON.parse(value)}`;
 }
 
-/** What happened last before the difference began. */
+/** Describes the last scenario step before the difference began. */
 function occasion(steps: readonly string[], from: number): string {
   const last = steps.map((step) => /^at (\S+) (.+)$/.exec(step))
     .findLast((found) => found !== null
