@@ -1,6 +1,6 @@
-// Which of a file's earlier texts are kept: those that were replaced as a
-// whole, the last 30, and the last one of each day before them; 100 at most,
-// and 2,000,000 characters. Equal texts are kept once.
+// Decides which earlier versions of a learner's file to keep: the latest 30,
+// the last of each day, and any that were overwritten as a whole. The limits
+// are 100 versions and 2,000,000 characters. Duplicates are kept once.
 
 import type { Written } from './schema.ts';
 
@@ -8,7 +8,8 @@ export const EARLIER_MAX = 100;
 const RECENT = 30;
 const CHARACTERS_MAX = 2_000_000;
 
-/** Newest first. Whatever the order of the texts, the result is the same. */
+/** Returns the versions to keep, newest first, regardless of the input
+ *  order. */
 export function keptOf(texts: readonly Written[]): Written[] {
   const newest = unique(texts);
   const days = new Set<string>();
@@ -25,7 +26,8 @@ export function keptOf(texts: readonly Written[]): Written[] {
   });
 }
 
-/** Of equal texts the one that was written last, newest first. */
+/** Removes duplicate versions, keeping the latest of each, and sorts newest
+ *  first. */
 function unique(texts: readonly Written[]): Written[] {
   const byText = new Map<string, Written>();
   for (const one of texts) {
@@ -43,8 +45,8 @@ function joined(one: Written, other: Written): Written {
   return { ...older, ...newer, ...isReplaced ? { isReplaced } : {} };
 }
 
-/** By time; at one time by text, so that the order never depends on who
- *  asks. */
+/** Sorts by time, newest first. Ties are broken by content to be
+ *  deterministic. */
 export function newestFirst(
   a: Pick<Written, 'savedAt' | 'text'>, b: Pick<Written, 'savedAt' | 'text'>,
 ): number {

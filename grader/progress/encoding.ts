@@ -1,8 +1,8 @@
-// How people's tools save a text. Windows PowerShell writes UTF-16 where one
-// says `>`, and Notepad puts a byte-order mark before UTF-8.
+// Detects the encoding of files that users save. Windows PowerShell's `>`
+// writes UTF-16, and Notepad adds a byte order mark to UTF-8.
 
-/** What to read a JSON or a source file as. UTF-16 without its mark is known
- *  by the zero beside the first sign, which is ASCII in both. */
+/** Returns the encoding of a JSON or source file. The first character is ASCII,
+ *  so a zero byte next to it identifies UTF-16 without a byte order mark. */
 export function encodingOf(
   bytes: ArrayLike<number>,
 ): 'utf-8' | 'utf-16le' | 'utf-16be' {

@@ -1,4 +1,4 @@
-// The room's door: what a learner has written and reached, as it is stored.
+// The storage format for a learner's code and progress.
 
 export { keptOf, newestFirst } from './earlier.ts';
 export { encodingOf } from './encoding.ts';

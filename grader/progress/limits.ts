@@ -1,12 +1,13 @@
-// How large what a learner keeps and sends may be. Each is checked when it is
-// made and when it is opened.
+// Size limits for a learner's saved and shared data. Each is checked on both
+// writing and reading.
 
-/** Of one text of a learner, in UTF-16 units. */
+/** The maximum length of a learner's source file, in UTF-16 code units. */
 export const TEXT_MAX = 1_000_000;
 
-/** Of an exported file. Whoever has done 40 exercises with all their earlier
- *  texts has about 10 MB. */
+/** The maximum size of an exported progress file. Forty exercises with their
+ *  full history take about 10 MB. */
 export const FILE_BYTES_MAX = 50_000_000;
 
-/** Of the code in a link. Exercises have 2 to 10 kB. */
+/** The maximum size of the code in a share link. Typical files are 2 to 10
+ *  kB. */
 export const LINK_BYTES_MAX = 200_000;

@@ -1,15 +1,15 @@
-// Joins two states of one exercise, from two devices, from page and runner,
-// or from two tabs. The newer text stands; the other is kept as an earlier
-// one, so that no clock can make a merge lose something.
+// Merges two copies of a learner's progress, from different devices, tabs, or
+// the site and the CLI. The newer code wins and the older goes into the
+// history, so that clock skew cannot lose work.
 
 import { keptOf, newestFirst } from './earlier.ts';
 import type { ExerciseProgress, Progress, Written } from './schema.ts';
 import { without } from './without.ts';
 
-/** Unknown time: older than all that has one. */
+/** The default for a missing timestamp, which sorts before all real ones. */
 const LONG_AGO = '1970-01-01T00:00:00.000Z';
 
-/** Puts a text in the place of the present one, which is kept. */
+/** Replaces the current code, moving the previous version into the history. */
 export function withText(
   old: ExerciseProgress,
   next: Pick<Written, 'text' | 'savedAt'>,
@@ -25,7 +25,7 @@ export function withText(
   return { ...old, text, savedAt, earlier };
 }
 
-/** The text that stands in the file. */
+/** Returns the current version of the learner's file, if there is one. */
 export function currentOf(
   { text, savedAt = LONG_AGO }: ExerciseProgress,
 ): Written | undefined {

@@ -1,6 +1,6 @@
-// The progress of a learner as page and runner store, export and import it:
-// one JSON of version 2. A reader keeps fields and exercises that it does not
-// know, so that a newer course may add some without a new version.
+// The JSON format (version 2) in which the site and the CLI store, export and
+// import a learner's progress. Readers preserve unknown fields and exercises,
+// so a newer course can add them without a version change.
 
 import * as z from 'zod/mini';
 import { en } from 'zod/locales';
@@ -8,13 +8,13 @@ import { cleanLine } from '../writers/clean.ts';
 import { TEXT_MAX } from './limits.ts';
 import { modernised } from './version-1.ts';
 
-// The page's policy allows no code made of text, which zod would try to make.
+// The site's Content Security Policy forbids the eval that zod's JIT needs.
 z.config({ ...en(), jitless: true });
 
 export const PROGRESS_VERSION = 2;
 
-/** Fields that are not known may hold anything, but nothing that would end
- *  whoever copies it. */
+/** Limits the nesting of unknown fields, so that copying them cannot overflow
+ *  the stack. */
 const DEPTH_MAX = 50;
 
 const name = z.string().check(z.regex(
@@ -22,13 +22,13 @@ const name = z.string().check(z.regex(
 ), z.maxLength(60));
 const text = z.string().check(z.maxLength(TEXT_MAX));
 const count = z.int().check(z.minimum(0));
-/** RFC 3339, in UTC, so that times can be compared as texts. */
+/** RFC 3339 in UTC, so that times can be compared as strings. */
 const time = z.iso.datetime().check(z.refine(
   (written) => written < '3000', 'expected a time before the year 3000',
 ));
 
-/** Where a failure can be looked at again. The seed becomes a part of a
- *  command of the scenario language, so it may not hold a blank. */
+/** The parameters needed to replay a failure. The seed is inserted into a
+ *  scenario command, so it must not contain spaces. */
 export const replaySchema = z.object({
   exercise: name,
   scenario: name,
@@ -42,28 +42,29 @@ export const replaySchema = z.object({
 
 const writtenSchema = z.looseObject({
   text,
-  /** When its last character was typed. */
+  /** When this version was last edited. */
   savedAt: time,
-  /** Another text took its place as a whole: the starter, our solution, or
-   *  what came with a link, a file or another tab. */
+  /** Whether this version was overwritten as a whole: by the starter, the
+   *  solution, or code from a link, a file or another tab. */
   isReplaced: z.optional(z.boolean()),
 });
 
 const exerciseSchema = z.looseObject({
-  /** What stands in the learner's file. The runner's `.cw.json` leaves it to
-   *  the work folder. */
+  /** The learner's current code. The CLI's `.cw.json` omits it, because the
+   *  code is in the work folder. */
   text: z.optional(text),
   savedAt: z.optional(time),
-  /** What stood there before, newest first; see earlier.ts for how many. */
+  /** Earlier versions of the code, newest first. See earlier.ts for the
+   *  limits. */
   earlier: z.optional(z.array(writtenSchema)),
-  /** The most points that a run of all seeds gave. */
+  /** The best score from a run with all seeds. */
   best: z.optional(count),
   hasPassed: z.optional(z.boolean()),
   /** The check that failed first in the last run; absent after a pass. */
   failed: z.optional(z.looseObject({
     check: name, replay: z.optional(replaySchema),
   })),
-  /** How many of a check's three hints were seen, by check. */
+  /** How many of its three hints the learner has seen, by check ID. */
   hints: z.optional(z.record(z.string(), count)),
 });
 
@@ -76,10 +77,11 @@ export type Written = z.output<typeof writtenSchema>;
 export type ExerciseProgress = z.output<typeof exerciseSchema>;
 export type Progress = z.output<typeof progressSchema>;
 
-/** Why a text is no progress; its message is a part of a sentence. */
+/** Thrown for an invalid progress file. The message is a sentence fragment. */
 export class ProgressError extends Error {
   override readonly name = 'ProgressError';
-  /** A newer course wrote it, and it may be whole. */
+  /** Whether the file came from a newer version of the course, so may be
+   *  valid. */
   readonly isNewer: boolean;
 
   constructor(message: string, isNewer = false) {

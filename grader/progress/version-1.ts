@@ -1,6 +1,6 @@
-// Version 1 was written in two forms with the same number. The runner's has
-// the names of version 2 already; the page's says `points`, `status` and
-// `hintsSeen`. A tab that was opened before an update still writes those.
+// Migrates version 1 of the progress format, which has two variants. The CLI's
+// already uses version 2's field names. The site's has `points`, `status` and
+// `hintsSeen`, which a tab opened before an update still writes.
 
 import type { ExerciseProgress } from './schema.ts';
 
@@ -11,8 +11,8 @@ interface PageFields {
   readonly hintsSeen?: unknown;
 }
 
-/** An exercise in the names of version 2; what is no exercise stays as it
- *  is, for the schema to refuse. */
+/** Converts one exercise's progress to version 2. Invalid input is returned
+ *  unchanged, for the schema to reject. */
 export function modernisedExercise(old: unknown): unknown {
   if (!isRecord(old)) return old;
   const { points, pointsMax, status, hintsSeen, ...rest } = old as
@@ -33,7 +33,8 @@ export function modernisedExercise(old: unknown): unknown {
   };
 }
 
-/** A whole file, if it is of version 1. */
+/** Converts a version 1 file to version 2. Anything else is returned
+ *  unchanged. */
 export function modernised(data: unknown): unknown {
   if (!isRecord(data) || data['version'] !== 1) return data;
   const { exercises } = data;

@@ -1,4 +1,4 @@
-/** A copy without some of its optional fields. */
+/** Copies an object without some of its optional fields. */
 export function without<T extends object>(
   value: T, ...names: readonly (keyof T)[]
 ): T {

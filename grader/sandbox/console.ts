@@ -1,19 +1,20 @@
-// `console` in a learner's realm: it writes to the component's log, in words
-// that are the same on every host. It imports nothing, as globals.ts.
+// The `console` object for learner code. It writes to the component's log,
+// formatted identically in every JavaScript runtime. Like globals.ts, this file
+// has no imports.
 
 type Write = (line: string) => void;
 type WordsOf = (error: unknown) => string;
 
 let wordsOf: WordsOf = String;
 
-/** Lines of a file that writes before its component has begun. */
+/** The most lines to buffer before the component has started. */
 const EARLY_MAX = 100;
 let early: string[] = [];
 let write: Write = (line) => {
   if (early.length < EARLY_MAX) early.push(line);
 };
 
-/** Puts the global in place; `words` are those for an error. */
+/** Installs the global `console`. `words` formats an error's message. */
 export function openConsole(global: object, words: WordsOf): void {
   wordsOf = words;
   const print = (...values: readonly unknown[]): void =>
@@ -26,7 +27,7 @@ export function openConsole(global: object, words: WordsOf): void {
   });
 }
 
-/** From now on it writes there, beginning with what came too early. */
+/** Sends console output to `log`, starting with the lines buffered so far. */
 export function consoleTo(log: Write): void {
   write = log;
   for (const line of early) log(line);
@@ -40,7 +41,7 @@ function shownAlone(value: unknown): string {
 const DEPTH_MAX = 4;
 const ITEMS_MAX = 100;
 
-/** As the code would write it, on one line. */
+/** Formats a value on one line, in a syntax similar to JavaScript's. */
 export function shown(
   value: unknown,
   around: readonly object[] = [],

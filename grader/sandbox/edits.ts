@@ -1,16 +1,18 @@
-// Changes to a text at places that are known before the first is made.
+// Applies a batch of edits to a string. Offsets refer to the original string.
 
 export interface Edit {
   readonly from: number;
-  /** The end of what the text replaces; by default it replaces nothing. */
+  /** The end offset of the replaced range. If omitted, the edit only
+   *  inserts. */
   readonly to?: number;
   readonly text: string;
-  /** It closes what an edit before it in the list has opened. */
+  /** Whether this edit closes a wrapper that an earlier edit in the list
+   *  opened. */
   readonly isEnd?: boolean;
 }
 
-/** The edits may come in any order. Where several stand at one place, the
- *  innermost is closed first, and only then the next one begins. */
+/** Applies the edits, which may be in any order. At the same offset, closing
+ *  edits go first, innermost to outermost, followed by the opening ones. */
 export function edited(text: string, edits: readonly Edit[]): string {
   const ordered = edits
     .map((edit, i) => ({ ...edit, order: edit.isEnd ? -1 - i : i }))

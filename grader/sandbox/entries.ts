@@ -1,9 +1,9 @@
-// What a learner's file has to export: the functions that its exercise's
-// harness calls. The contract has them as the interface Learner.
+// Finds the functions that a learner's file must export for the harness to
+// call. The exercise's contract declares them in the `Learner` interface.
 
 import ts from 'typescript';
 
-/** The members of a contract's Learner that a file cannot leave out. */
+/** Returns the names of the required members of a contract's `Learner`. */
 export function calledIn(contract: string): readonly string[] {
   const source = ts.createSourceFile('contract.ts', contract,
     ts.ScriptTarget.ES2023);
@@ -15,8 +15,8 @@ export function calledIn(contract: string): readonly string[] {
       : []));
 }
 
-/** Where a file declares the name, if it only forgot to export it; else its
- *  first line. */
+/** Returns the line that declares `name`, to point at a missing `export`, or 1
+ *  if there is no such declaration. */
 export function lineOf(name: string, text: string): number {
   const declared = new RegExp(
     String.raw`^(?:async\s+)?(?:function\*?|const|let|var|class)\s+${name}\b`);

@@ -1,54 +1,55 @@
-// Errors that read the same in every browser. Each engine of JavaScript has
-// its own sentences for the errors that it makes, its own form of `stack`, and
-// further fields. A learner's code may log any of them, and what it logs is
-// part of the verdict.
+// Normalizes errors across JavaScript engines, which differ in their built-in
+// messages, `stack` format and extra fields. A learner's code may log any of
+// these, and its log is part of the verdict.
 //
-// The message of an engine's own error becomes ours, and `stack` has one line
-// below the message: the innermost one of the learner's file. The lines above
-// it differ between engines, as some leave out calls that are over.
+// Built-in messages are replaced with our own, and `stack` keeps only the
+// innermost frame in the learner's file. The other frames vary, because some
+// engines omit tail calls.
 
 import { MISTAKE_WORDS } from './mistake-words.ts';
 
-/** V8 hands these to `prepareStackTrace`. */
+/** The stack frames that V8 passes to `prepareStackTrace`. */
 interface Frame {
   getScriptNameOrSourceURL?(): unknown;
   getFileName?(): unknown;
   getLineNumber(): number | null;
 }
 
-/** Firefox has one getter for all errors; others have a field in each. */
+/** Firefox defines `stack` as a prototype getter, and other engines per
+ *  error. */
 const { get: stackGetter } =
   Reflect.getOwnPropertyDescriptor(Error.prototype, 'stack') ?? {};
 
-/** Of what is no mistake in a program, but still said by the engine. */
+/** Messages for built-in errors that do not indicate a bug in the program. */
 const OTHER_WORDS: Readonly<Record<string, string>> = {
   AggregateError: 'all promises were rejected',
 };
 const SCHEME = 'course:///';
 const LEARNERS_FILE = /^[\w-]+\.ts$/;
-/** Enough to see a whole circle of calls that never ends. */
+/** Enough frames to capture a full cycle of an infinite recursion. */
 const FRAMES_MAX = 100;
-/** What V8 and WebKit, and what Firefox say when the stack is full. */
+/** The stack overflow messages of V8 and WebKit, and of Firefox. */
 const STACK_IS_FULL = /^Maximum call stack size|^too much recursion/;
 const FIELDS_OF_ENGINES: readonly string[] = [
   'fileName', 'lineNumber', 'columnNumber', 'line', 'column', 'sourceURL',
 ];
 
-/** Address -> module, for engines that name a module by its address. */
+/** Module names by URL, for JavaScript engines that report only the URL. */
 const modules = new Map<string, string>();
-/** Errors that are as they should be: the engine's own among them once their
- *  words are ours. */
+/** Errors that need no normalizing: those the program created itself, and
+ *  built-in ones whose message has been replaced. */
 const even = new WeakSet<object>();
-/** Error -> 'keep-one.ts:9', if the learner's file was on the stack. */
+/** Each error's location in the learner's file, such as 'keep-one.ts:9', if
+ *  any. */
 const places = new WeakMap<object, string | undefined>();
 
-/** For a host that loads modules from addresses without a meaning. */
+/** Registers a module's name, for runtimes that load it from an opaque URL. */
 export function nameModule(address: string, name: string): void {
   modules.set(address, name);
 }
 
-/** Evens out every error that a program makes, or hears of by a promise. For
- *  those that it catches, see hooks.ts. */
+/** Normalizes every error that the program constructs or receives as a promise
+ *  rejection. hooks.ts handles the errors in `catch` clauses. */
 export function closeErrors(global: object): void {
   const classes = global as Record<string, ErrorConstructor>;
   const asksForText = prepareStacks(classes['Error']!);
@@ -67,8 +68,8 @@ export function closeErrors(global: object): void {
   Reflect.defineProperty(Promise.prototype, 'then', { value: evenThen });
 }
 
-/** Whether the engine asks for the text of `stack` once somebody reads it, as
- *  V8 does. */
+/** Installs `prepareStackTrace`. Returns whether the JavaScript engine calls it
+ *  when `stack` is read, as V8 does. */
 function prepareStacks(error: ErrorConstructor): boolean {
   fix(error, 'stackTraceLimit', FRAMES_MAX);
   fix(error, 'prepareStackTrace', (thrown: Error, frames: readonly Frame[]) => {
@@ -86,7 +87,8 @@ function fix(owner: object, name: string, value: unknown): void {
   });
 }
 
-/** The same class, but what a program makes with it is known as its own. */
+/** Wraps an error class to record which instances the program created
+ *  itself. */
 function evenClass(
   made: ErrorConstructor,
   isTextThere: boolean,
@@ -105,11 +107,12 @@ function evenClass(
   return proxy;
 }
 
-/** The error, with our words if it is the engine's own. */
+/** Returns the error, with a normalized message if the JavaScript engine threw
+ *  it. */
 export function caught<T>(error: T): T {
   if (!(error instanceof Error) || even.has(error)) return error;
   const { name, message } = error;
-  // Firefox has a class of its own for what others call a RangeError.
+  // Firefox throws InternalError where other engines throw RangeError.
   const known = name === 'InternalError' ? 'RangeError' : name;
   if (!(known in MISTAKE_WORDS) && !(known in OTHER_WORDS)) return error;
   even.add(error);
@@ -126,12 +129,13 @@ export function caught<T>(error: T): T {
   return error;
 }
 
-/** What a function returns passes through here; see hooks.ts. */
+/** An identity function that hooks.ts wraps around return values. */
 export function handedBack<T>(value: T): T {
   return value;
 }
 
-/** For whatever else hands errors on by a method `fail`. */
+/** Patches an object's `fail` method to normalize the errors that it
+ *  receives. */
 export function evenFailures(owner: { fail(error: unknown): void }): void {
   const { fail } = owner;
   owner.fail = function evenFail(error) {
@@ -139,12 +143,14 @@ export function evenFailures(owner: { fail(error: unknown): void }): void {
   };
 }
 
-/** 'keep-one.ts:12': the learner's innermost line when it was made. */
+/** Returns the innermost line of the learner's file on the error's stack, such
+ *  as 'keep-one.ts:12'. */
 export function placeOf(error: Error): string | undefined {
   if (!places.has(error)) {
     const stack: unknown = stackGetter === undefined
       ? error.stack : Reflect.apply(stackGetter, error, []);
-    // An engine that asks for the text has done so now, and the place is known.
+    // In V8, reading `stack` has just recorded the location. Otherwise, parse
+    // it.
     if (!places.has(error)) {
       const lines = typeof stack === 'string' ? stack.split('\n') : [];
       places.set(error, innermost(error, lines.map(placeOfLine)));
@@ -178,8 +184,8 @@ function innermost(
 ): string | undefined {
   const all = found.filter((place) => place !== undefined);
   if (!STACK_IS_FULL.test(message)) return all[0];
-  // Engines have stacks of different sizes, so each ends at another call of
-  // the circle, or of what it calls on its way. Those of the circle are many.
+  // Stack sizes vary, so each engine overflows at a different call. Report the
+  // first line among the frames that repeat most, which form the recursion.
   const counts = new Map<string, number>();
   for (const place of all) counts.set(place, (counts.get(place) ?? 0) + 1);
   const most = Math.max(...counts.values());
@@ -193,7 +199,7 @@ function placeOfFrame(frame: Frame): string | undefined {
   return placeAt(String(address), String(frame.getLineNumber()));
 }
 
-/** Firefox and WebKit write 'keepOne@ADDRESS:12:7'. */
+/** Parses a Firefox or WebKit stack frame, such as 'keepOne@ADDRESS:12:7'. */
 function placeOfLine(text: string): string | undefined {
   const [, address, line] = /@(.+):(\d+):\d+$/.exec(text) ?? [];
   return address === undefined ? undefined : placeAt(address, line!);

@@ -1,12 +1,12 @@
-// What is told of an error that a learner's program throws: words that are the
-// same on every host, and the line.
+// Describes errors thrown by a learner's program, with a line number and a
+// message that is the same in every JavaScript runtime.
 
 import { caught, placeOf } from './errors.ts';
 import { MISTAKE_WORDS } from './mistake-words.ts';
 
 const MESSAGE_MAX = 400;
 
-/** What went wrong while loading, as JSON: {message, where?}. */
+/** Describes a load error as JSON of the form {message, where?}. */
 export function describeFailure(error: unknown): string {
   const where = whereOf(error);
   const message = messageOf(error);
@@ -30,7 +30,8 @@ interface Codec {
   decode(data: unknown): unknown;
 }
 
-/** As the codec, but a mistake in the learner's program has its line. */
+/** Wraps an error codec so that bugs in the learner's code include their
+ *  line. */
 export function withLines(errors: Codec): Codec {
   return {
     decode: errors.decode,

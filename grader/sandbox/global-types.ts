@@ -1,16 +1,16 @@
-// The names that a learner's realm lacks, as declarations for an editor. It
-// then says what to use instead, where TypeScript alone would advise to add
-// the types of a browser.
+// Type declarations for the globals that the sandbox removes. With these, the
+// editor names the replacement instead of suggesting the DOM type library.
 
 import { INSTEAD, METHODS_INSTEAD } from './globals.ts';
 
-/** TypeScript's own library declares these, and has the first word. */
+/** TypeScript's standard library already declares these and takes
+ *  precedence. */
 const OF_LIBRARY: readonly string[] = [
   'Atomics', 'Date', 'FinalizationRegistry', 'Function', 'Intl',
   'SharedArrayBuffer', 'WeakRef', 'eval',
 ];
 
-/** What `console` is, for an editor. */
+/** The declaration of the sandbox's `console`, for the editor. */
 export const CONSOLE_TYPES = `/** Writes to the component's log, as
  *  ctx.log does. */
 declare var console: {
@@ -19,8 +19,9 @@ ${['debug', 'error', 'info', 'log', 'warn'].map((name) =>
 };
 `;
 
-/** The text of a .d.ts file. An editor shows the name of a type that does not
- *  fit: "Property 'log' does not exist on type 'NotThere<"use ctx.log">'". */
+/** Returns the contents of a .d.ts file. The advice is in the type's name, so
+ *  it appears in errors: "Property 'log' does not exist on type 'NotThere<"use
+ *  ctx.log">'". */
 export function globalTypes(): string {
   const variables = Object.entries(INSTEAD)
     .filter(([name]) => !OF_LIBRARY.includes(name))
@@ -43,7 +44,8 @@ ${lacking('Number', ['toLocaleString'])}
 `;
 }
 
-/** A type of the library whose methods give no value to go on with. */
+/** Augments a built-in interface so that the given methods return
+ *  `NotThere`. */
 function lacking(type: string, methods: readonly string[]): string {
   const lines = methods.map((name) => {
     const given = notThere(METHODS_INSTEAD[name]!);

@@ -1,21 +1,20 @@
-// What is added to a learner's JavaScript so that every engine runs it alike.
+// Rewrites a learner's JavaScript so that it behaves the same in all engines:
 //
-// - A caught error is evened out before the file's own code sees it.
-// - WebKit forgets a function that ends by calling another one: its line is
-//   missing in a stack, and calls that never end fill none. So a function
-//   returns what a function of ours hands back, and is still there meanwhile.
+// - Caught errors are normalized before the learner's code sees them.
+// - Tail calls are wrapped in an identity function. Otherwise WebKit drops the
+//   caller from the stack, and infinite recursion never overflows.
 //
-// No line moves.
+// Line numbers are preserved.
 
 import ts from 'typescript';
 import { edited } from './edits.ts';
 import type { Edit } from './edits.ts';
 
-/** What the ground gives for it. */
+/** The hook functions that the sandbox's support code exports. */
 export const HOOKS = ['caught', 'handedBack'] as const;
 
-/** `javaScript` is a module without types, `ground` the one that gives what
- *  is added. */
+/** Inserts the hooks into `javaScript`, a module with its types stripped.
+ *  `ground` is the specifier of the module that exports the hooks. */
 export function withHooks(
   file: string,
   javaScript: string,
@@ -37,7 +36,7 @@ export function withHooks(
     }
     const last = resultOf(node);
     if (last !== undefined && endsInCall(last)) {
-      // Twice, as it may be a list with commas.
+      // Double parentheses, in case this is a comma expression.
       edits.push({ from: last.getStart(source), text: `${handedBack}((` },
         { from: last.end, text: '))', isEnd: true });
     }
@@ -61,7 +60,7 @@ function editsOfCatch(
   if (ts.isIdentifier(name)) {
     return [{ from, text: `${caught}(${name.text});` }];
   }
-  // The pattern goes to the block's beginning, with the lines that it has.
+  // Move the destructuring pattern, with its line breaks, into the block.
   const start = name.getStart(source);
   const pattern = name.getText(source);
   const whole = `${caught}Whole`;
@@ -71,14 +70,14 @@ function editsOfCatch(
   ];
 }
 
-/** What a function gives back, if that is what the node says. */
+/** Returns the expression of a return statement or a concise arrow function. */
 function resultOf(node: ts.Node): ts.Expression | undefined {
   if (ts.isReturnStatement(node)) return node.expression;
   return ts.isArrowFunction(node) && !ts.isBlock(node.body)
     ? node.body : undefined;
 }
 
-/** Whether the last thing that it does may be a call. */
+/** Whether the expression has a call in tail position. */
 function endsInCall(node: ts.Expression): boolean {
   let inner = node;
   while (ts.isParenthesizedExpression(inner)) inner = inner.expression;

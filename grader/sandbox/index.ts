@@ -1,4 +1,4 @@
-// The room's door: learner code as a program, and where it may run.
+// Compiles learner code into a program and runs it in a sandbox.
 
 export { CONSOLE_TYPES, globalTypes } from './global-types.ts';
 export { INSTEAD, METHODS_INSTEAD } from './globals.ts';

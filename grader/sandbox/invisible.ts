@@ -1,13 +1,12 @@
-// Characters that nobody sees and that end a program: TypeScript takes them
-// for white space, and JavaScript does not. Chats and web pages leave them in
-// code that is pasted.
+// Finds invisible characters that TypeScript accepts as whitespace but
+// JavaScript rejects. They come from code pasted from chats and web pages.
 
 import ts from 'typescript';
 
-/** Zero-width space and next line. */
+/** Matches the zero-width space (U+200B) and next line (U+0085) characters. */
 const INVISIBLE = /[\u200b\u0085]/g;
 
-/** The token that holds a position, or follows the white space there. */
+/** Returns the token at a position, or the next one if it is in whitespace. */
 function tokenAt(source: ts.SourceFile, at: number): ts.Node {
   let node: ts.Node = source;
   for (;;) {
@@ -18,7 +17,8 @@ function tokenAt(source: ts.SourceFile, at: number): ts.Node {
   }
 }
 
-/** In a text or a comment any character is welcome. */
+/** Whether the position is in a string or comment, where any character is
+ *  valid. */
 function isWelcome(source: ts.SourceFile, at: number): boolean {
   const token = tokenAt(source, at);
   if (at >= token.getStart(source)) return true;
@@ -29,7 +29,7 @@ function isWelcome(source: ts.SourceFile, at: number): boolean {
   return comments.some(({ pos, end }) => pos <= at && at < end);
 }
 
-/** Where the first one stands that has to go. */
+/** Returns the offset of the first invalid invisible character, if any. */
 export function invisibleAt(source: ts.SourceFile): number | undefined {
   for (const { index } of source.text.matchAll(INVISIBLE)) {
     if (!isWelcome(source, index)) return index;

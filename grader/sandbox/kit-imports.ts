@@ -4,7 +4,7 @@
 
 const KIT_FOLDER = 'grader/kit';
 const KIT_INDEX = `${KIT_FOLDER}/index.ts`;
-/** Defines every name that the kit's index does not list. */
+/** The module that defines every name that the kit's index does not list. */
 const SEAMS = 'engine/seams.ts';
 
 const KIT_IMPORT = /^import\s*\{([^}]*)\}\s*from\s*['"]#kit['"];?/gm;
@@ -16,8 +16,8 @@ interface Definition {
   readonly name: string;
 }
 
-/** `path` is the file's own, from the project's root. Type-only imports stay,
- *  because they are removed with the other types. */
+/** Rewrites the `#kit` imports of the file at `path`, which is relative to the
+ *  project root. Type-only imports are left for type stripping to remove. */
 export function withKitResolved(
   path: string, source: string, readSource: (path: string) => string,
 ): string {

@@ -16,11 +16,12 @@ export type ModuleTemplates = Readonly<Record<string, ModuleTemplate>>;
 /** Literal text, or the place where a compiled module goes. */
 export type Section = string | { readonly path: string };
 
-/** A ground that refers to its modules by path. Plain JSON. */
+/** A sandbox program without the learner's file, before its modules are linked
+ *  in. It refers to them by path and is plain JSON. */
 export interface UnlinkedGround extends Omit<Ground, 'modules'> {
-  /** The first module of the ground, without its text. */
+  /** The main module, without its source code. */
   readonly main: Omit<ModuleText, 'parts'>;
-  /** The text of the first module. */
+  /** The main module's source code, with placeholders for compiled modules. */
   readonly sections: readonly Section[];
   /** The modules that a learner's file imports. */
   readonly facades: readonly ModuleText[];
@@ -31,14 +32,14 @@ export function moduleVariable(position: number): string {
   return `$${position}`;
 }
 
-/** The paths of the ground's modules, in dependency order. */
+/** The paths of the modules to link, in dependency order. */
 export function modulePaths({ sections }: UnlinkedGround): string[] {
   return sections.flatMap((section) => (
     typeof section === 'string' ? [] : [section.path]
   ));
 }
 
-/** Throws if `templates` lacks a module that the ground needs. */
+/** Links the compiled modules. Throws if `templates` lacks a required one. */
 export function linkGround(
   unlinked: UnlinkedGround, templates: ModuleTemplates,
 ): Ground {

@@ -1,16 +1,15 @@
-// What the objects of the language may have in a learner's realm: the members
-// of ES2023, which every browser of the course has and the editor offers. The
-// pinned Node and new browsers have further ones, and a file that called one
-// would pass there and fail elsewhere. Tests hold this list against that Node
-// and against TypeScript's library. It imports nothing, as globals.ts.
+// The allowlist of built-in members in the sandbox: those of ES2023, which all
+// supported browsers have and the editor suggests. Code that used a newer one
+// would pass in some runtimes and fail in others. Tests compare the list with
+// the pinned Node and TypeScript's library. Like globals.ts, it has no imports.
 
 const FROM_TEXT = 'from of';
 const ITERATOR = 'next @toStringTag';
 const CLASS_OF_FUNCTIONS = '@toStringTag';
 const GENERATOR = 'next return throw @toStringTag';
 
-/** Path of an object -> names of its members; `@iterator` is the symbol
- *  Symbol.iterator. Those in EVERYWHERE are left out. */
+/** The allowed member names by object path, except those in EVERYWHERE.
+ *  `@iterator` stands for Symbol.iterator. */
 const MEMBERS: Readonly<Record<string, string>> = {
   'Object': `assign create defineProperties defineProperty entries freeze
     fromEntries getOwnPropertyDescriptor getOwnPropertyDescriptors
@@ -36,7 +35,7 @@ const MEMBERS: Readonly<Record<string, string>> = {
   'WeakMap.prototype': 'delete get has set @toStringTag',
   'WeakSet': '',
   'WeakSet.prototype': 'add delete has @toStringTag',
-  // SYMBOLS_THAT_STAY are among them.
+  // This list includes SYMBOLS_THAT_STAY.
   'Symbol': `asyncDispose asyncIterator dispose for hasInstance
     isConcatSpreadable iterator keyFor match matchAll replace search species
     split toPrimitive toStringTag unscopables`,
@@ -58,8 +57,8 @@ const MEMBERS: Readonly<Record<string, string>> = {
   'Boolean.prototype': 'toString valueOf',
   'RegExp': `$1 $2 $3 $4 $5 $6 $7 $8 $9 $& $' $+ $_ $\` input lastMatch
     lastParen leftContext rightContext @species`,
-  // Without unicodeSets, V8 would take ten times as long for each pattern. It
-  // says nothing: a pattern that has the flag is refused.
+  // unicodeSets stays because V8's regexes are ten times slower without it.
+  // That is harmless, since patterns with the `v` flag are rejected.
   'RegExp.prototype': `compile dotAll exec flags global hasIndices ignoreCase
     multiline source sticky test toString unicode unicodeSets @match @matchAll
     @replace @search @split`,
@@ -81,7 +80,7 @@ const MEMBERS: Readonly<Record<string, string>> = {
     getFloat32 getFloat64 getInt16 getInt32 getInt8 getUint16 getUint32 getUint8
     setBigInt64 setBigUint64 setFloat32 setFloat64 setInt16 setInt32 setInt8
     setUint16 setUint32 setUint8 @toStringTag`,
-  // No global name leads to these.
+  // These objects have no global name. See `hiddenObjects`.
   'TypedArray': `${FROM_TEXT} @species`,
   'TypedArray.prototype': `at buffer byteLength byteOffset copyWithin entries
     every fill filter find findIndex findLast findLastIndex forEach includes
@@ -111,7 +110,7 @@ const MEMBERS: Readonly<Record<string, string>> = {
   'the iterator of matchAll': ITERATOR,
 };
 
-/** Of these many the members are the same. */
+/** The classes within each of these two lists have the same members. */
 const ERRORS: readonly string[] = [
   'AggregateError', 'EvalError', 'RangeError', 'ReferenceError',
   'SyntaxError', 'TypeError', 'URIError',
@@ -122,28 +121,27 @@ const TYPED_ARRAYS: readonly string[] = [
   'BigInt64Array', 'BigUint64Array',
 ];
 
-/** What makes a function a function, and a prototype one. */
+/** The members that are allowed on every function and prototype. */
 const EVERYWHERE: readonly string[] = [
   'length', 'name', 'prototype', 'constructor',
 ];
-/** In ES2023 nothing leads from these to a class. */
+/** In ES2023, these prototypes have no `constructor` of their own. */
 const WITHOUT_CLASS: readonly string[] = [
   'Iterator.prototype', 'AsyncIterator.prototype',
 ];
-/** Newer than ES2023, but an engine that has them does not let them go. So the
- *  others are given them. */
+/** These symbols are newer than ES2023 but cannot be deleted, so they are added
+ *  to the JavaScript engines that lack them. */
 const SYMBOLS_THAT_STAY: readonly string[] = ['asyncDispose', 'dispose'];
 
-/** An object of the language with the names that it may have, a space before
- *  and after each: a realm has dozens of milliseconds to begin, and sets of
- *  them would take some. */
+/** A built-in object and its allowed member names, each surrounded by spaces.
+ *  Building Sets instead would noticeably slow the sandbox's startup. */
 export interface Listed {
   readonly path: string;
   readonly object: object;
   readonly members: string;
 }
 
-/** All that the list is about, as far as this engine has it. */
+/** Returns the listed built-in objects that exist in this JavaScript engine. */
 export function listedObjects(global: object): Listed[] {
   const hidden = hiddenObjects();
   const listed: Listed[] = [];
@@ -165,13 +163,13 @@ export function listedObjects(global: object): Listed[] {
   return listed;
 }
 
-/** As the list spells it. */
+/** Returns a property key as MEMBERS spells it, such as '@iterator'. */
 export function nameOfMember(key: PropertyKey): string {
   return typeof key === 'symbol'
     ? `@${key.description?.replace('Symbol.', '')}` : String(key);
 }
 
-/** The members that an object has and the list does not. */
+/** Returns the object's own keys that are not on the allowlist. */
 export function membersBeside(
   { path, object, members }: Listed,
 ): PropertyKey[] {
@@ -205,7 +203,8 @@ function valueAt(global: object, path: string): object | undefined {
   return member === undefined ? value : (value as Fields | undefined)?.[member];
 }
 
-/** What a program reaches only by way of a value. */
+/** Returns the built-ins that are reachable only through a value's
+ *  prototype. */
 function hiddenObjects(): Fields {
   const classOf = (value: object): object => value.constructor;
   const above = (value: object): object => Reflect.getPrototypeOf(value)!;

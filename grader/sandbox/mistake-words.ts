@@ -1,5 +1,5 @@
-// What the errors mean that an engine of JavaScript makes itself. Each engine
-// has sentences of its own for them; these are read on every host.
+// Explanations of JavaScript's built-in error types. They replace the native
+// messages, which differ between JavaScript engines.
 
 export const MISTAKE_WORDS: Readonly<Record<string, string>> = {
   EvalError: 'code cannot be made from text here',

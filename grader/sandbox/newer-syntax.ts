@@ -1,8 +1,7 @@
-// Syntax that is newer than ES2023. Some browsers of the course cannot read it,
-// so a file that has it would pass in one place and fail in another.
+// Detects syntax newer than ES2023. Some supported browsers cannot parse it, so
+// a file that uses it would pass in one place and fail in another.
 //
-// A pattern that RegExp makes is looked at if its text stands there, and is the
-// browser's own affair if it is put together.
+// A pattern passed to RegExp() is checked only if it is a string literal.
 
 import ts from 'typescript';
 
@@ -12,7 +11,7 @@ export interface Newer {
   readonly message: string;
 }
 
-/** What is newer, and what to write instead. */
+/** An unsupported feature, and what to write instead. */
 type Told = readonly [what: string, instead: string];
 
 const USING: Told = ['using', 'write const, and clean up in a finally'];
@@ -28,7 +27,7 @@ const SAME_NAME: Told = [
   'a pattern with two groups of one name', 'give each its own',
 ];
 
-/** All that is newer, in the order of the text. */
+/** Returns every use of newer syntax, in source order. */
 export function newerSyntax(source: ts.SourceFile): Newer[] {
   const found: Newer[] = [];
   const visit = (node: ts.Node): void => {
@@ -63,7 +62,7 @@ function newerIn(node: ts.Node): Told | undefined {
   return isDeferred ? DEFER : undefined;
 }
 
-/** RegExp('a+', 'g') */
+/** Checks a call with literal arguments, such as RegExp('a+', 'g'). */
 function newerInRegExp(
   { expression, arguments: given }: ts.NewExpression | ts.CallExpression,
 ): Told | undefined {
@@ -75,11 +74,11 @@ function newerInRegExp(
   return newerInPattern(`/${text}/${flags}`);
 }
 
-/** `text` is a literal: '/a+/g'. */
+/** Checks a regular expression literal, such as '/a+/g'. */
 function newerInPattern(text: string): Told | undefined {
   const end = text.lastIndexOf('/');
   if (text.includes('v', end)) return FLAG_V;
-  // No group begins with an escaped sign, nor within a class.
+  // Blank out escapes and character classes, where no group can start.
   const plain = text.slice(1, end).replace(/\\.|\[(?:\\.|[^\]\\])*\]/g, '_');
   if (/\(\?[a-z-]+:/.test(plain)) return PART;
   const names = [...plain.matchAll(/\(\?<([^=!>]+)>/g)].map(([, name]) => name);

@@ -1,5 +1,5 @@
-// What people save or paste around a program by accident: a fence of Markdown,
-// the web page that shows the file, a word processor's document.
+// Detects files that are not plain source code by accident: a Markdown code
+// fence, a saved web page, or an RTF document.
 
 const KINDS: readonly (readonly [begin: RegExp, words: string])[] = [
   [/^\s*(?=```)/,
@@ -11,7 +11,8 @@ const KINDS: readonly (readonly [begin: RegExp, words: string])[] = [
     'this is a document of a word processor (RTF): save it as plain text'],
 ];
 
-/** What is wrong with the whole text, and where it begins. */
+/** Returns an error message and its offset if the file is one of these
+ *  formats. */
 export function otherText(
   text: string,
 ): { readonly message: string; readonly start: number } | undefined {

@@ -1,27 +1,28 @@
-// The probe in a learner's realm. It keeps what the last statements of an
-// instant had in hand, who had called their functions and what these had been
-// told, and says so when the instant is over. It imports nothing, as
-// globals.ts.
+// The runtime for the probes that trace.ts inserts into learner code. It
+// records the latest statements with their values, callers and callees'
+// results, and logs them at the end of each instant of virtual time. Like
+// globals.ts, it has no imports.
 
 type Values = () => readonly unknown[];
 
-/** A statement that calls something or ends its function. */
+/** One execution of a statement that makes a call or returns. */
 interface Seen {
   readonly frame: Frame;
   readonly line: number;
   readonly calls: readonly string[];
   readonly names: readonly string[];
-  /** What the names stand for. */
+  /** The values of the variables in `names`. */
   values: readonly unknown[];
-  /** Statements that gave some of these names their values. */
+  /** The earlier statements that assigned those variables. */
   readonly makers: readonly Seen[];
-  /** Absent for a statement that returns nothing. */
+  /** The returned value. Absent if the statement returns nothing. */
   result?: readonly [unknown];
-  /** How the last function of the learner's that it called has ended. */
+  /** The final statement of the last learner function that this one called. */
   told?: Seen;
-  /** How the last one had ended that was called in its function before. */
+  /** The final statement of the last function called earlier in the same
+   *  frame. */
   readonly before: Seen | undefined;
-  /** Its function is over. */
+  /** Set if the function returned at this statement. */
   isEnd?: true;
 }
 
@@ -33,15 +34,16 @@ interface Context {
   };
 }
 
-/** No text of a learner begins so. */
+/** A prefix that distinguishes probe records from the learner's own log
+ *  lines. */
 const MARK = '\u0001';
 const KEPT = 8;
-/** Statements of one instant. */
+/** The most statements to keep per instant of virtual time. */
 const SEEN_MAX = 100;
 const TEXT_MAX = 80;
 const DEPTH_MAX = 3;
 const EMPTY: readonly string[] = ['{}', '[]'];
-/** The id of a container or sandbox; nobody reads more than its beginning. */
+/** Matches a container or Pod sandbox ID, which is shortened to 12 digits. */
 const ID = /^([0-9a-f]{12})[0-9a-f]{52}$/;
 
 let context: Context | undefined;
@@ -49,10 +51,10 @@ let shown: (value: unknown) => string = String;
 let seen: Seen[] = [];
 let asked: number | undefined;
 let only: readonly number[] | undefined;
-/** Whose code runs, as of that time. */
+/** The frame that is executing, and the virtual time at which it resumed. */
 let running: { readonly frame: Frame; readonly at: number } | undefined;
 
-/** From now on it tells the component's log. */
+/** Starts sending probe records to this component's log. */
 export function probeIn(ctx: Context, show: (value: unknown) => string): void {
   context = ctx;
   shown = show;
@@ -60,25 +62,25 @@ export function probeIn(ctx: Context, show: (value: unknown) => string): void {
   running = undefined;
 }
 
-/** One call of a function of the learner's. `line` is its first, which tells
- *  functions apart. */
+/** Creates the frame for one call of a learner's function. `line` is the
+ *  function's first line, which identifies it. */
 export function probe(line: number): Frame {
   return new Frame(line);
 }
 
 class Frame {
   readonly line: number;
-  /** The question that is being answered, if any is. */
+  /** The index of the test case being run, if any. */
   readonly asked: number | undefined;
-  /** Who has called it; absent if that was no code of the learner's. */
+  /** The calling frame, or undefined if the caller was not learner code. */
   readonly #caller: Frame | undefined;
   readonly by: Seen | undefined;
-  /** The statement that it is at. */
+  /** The statement being executed. */
   now: Seen | undefined;
-  /** How the last function that it called has ended. */
+  /** The final statement of the last function that this frame called. */
   last: Seen | undefined;
   readonly #makers = new Map<string, Seen>();
-  /** Whether it has waited: then its caller has gone on. */
+  /** Whether the function has awaited, after which its caller has moved on. */
   #hasWaited = false;
 
   constructor(line: number) {
@@ -90,7 +92,7 @@ class Frame {
     this.run();
   }
 
-  /** It comes to a statement, which gives these variables their values. */
+  /** Called before a statement. `made` lists the variables that it assigns. */
   does(
     line: number, calls: readonly string[], names: readonly string[],
     values: Values, made: readonly string[],
@@ -101,13 +103,13 @@ class Frame {
     for (const name of made) this.#makers.set(name, this.now);
   }
 
-  /** It comes to its end; what comes back is to be told the result. */
+  /** Called before a return. The returned function records the result. */
   gives<T>(
     line: number, calls: readonly string[], names: readonly string[],
     values: Values,
   ): (result: T) => T {
     const told = this.now = this.#at(line, calls, names);
-    // What it calls may tell of it before it comes back.
+    // Capture the values now, because callees may refer to this call site.
     keep(told, values, false);
     this.run();
     return (result) => {
@@ -118,7 +120,8 @@ class Frame {
     };
   }
 
-  /** A short function in the statement that it is at gives something back. */
+  /** Like `gives`, but for a concise arrow function within the current
+   *  statement. */
   notes<T>(
     line: number, calls: readonly string[], names: readonly string[],
     values: Values,
@@ -131,7 +134,8 @@ class Frame {
     return (result) => {
       running = others;
       told.result = [result];
-      // Most of them look for something, and say nothing about a step.
+      // Callbacks without calls are mostly search predicates, so don't log
+      // them.
       keep(told, values, calls.length > 0);
       if (told.told !== undefined && before !== undefined) {
         before.told = told.told;
@@ -141,7 +145,7 @@ class Frame {
     };
   }
 
-  /** It comes to its end, and gives nothing back. */
+  /** Called when the function ends without returning a value. */
   ends(
     line: number, calls: readonly string[], names: readonly string[],
     values: Values,
@@ -152,7 +156,7 @@ class Frame {
     this.#end(told);
   }
 
-  /** Others run while it waits. */
+  /** Called before an `await`, during which other code runs. */
   away<T>(waited: T): T {
     this.#leave();
     this.#hasWaited = true;
@@ -192,8 +196,8 @@ class Frame {
   }
 }
 
-/** Notes what the names stand for now. `isStep`: it is to be told, too, and not
- *  only where it explains another. */
+/** Captures a statement's current values. If `isStep` is false, the statement
+ *  is logged only as context for another one. */
 function keep(each: Seen, values: Values, isStep = true): void {
   const { frame } = each;
   const isMeant = only === undefined || only.includes(frame.asked ?? -1);
@@ -201,7 +205,7 @@ function keep(each: Seen, values: Values, isStep = true): void {
   try {
     each.values = values();
   } catch {
-    // A name without a value yet has none to show.
+    // A variable that is not initialized yet has no value to show.
   }
   if (!isStep) return;
   if (seen.length === 0) context.clock.after(0, tell);
@@ -209,12 +213,12 @@ function keep(each: Seen, values: Values, isStep = true): void {
   if (seen.length > SEEN_MAX) seen.shift();
 }
 
-/** From now on only what answers these questions counts. */
+/** Restricts recording to the test cases with these indices. */
 export function probeOnly(questions: readonly number[]): void {
   only = questions;
 }
 
-/** What comes next answers this question. */
+/** Attributes the code that runs next to the test case with this index. */
 export function beginQuestion(question: number | undefined): void {
   if (only !== undefined && seen.length > 0) tell();
   asked = question;
@@ -233,7 +237,7 @@ function tell(): void {
     const { frame: { asked: question, by }, calls, isEnd, makers } = each;
     const isAnswer = isEnd && question !== undefined;
     const from = each.told ?? makers.findLast((maker) => maker.told)?.told
-      // Who was asked last knows best why it came to this.
+      // Fall back on the last function called, which best explains the result.
       ?? (by === undefined || isAnswer ? each.before : undefined);
     return {
       ...inWords(each), asked: question, calls, isEnd,
@@ -253,7 +257,8 @@ function wordsFor({ frame, line, names, values, result }: Seen): object {
   };
 }
 
-/** Calls back when the instant is over; false if there is nobody to tell. */
+/** Schedules a callback for the end of the current instant. Returns false if no
+ *  component has started yet. */
 export function atEnd(tellIt: (log: Context['log']) => void): boolean {
   const told = context;
   told?.clock.after(0, () => tellIt(told.log));
@@ -269,7 +274,8 @@ export function textOf(value: unknown): string {
     : shown(shortestFirst(short)).slice(0, TEXT_MAX);
 }
 
-/** Of what does not fit, the most fields; long ones are lists and paths. */
+/** Sorts fields shortest first, so that as many as possible survive
+ *  truncation. */
 function shortestFirst(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(shortestFirst);
   if (typeof value !== 'object' || value === null
@@ -282,7 +288,8 @@ function shortestFirst(value: unknown): unknown {
   return Object.fromEntries(fields.sort((a, b) => length(a) - length(b)));
 }
 
-/** What a context and its like hold says nothing about a decision. */
+/** Whether a value is plain data. Functions and objects with methods, such as
+ *  the context, don't help explain a decision. */
 export function isData(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) {
     return typeof value !== 'function';
@@ -292,7 +299,7 @@ export function isData(value: unknown): boolean {
     && !Object.values(value).some((each) => typeof each === 'function');
 }
 
-/** With objects of the API in it by their names. */
+/** Shortens a value for display, replacing API objects with their names. */
 function abridged(value: unknown, depth: number): unknown {
   if (typeof value === 'string') return value.replace(ID, '$1…');
   if (typeof value !== 'object' || value === null || depth === 0) return value;
@@ -304,7 +311,7 @@ function abridged(value: unknown, depth: number): unknown {
     .map(([name, each]) => [name, short(each)]));
 }
 
-/** An object of the API by its kind and name, as everybody knows it. */
+/** Returns an API object's kind and name, such as 'Pod default/web'. */
 function nameOf(value: unknown): string | undefined {
   const { metadata, kind = '' } = (value ?? {}) as {
     readonly kind?: string;

@@ -1,7 +1,6 @@
-// The learner's JavaScript with a probe at each statement that returns or
-// calls something. A failing run is played again with it, so that a verdict
-// can say which line did it and what the names there stood for. Lines stay
-// where they were.
+// Instruments a learner's JavaScript with a probe at each statement that
+// returns or makes a call. A failed trial is rerun with it, so that the verdict
+// can show the line at fault and its values. Line numbers are preserved.
 
 import ts from 'typescript';
 import { PROBE } from './sandbox.ts';
@@ -9,10 +8,10 @@ import { edited } from './edits.ts';
 import type { Edit } from './edits.ts';
 
 const NAMES_MAX = 6;
-/** The probe of the function that runs. */
+/** The variable that holds the current function's probe frame. */
 const FRAME = '$frame';
 
-/** `javaScript` is a module without types. */
+/** Inserts the probes into `javaScript`, a module with its types stripped. */
 export function traced(file: string, javaScript: string): string {
   const source = ts.createSourceFile(
     file, javaScript, ts.ScriptTarget.ES2023, true, ts.ScriptKind.JS,
@@ -36,7 +35,7 @@ export function traced(file: string, javaScript: string): string {
       } else wrap(expression, `${FRAME}.gives(${place(node)})((`, '))');
     } else if (isStep(node) && isInFunction(node) && hasCall(node)) {
       const made = JSON.stringify(madeBy(node));
-      // Where one statement may stand, two need braces.
+      // Add braces if the statement is the unbraced body of an `if` or a loop.
       const isAlone = ts.isIfStatement(node.parent)
         || ts.isIterationStatement(node.parent, false);
       wrap(node, `${isAlone ? '{' : ''}${FRAME}.does(${place(node)},${made});`,
@@ -59,7 +58,7 @@ export function traced(file: string, javaScript: string): string {
     if (body === undefined) return;
     const frame = `${PROBE}(${lineOf(node)})`;
     if (!ts.isBlock(body)) {
-      // One within another function is a part of its statement.
+      // A nested arrow function counts as part of the enclosing statement.
       const told = isInFunction(node.parent)
         ? `${FRAME}.notes` : `${frame}.gives`;
       wrap(body, `${told}(${place(body)})((`, '))');
@@ -81,7 +80,8 @@ function isDirective(node: ts.Statement): boolean {
   return ts.isExpressionStatement(node) && ts.isStringLiteral(node.expression);
 }
 
-/** Variables that get their value there, or something more: list.push(each). */
+/** Returns the variables that a statement assigns or mutates, as in
+ *  list.push(x). */
 function madeBy(node: ts.Node): string[] {
   if (!ts.isExpressionStatement(node)) return boundBy(node);
   const { expression } = node;
@@ -99,7 +99,7 @@ function isStep(node: ts.Node): boolean {
   return ts.isExpressionStatement(node) || ts.isVariableStatement(node);
 }
 
-/** Whether a function may come to its end without a return. */
+/** Whether a function can reach the end of its body without a `return`. */
 function endsOpen(node: ts.SignatureDeclaration): boolean {
   const { body } = node as ts.FunctionLikeDeclaration;
   if (body === undefined || !ts.isBlock(body)) return false;
@@ -112,7 +112,8 @@ export function isInFunction(node: ts.Node): boolean {
   return ts.findAncestor(node, ts.isFunctionLike) !== undefined;
 }
 
-/** Variables that hold a Map or a Set, whose methods make no request. */
+/** Finds variables that hold a Map or Set, whose methods are not API
+ *  requests. */
 function mapsIn(source: ts.SourceFile): ReadonlySet<string> {
   const names = new Set<string>();
   ts.forEachChild(source, function look(node) {
@@ -126,7 +127,8 @@ function mapsIn(source: ts.SourceFile): ReadonlySet<string> {
   return names;
 }
 
-/** Names of what it calls itself: methods, and functions that it was given. */
+/** Returns the names of the methods and function-valued variables that a node
+ *  calls, ignoring nested functions. */
 function callsIn(node: ts.Node, maps: ReadonlySet<string>): string[] {
   const found: string[] = [];
   const given = declaredBefore(node);
@@ -147,14 +149,13 @@ function callsIn(node: ts.Node, maps: ReadonlySet<string>): string[] {
 
 function hasCall(node: ts.Node): boolean {
   if (ts.isCallExpression(node)) return true;
-  // What another function does is told when it does it.
+  // Calls in a nested function are traced when that function runs.
   if (ts.isFunctionLike(node)) return false;
   return ts.forEachChild(node, hasCall) ?? false;
 }
 
-/** Names of the function's own that the statement uses, and the conditions
- *  around it: those say why it is here. Where there are none, what the function
- *  was given. */
+/** Returns the variables to show for a statement: those that it or its
+ *  enclosing `if` conditions use, or else the function's parameters. */
 function namesAt(node: ts.Node): string[] {
   const known = declaredBefore(node);
   const found = new Set(valuesIn(node, known));
@@ -170,7 +171,7 @@ function namesAt(node: ts.Node): string[] {
   return [...found].slice(0, NAMES_MAX);
 }
 
-/** Names that it uses, of those that have a value by then. */
+/** Returns the already initialized variables that a node uses. */
 export function valuesIn(
   node: ts.Node, known = declaredBefore(node),
 ): string[] {
@@ -185,7 +186,7 @@ export function valuesIn(
   return [...found];
 }
 
-/** Whether it stands for a variable, and is no field's name. */
+/** Whether an identifier reads a variable, as opposed to naming a property. */
 function isValue(node: ts.Identifier): boolean {
   const { parent } = node;
   if (ts.isPropertyAccessExpression(parent)) return parent.expression === node;
@@ -210,11 +211,11 @@ interface Names {
   has(name: string): boolean;
 }
 
-/** Names outside of all functions, by file. Thousands of functions may ask. */
+/** Caches each file's top-level variables, which every function looks up. */
 const TOP_NAMES = new WeakMap<ts.SourceFile, Names>();
 
-/** Variables outside of all functions. A function runs when all of its file has
- *  been read. */
+/** Returns the top-level variables. These count as initialized, because
+ *  functions run after the module has been evaluated. */
 function topNamesOf(source: ts.SourceFile): Names {
   const names = TOP_NAMES.get(source)
     ?? new Set(source.statements.filter(ts.isVariableStatement)
@@ -223,7 +224,7 @@ function topNamesOf(source: ts.SourceFile): Names {
   return names;
 }
 
-/** Variables and parameters that have their value by now. */
+/** Returns the variables and parameters that are initialized before `node`. */
 function declaredBefore(node: ts.Node): Names {
   const names = new Set<string>();
   const add = (name: ts.BindingName): void => {

@@ -1,12 +1,11 @@
-// Characters that something has put into code in place of the plain ones:
-// word processors, chats and web pages make quotes curly and dashes long, and
-// the keyboards of some languages have wide brackets and commas. TypeScript
-// says "Invalid character" of them, or that a text does not end.
+// Explains syntax errors caused by lookalike characters: curly quotes and long
+// dashes from word processors, chats and web pages, or fullwidth punctuation
+// from some keyboards. TypeScript only reports "Invalid character" or an
+// unterminated string.
 
 import ts from 'typescript';
 
-/** Tells the learner which character does not belong into code, and where it
- *  stands in the text. */
+/** An error message about an invalid character, and the character's offset. */
 export interface Misplaced {
   readonly message: string;
   readonly start: number;
@@ -22,10 +21,10 @@ const PLAIN: readonly (readonly [signs: string, plain: string])[] = [
   ['。', '.'], ['、', ','], ['\u037e', ';'],
 ];
 
-/** What would end a text, and is no apostrophe within a word. */
+/** Matches a typographic closing quote, but not an apostrophe within a word. */
 const CLOSING = /[‘’′´“”″»](?![\p{L}\p{N}])/u;
 
-/** Of the errors of a file the one that such a character has led to. */
+/** Returns the first of a file's syntax errors that such a character caused. */
 export function misplacedIn(
   { text }: ts.SourceFile,
   errors: readonly ts.DiagnosticWithLocation[],
@@ -33,7 +32,7 @@ export function misplacedIn(
   for (const { code, start } of errors) {
     if (code === INVALID) return { message: wordsFor(text, start), start };
     if (code !== UNTERMINATED) continue;
-    // The error stands at the line's end.
+    // An unterminated string is reported at the end of its line.
     const from = text.lastIndexOf('\n', start - 1) + 1;
     const found = CLOSING.exec(text.slice(from, start));
     if (found !== null) {
@@ -66,7 +65,7 @@ function codeName(sign: string): string {
 
 function plainFor(sign: string): string | undefined {
   const [, plain] = PLAIN.find(([signs]) => signs.includes(sign)) ?? [];
-  // East Asian keyboards have ASCII a second time, as wide as their letters.
+  // Map the fullwidth forms from East Asian keyboards to ASCII.
   return plain ?? (/[\uff01-\uff5e]/.test(sign)
     ? String.fromCharCode(sign.charCodeAt(0) - 0xfee0) : undefined);
 }

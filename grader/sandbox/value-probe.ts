@@ -1,11 +1,11 @@
-// What is behind each statement when a learner asks for values: it keeps what
-// a line had in hand the first and last few times of an instant, and says so
-// when the instant is over.
+// The runtime for the probes that show a learner the values at each line. It
+// records the first and last few executions of a line in each instant of
+// virtual time, and logs them when the instant ends.
 
 import { atEnd, isData, textOf } from './probe.ts';
 
 const MARK = '\u0002';
-/** Of each line, at the beginning and at the end. */
+/** How many executions of each line to keep at the start and at the end. */
 const KEPT = 3;
 
 interface Line {
@@ -33,9 +33,9 @@ export function valueProbe<T>(
   try {
     held = values();
   } catch {
-    // A name without a value yet has none to show.
+    // A variable that is not initialized yet has no value to show.
   }
-  // Now, because the next statement may change what they stand for.
+  // Format the values now, because the next statement may mutate them.
   of.had.push({
     values: names.flatMap((name, i) => (
       isData(held[i]) ? [[name, textOf(held[i])]] : [])),

@@ -1,6 +1,5 @@
-// The learner's JavaScript with a probe behind each statement, so that it can
-// be asked what a line had in hand each time it ran. Lines stay where they
-// were.
+// Instruments a learner's JavaScript with a probe after each statement, to
+// record a line's values each time it runs. Line numbers are preserved.
 
 import ts from 'typescript';
 import { VALUE_PROBE } from './sandbox.ts';
@@ -8,21 +7,21 @@ import { edited } from './edits.ts';
 import type { Edit } from './edits.ts';
 import { boundBy, isInFunction, valuesIn } from './trace.ts';
 
-/** `javaScript` is a module without types. */
+/** Inserts the probes into `javaScript`, a module with its types stripped. */
 export function valued(file: string, javaScript: string): string {
   const source = ts.createSourceFile(
     file, javaScript, ts.ScriptTarget.ES2023, true, ts.ScriptKind.JS,
   );
   const edits: Edit[] = [];
-  /** Lines that tell something: of a statement within another on one line,
-   *  nobody could say which of them it was. */
+  /** Lines that already have a probe. A second one on a line would be
+   *  ambiguous. */
   const told = new Set<number>();
   const lineAt = (at: number): number =>
     source.getLineAndCharacterOfPosition(at).line + 1;
   const probe = (node: ts.Node, names: readonly string[]): string =>
     `${VALUE_PROBE}(${lineAt(node.getStart(source))},${lineAt(node.end)},${
       JSON.stringify(names)},()=>[${names.join(',')}]`;
-  /** Tells the value, too. */
+  /** Wraps an expression in a probe that also records its value. */
   const wrap = (node: ts.Expression): void => {
     edits.push(
       { from: node.getStart(source), text: `${probe(node, valuesIn(node))},(` },
@@ -42,7 +41,7 @@ export function valued(file: string, javaScript: string): string {
     } else if (isStep(node)) {
       told.add(line);
       const names = [...new Set([...boundBy(node), ...valuesIn(node)])];
-      // Where one statement may stand, two need braces.
+      // Add braces if the statement is the unbraced body of an `if` or a loop.
       const isAlone = !ts.isBlock(node.parent)
         && !ts.isCaseOrDefaultClause(node.parent);
       edits.push(
@@ -65,7 +64,7 @@ export function valued(file: string, javaScript: string): string {
   return edited(javaScript, edits);
 }
 
-/** What a node decides by, or gives back. */
+/** Returns a node's condition or return expression, if it has one. */
 function answerOf(node: ts.Node): ts.Expression | undefined {
   if (ts.isReturnStatement(node) || ts.isIfStatement(node)
     || ts.isWhileStatement(node) || ts.isSwitchStatement(node)) {

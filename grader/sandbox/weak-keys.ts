@@ -1,11 +1,11 @@
-// Symbols as keys of a WeakMap and in a WeakSet. ES2023 has them, but Firefox
-// only since 146: the only thing of ES2023 that some browser of the course
-// lacks. It imports nothing, as globals.ts.
+// Polyfills symbols as WeakMap and WeakSet keys, which Firefox supports only
+// since version 146. It is the only ES2023 feature that a supported browser
+// lacks. Like globals.ts, this file has no imports.
 
 type Method = (this: object, key: unknown, value?: unknown) => unknown;
 type Methods = Record<string, Method>;
 
-/** Does nothing where the engine takes symbols itself. */
+/** Installs the polyfill, unless the JavaScript engine has native support. */
 export function openWeakKeys(): void {
   try {
     new WeakSet().add(Symbol('key'));
@@ -15,14 +15,15 @@ export function openWeakKeys(): void {
   }
 }
 
-/** Symbols are kept beside the other keys, as long as the collection lives. */
+/** Stores symbol keys in a side Map that lives as long as the collection. */
 function takeSymbols(owner: Methods, write: string): void {
   const kept = new WeakMap<object, Map<unknown, unknown>>();
   for (const name of ['delete', 'get', 'has', write]) {
     const own = owner[name];
     if (own === undefined) continue;
     const method: Method = function method(key, value) {
-      // Symbol.for gives the same one for ever, and no engine takes it.
+      // Symbol.for() symbols are never valid weak keys, so use the native
+      // method.
       if (typeof key !== 'symbol' || Symbol.keyFor(key) !== undefined) {
         return Reflect.apply(own, this, [key, value]);
       }

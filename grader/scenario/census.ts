@@ -1,6 +1,5 @@
-// Who is where: the nodes of a cluster, their Pods, the Pods that have no node
-// yet, and how far the workloads are. Lists of the page and of the terminal
-// read it.
+// Summarizes a cluster for display on the site and in the CLI: its nodes and
+// their Pods, unscheduled Pods, and the progress of each workload.
 
 import {
   conditionOf, controllerOf, describeEntry, groupResource, isTerminating, keyOf,
@@ -13,37 +12,38 @@ import type {
 type Looks = ReturnType<typeof looksOf>;
 
 export interface CountedPod extends Looks {
-  /** 'default/web' */
+  /** The Pod's namespace and name, such as 'default/web'. */
   readonly key: string;
   readonly restarts: number;
   readonly containers: readonly string[];
   readonly images: readonly string[];
-  /** Which kinds its containers have: 'readiness', 'liveness', 'startup'. */
+  /** The probe types that its containers use: 'readiness', 'liveness',
+   *  'startup'. */
   readonly probes: readonly string[];
 }
 
 export interface CountedNode extends Looks {
   readonly name: string;
   readonly isCordoned: boolean;
-  /** 'disk=fast:NoSchedule', 'unreachable:NoExecute'; without the one that a
-   *  cordon brings. */
+  /** Taints such as 'disk=fast:NoSchedule' or 'unreachable:NoExecute', except
+   *  for the one that cordoning adds. */
   readonly taints: readonly string[];
   readonly pods: readonly CountedPod[];
 }
 
 export interface Census {
   readonly nodes: readonly CountedNode[];
-  /** Pods without a node, and what the scheduler says about it. */
+  /** Unscheduled Pods, each with the scheduler's reason. */
   readonly waiting: readonly (CountedPod & { readonly why: string })[];
   readonly workloads: readonly {
-    /** 'deployment/web' */
+    /** The workload's kind and name, such as 'deployment/web'. */
     readonly object: string;
-    /** '2 of 3 ready' */
+    /** Its progress, such as '2 of 3 ready'. */
     readonly label: string;
   }[];
 }
 
-/** What the store holds, by 'pods' or 'deployments.apps'. */
+/** Lists stored objects by resource, such as 'pods' or 'deployments.apps'. */
 interface Holder {
   list(resource: string): readonly ApiObject[];
 }
@@ -78,7 +78,7 @@ function whyWaiting(pod: v1.Pod): string {
 }
 
 const CORDON = 'node.kubernetes.io/unschedulable';
-/** Every taint that Kubernetes itself sets has it. */
+/** The prefix of built-in taints, which is omitted for display. */
 const OWN_PREFIX = 'node.kubernetes.io/';
 
 function countedNode(node: v1.Node, pods: readonly v1.Pod[]): CountedNode {
@@ -102,7 +102,7 @@ function lastKnown(pod: CountedPod): CountedPod {
 
 const PROBES = ['startup', 'readiness', 'liveness'] as const;
 
-/** A Pod's object never changes, so what is counted of it stays. */
+/** Pod objects are immutable, so their summaries can be cached. */
 const counted = new WeakMap<v1.Pod, CountedPod>();
 
 function countedPod(pod: v1.Pod): CountedPod {
@@ -123,7 +123,7 @@ function countedPod(pod: v1.Pod): CountedPod {
   return found;
 }
 
-/** Kinds whose objects say how far they are. */
+/** The resources that report their progress. */
 const COUNTED = RESOURCES.filter(({ progress }) => progress !== undefined);
 
 function workloadsIn(holder: Holder): Census['workloads'] {
@@ -137,37 +137,38 @@ function workloadsIn(holder: Holder): Census['workloads'] {
       })));
 }
 
-/** Tells whether another workload decides how many Pods the object has, and so
- *  says the same: a Deployment does for its ReplicaSets. */
+/** Whether the object is scaled by another workload that already reports the
+ *  same progress, as a Deployment does for its ReplicaSets. */
 function isPart(object: ApiObject): boolean {
   const owner = controllerOf(object);
   return COUNTED.some(({ kind, workload }) =>
     kind === owner?.kind && workload?.isScaled);
 }
 
-/** 'deployment', and 'pdb' for what has a long name. */
+/** Returns the singular name ('deployment'), or a short name ('pdb') if
+ *  long. */
 function shortName({ singular, shortNames }: Resource): string {
   return singular.length > LONG ? shortNames[0] ?? singular : singular;
 }
 
 const LONG = 'statefulset'.length;
 
-/** Topics that the story of a cluster can do without. */
+/** Journal topics that are omitted from the summary timeline. */
 const QUIET = new Set([
   'saw', 'cri', 'lease', 'heartbeat', 'request', 'setup', 'probe', 'routed',
   'event', 'rules', 'raft-log',
 ]);
 
-/** An entry's line if it belongs to the story: without heartbeats, Events and
- *  what is only read. */
+/** Returns a journal entry's line for the summary timeline, or undefined for
+ *  noise such as heartbeats, Events and reads. */
 export function toldOf(entry: JournalEntry): string | undefined {
   const isQuiet = isRetried(entry)
     || topicsOf(entry).some((topic) => QUIET.has(topic));
   return isQuiet ? undefined : describeEntry(entry);
 }
 
-/** While the API server is away, components repeat their requests. The story
- *  leaves these out. */
+/** Whether the entry is a watch or an unanswered request, both of which
+ *  components repeat while the API server is down. */
 function isRetried(entry: JournalEntry): boolean {
   return entry.kind === 'request'
     && (entry.code === 0 || entry.request.verb === 'watch');

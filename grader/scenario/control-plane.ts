@@ -1,4 +1,4 @@
-// Words of a scenario for a control plane on several machines.
+// Scenario syntax for a control plane that runs on several machines.
 
 import type { ClusterOptions } from '@clusterwright/engine';
 import { CONTROL_PLANES } from './fixtures.ts';
@@ -10,10 +10,11 @@ const FIELDS = {
   managers: 'managers',
 } as const;
 
-/** Options of `cluster` that count machines and replicas. */
+/** The options of the `cluster` command that set machine and replica counts. */
 export const COUNTS: readonly string[] = Object.keys(FIELDS);
 
-/** Gives a fixture's control plane with the counts that a line asks for. */
+/** Returns a fixture's control plane, with any counts overridden by
+ *  `options`. */
 export function controlPlaneOf(
   fixture: string | undefined,
   options: Directive['options'],
@@ -30,8 +31,8 @@ export function controlPlaneOf(
   return controlPlane === undefined ? {} : { controlPlane };
 }
 
-/** Makes one word of each `leader of SLOT` and `follower of SLOT`, so that it
- *  may stand wherever a name does. */
+/** Merges `leader of SLOT` and `follower of SLOT` into single words, so that
+ *  they can be used wherever a component name can. */
 export function withRoles(directive: Directive): Directive {
   const words: string[] = [];
   for (const word of directive.words) {

@@ -1,4 +1,4 @@
-// The room's door: scenarios, and the session that plays their commands.
+// Parses scenarios and runs their commands in a session.
 
 export { censusOf, toldOf } from './census.ts';
 export type { Census, CountedPod } from './census.ts';

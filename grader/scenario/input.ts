@@ -1,5 +1,5 @@
-// What a kubectl line of a scenario finds beside it: its input, and the files
-// and folders that its words name, read by the host.
+// Collects the input for a scenario's kubectl command: its stdin, and the files
+// and folders that its arguments name, read through the session's host.
 
 import { plainPath } from '@clusterwright/engine';
 import type { KubectlInput } from '@clusterwright/engine';
@@ -21,8 +21,9 @@ export function inputFor(
   return { stdin, files: Object.fromEntries(files) };
 }
 
-/** Input of a line of a shell. Of its words, those count that name files; what
- *  is missing is for the program to say that looks for it. */
+/** Collects the input for a shell line from any words that look like file
+ *  names. Missing files are skipped, for the command that needs them to
+ *  report. */
 export function inputForLine(
   line: string,
   stdin: string,
@@ -42,7 +43,7 @@ export function inputForLine(
   return { stdin, files: Object.fromEntries(files) };
 }
 
-/** `-f` of `logs` follows, and names no file. */
+/** Returns the paths in kubectl's arguments. For `logs`, `-f` means follow. */
 function pathsIn(args: readonly string[]): readonly string[] {
   const verb = args.find((word, index) => !word.startsWith('-')
     && !/^-[^=]+$/.test(args[index - 1] ?? ''));
@@ -54,10 +55,10 @@ function pathsIn(args: readonly string[]): readonly string[] {
     const flag = equals < 0 ? word : word.slice(0, equals);
     if (!PATHS.includes(flag)) return [];
     const value = equals < 0 ? words[index + 1] ?? '-' : word.slice(equals + 1);
-    // `--from-file=KEY=PATH`
+    // `--from-file` may have the form KEY=PATH.
     const paths = flag === '--from-file'
       ? [value.slice(value.indexOf('=') + 1)] : value.split(',');
-    // What a URL leads to is nobody's to fetch; kubectl says so itself.
+    // Skip stdin and URLs. kubectl itself reports that it cannot fetch a URL.
     return paths.filter((path) => path !== '-' && !/^https?:/.test(path));
   });
 }

@@ -1,5 +1,5 @@
-// Commands that run kubectl: itself, a shell's line with it, and the short
-// forms `apply`, `delete` and `enable`.
+// The scenario commands that run kubectl: `kubectl` itself, shell lines that
+// contain it, and the shorthands `apply`, `delete` and `enable`.
 
 import { ADDONS } from '@clusterwright/engine';
 import type { KubectlRun } from '@clusterwright/engine';
@@ -14,7 +14,7 @@ import { leavesSomething, shellLineOf } from './shell-line.ts';
 import type { ShellLine } from './shell-line.ts';
 import { allVerbs, loadVerbsFor } from './verbs.ts';
 
-/** Sign behind a command line, as in a shell: nobody waits for its end. */
+/** As in a shell, a trailing `&` runs the command in the background. */
 const ALONE = '&';
 const OK = 'ok';
 
@@ -33,8 +33,8 @@ export async function kubectl({ session, directive }: Call): Promise<string> {
   return `${text}no end within ${limitMs} ms`;
 }
 
-/** Starts a kubectl command, or the shell's line that it stands in. Its result
- *  comes as virtual time advances. */
+/** Starts a kubectl command, or the shell line that contains it. The result
+ *  arrives as virtual time advances. */
 export async function startKubectl(
   session: Session,
   directive: Directive,
@@ -53,7 +53,7 @@ function asApply(directive: Directive): Directive {
   return { ...directive, command: 'apply', words: [], input: ADDONS.ingress };
 }
 
-/** Gives a line of kubectl's without the `&` at its end. */
+/** Removes the trailing `&` from a kubectl command. */
 export function withoutAlone(directive: Directive): Directive {
   const { command, words } = directive;
   return KUBECTL_COMMANDS.has(command) && words.at(-1) === ALONE
@@ -78,7 +78,8 @@ async function startLine(
   return cluster.shell(line, inputForLine(line, stdin, host));
 }
 
-/** `apply` is short for `kubectl apply`, with its input as the file. */
+/** Returns kubectl's arguments. `apply` is short for `kubectl apply`, and reads
+ *  its inline input with `-f -`. */
 function kubectlArguments(directive: Directive): readonly string[] {
   const { command, words, input } = withoutAlone(directive);
   if (command === 'kubectl') return words;

@@ -1,13 +1,15 @@
-// Time that a command line may take before somebody presses Ctrl-C.
+// The timeout after which a scenario interrupts a command, as if with Ctrl-C.
 
 import { parseDuration } from './duration.ts';
 
-/** Virtual time that each line gets, besides the waits that it names itself. */
+/** The base timeout in virtual time. A command's explicit waits are added to
+ *  it. */
 const LIMIT_MS = 120_000;
-/** Matches what makes a line wait as long as it says. */
+/** Matches an explicit wait: a `--timeout` flag or a `sleep`. */
 const WAITS = /--timeout[= ]\s*['"]?([\w.]+)|\bsleep\s+([\w.]+)/g;
 
-/** Adds up what the line itself asks for: `kubectl wait --timeout=5m`. */
+/** Returns a command's timeout in milliseconds, including explicit waits such
+ *  as `kubectl wait --timeout=5m`. */
 export function limitOf(line: string): number {
   let limitMs = LIMIT_MS;
   for (const [, timeout = '', sleep = ''] of line.matchAll(WAITS)) {

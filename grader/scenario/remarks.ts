@@ -1,6 +1,5 @@
-// Finds what a scenario's author will not have meant, though it can be played.
-// Scenarios that people have saved do such things, so a host says these
-// sentences and refuses nothing.
+// Finds likely mistakes in a scenario that still runs. They are reported as
+// warnings instead of errors, because users' saved scenarios contain them.
 
 import { columnsOf, timeText, withoutMachine } from '@clusterwright/engine';
 import type { Cluster, JournalEntry } from '@clusterwright/engine';
@@ -13,12 +12,12 @@ export interface Remark {
   readonly text: string;
 }
 
-/** Commands with the same time come one after the other, and each kubectl takes
- *  a moment. Up to this delay they still count as being on time. */
+/** Commands with the same `at` run in sequence, and each kubectl takes a
+ *  moment. Up to this delay, they still count as on time. */
 const TOGETHER_MS = 1_000;
 
-/** Tells of a command whose `at` is over before its turn comes. `nowMs` is the
- *  time of its turn, and `before` the command above it. */
+/** Warns about a command that runs later than its `at` time. `nowMs` is when it
+ *  actually runs, and `before` is the previous command. */
 export function lateRemark(
   { at, line, text }: Directive,
   nowMs: number,
@@ -33,8 +32,8 @@ export function lateRemark(
   };
 }
 
-/** Lists what `hide=` can leave out: the kinds of entries, and the finer topics
- *  of the timeline's `topicsOf`. */
+/** The valid values of `hide=`: the journal entry kinds, and the finer topics
+ *  from the timeline's `topicsOf`. */
 const TOPICS = Object.keys({
   cri: true, fault: true, probe: true, process: true, request: true,
   raft: true, routed: true, rules: true, saw: true, says: true, stored: true,
@@ -42,11 +41,11 @@ const TOPICS = Object.keys({
   'raft-log': true, cloud: true,
 } satisfies Record<JournalEntry['kind'], true> & Record<string, true>);
 
-/** Commands whose `of NAME` chooses calls by their sender. */
+/** The commands in which `of NAME` selects requests by their sender. */
 const ON_CALLS = new Set(['slow', 'lose', 'refuse']);
 
-/** Tells of names that chose nothing. A node may join long after its name was
- *  written, so `cluster` has to have played all of `directives`. */
+/** Warns about names that matched nothing. A node can join after it is first
+ *  named, so `cluster` must already have run all of `directives`. */
 export function nameRemarks(
   directives: readonly Directive[],
   cluster: Cluster,
@@ -68,7 +67,7 @@ function senderTexts(
   { components }: Cluster,
 ): readonly string[] {
   if (!ON_CALLS.has(command) || words[0] === 'disk') return [];
-  // `lose reply of METHOD of NAME` has the word twice.
+  // Skip the first `of` in `lose reply of METHOD of NAME`.
   const at = words.indexOf('of', command === 'lose' ? 2 : 0);
   if (at === -1 || words[at + 2] === 'of') return [];
   const short = components.map((name) => name.replace(/^controllers\//, ''));
@@ -76,8 +75,8 @@ function senderTexts(
     [...new Set([...short, ...components, ...components.map(withoutMachine)])]);
 }
 
-/** Lists everybody whom `actors=` can choose, also by the part of a name before
- *  a slash. Components and clients count even if they have done nothing. */
+/** Lists the valid values of `actors=`, including each name's prefix before a
+ *  slash. Components and clients count even if they have done nothing. */
 function actorsIn(
   directives: readonly Directive[],
   cluster: Cluster,

@@ -1,4 +1,5 @@
-// Command `rules of NODE`: prints what a node's kernel has of kube-proxy.
+// The `rules of NODE` command, which prints the rules that kube-proxy has
+// installed on a node.
 
 import { NodeRules } from '@clusterwright/engine';
 import type { Call } from './commands.ts';

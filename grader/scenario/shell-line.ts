@@ -1,23 +1,24 @@
-// Lines that only a shell understands: with pipes, several commands, files to
-// write to, or a text below them that ends where it says. All others are words
-// for kubectl, and nothing in them is special.
+// Recognizes scenario lines that need a shell: those with pipes, multiple
+// commands, redirections or here-documents. Any other line is passed to kubectl
+// as plain arguments.
 
 import type { Directive } from './read.ts';
 
-/** Programs that one puts behind a pipe, for completion. The shell has more. */
+/** The programs that completion offers after a pipe. The shell supports
+ *  more. */
 export const PIPED_PROGRAMS: readonly string[] = [
   'awk', 'base64', 'cat', 'cut', 'grep', 'head', 'kubectl', 'less', 'more',
   'sed', 'sort', 'tail', 'tee', 'tr', 'uniq', 'wc', 'xargs',
 ];
 
-/** Matches the sign for a command whose end nobody waits for. */
+/** Matches the trailing `&` of a background command. */
 const ALONE = /\s*(?<!&)&\s*$/;
 
 const HELD = /\\.|"(?:[^"\\]|\\.)*"|'[^']*'|\([^)]*\)/gs;
-/** Matches a pipe anywhere, and signs that join commands or name a file where a
- *  word ends or begins. */
+/** Matches a pipe anywhere, or a command separator or redirection at a word
+ *  boundary. */
 const SPECIAL = /\||&&|\s&\s|;(?=\s|$)|(?<=\s)[012&]?(?:<<?|>>?)/;
-/** Matches a command in the place of a word. */
+/** Matches a command substitution. */
 const SUBSTITUTED = /\$\(|`/;
 const GROUPED = /\$\([^)]*\)|"(?:[^"\\]|\\.)*"|'[^']*'|(\([^)]*\))/gs;
 const QUOTED = /\\.|"(?:[^"\\]|\\.)*"|'[^']*'/gs;
@@ -27,15 +28,17 @@ export interface ShellLine {
   readonly stdin: string;
 }
 
-/** Matches a line of kubectl's that begins with another word, as with `for`. */
+/** Matches a line that starts with something other than kubectl, such as
+ *  `for`. */
 const WRAPPED = /^(?!kubectl\s)/;
 
-/** Tells whether a line starts a command that may go on after its end. */
+/** Whether a line starts a background command that may outlive it. */
 export function leavesSomething({ line }: ShellLine): boolean {
   return /(?<![&<>])&(?![&>])/.test(line.replace(QUOTED, '_'));
 }
 
-/** Writes a line as a shell takes it; undefined if it is kubectl's alone. */
+/** Converts a command to a shell line, or returns undefined if it needs no
+ *  shell. */
 export function shellLineOf(
   { command, text, input }: Directive,
 ): ShellLine | undefined {
@@ -49,7 +52,8 @@ export function shellLineOf(
     : { line: quoted(line), stdin: input };
 }
 
-/** `apply` is short for `kubectl apply`, with its input as the file. */
+/** Expands a shorthand such as `apply` to `kubectl apply`, adding `-f -` if it
+ *  has inline input. */
 function inFull(command: string, text: string, input: string): string {
   const [own = ''] = text.split(/[|;&]/);
   const hasFile = /\s(-f|-k|--filename|--kustomize)/.test(own);
@@ -57,8 +61,8 @@ function inFull(command: string, text: string, input: string): string {
   return `kubectl ${command}${file}${text.slice(command.length)}`;
 }
 
-/** Parentheses hold a word together here, as in `grep ^(web|api)`. A shell
- *  wants quotes for that, and grep an -E. */
+/** Scenarios allow unquoted parentheses, as in `grep ^(web|api)`. This quotes
+ *  them for the shell and adds `-E` to grep. */
 function quoted(line: string): string {
   const whole = line.replace(GROUPED,
     (all: string, group: string | undefined, at: number) => {

@@ -1,6 +1,6 @@
-// Which verbs kubectl has in a scenario. A page begins with the few that
-// exercises need, and loads all others when a line asks for one of them. The
-// cluster's time stands still meanwhile, so a run is the same either way.
+// Lazy loading of kubectl's subcommands. The site starts with the few that
+// exercises need, and loads the rest on first use. Virtual time is paused while
+// they load, so the run is unaffected.
 
 import { isAnswered, VERBS_AT_HAND } from '@clusterwright/engine';
 import type { Verbs } from '@clusterwright/engine';
@@ -18,7 +18,8 @@ export async function allVerbs(): Promise<Verbs> {
   return VERBS;
 }
 
-/** To be awaited before a cluster of a scenario is given the line. */
+/** Loads the verbs that a kubectl command needs. Await this before running
+ *  it. */
 export async function loadVerbsFor(line: readonly string[]): Promise<void> {
   if (!isAnswered(line, loaded)) await allVerbs();
 }

@@ -1,5 +1,5 @@
-// Deeds of components in the ferry shop, each known by the write that it ends
-// in: to the store, or to a node's rules.
+// The actions that components can perform in the ferry shop demo. Each is
+// recognized by a write to etcd or to a node's kube-proxy rules.
 
 import { isTerminating, readyStatus } from '@clusterwright/engine';
 import type { appsv1, EntryOf, v1 } from '@clusterwright/engine';
@@ -10,7 +10,7 @@ type Rules = EntryOf<'rules'>;
 export type Write = Stored | Rules;
 
 interface Kind {
-  /** Says what a run lacks in which nobody did it. */
+  /** The error message for a run in which this action never happened. */
   readonly missing: string;
   readonly isIn?: (entry: Stored) => boolean;
   readonly isInRules?: (entry: Rules) => boolean;
@@ -111,8 +111,8 @@ export const DEEDS = {
   },
 } satisfies Readonly<Record<Deed, Kind>>;
 
-/** Finds the first entry from index `from` on in which `by` did it, or anybody
- *  if `by` is absent. */
+/** Returns the index of the first entry, starting at `from`, in which the actor
+ *  `by` performs the action. Without `by`, any actor matches. */
 export function deedAfter(
   entries: readonly Write[], from: number, deed: Deed, by?: string,
 ): number | undefined {

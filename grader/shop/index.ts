@@ -1,5 +1,5 @@
-// Door of the ferry shop, where a component goes on duty once its
-// exercise is passed.
+// The ferry shop demo, which shows a learner's component at work after it
+// passes its exercise.
 
 export { DEEDS } from './deeds.ts';
 export type { Deed } from '../exercise/shop-actions.ts';

@@ -1,5 +1,5 @@
-// Plays the ferry shop with a component in its slot, and finds in the run what
-// the exercise says that the component does there.
+// Runs the ferry shop demo with a given component, and finds the actions that
+// the exercise expects from it in the journal.
 
 import type { Cluster, Hop, Millis, SlotFill } from '@clusterwright/engine';
 import type { Exercise } from '../exercise/exercise.ts';
@@ -15,27 +15,28 @@ import type { ShopSpec } from '../exercise/shop-spec.ts';
 export interface Done {
   readonly deed: Deed;
   readonly at: Millis;
-  /** Time since the last step of the scenario, which it was done about. */
+  /** The time since the latest scenario step, which triggered the action. */
   readonly after: Millis;
-  /** 'pods' or 'nodes', and the object's key. */
+  /** The affected object's resource, such as 'pods' or 'nodes', and its key. */
   readonly resource: string;
   readonly key: string;
-  /** Tells whether the learner's component did it. */
+  /** Whether the learner's component performed the action. */
   readonly isYours: boolean;
 }
 
 export interface ShopPlayed {
   readonly cluster: Cluster;
-  /** Ordered as the exercise's `deeds` and `then` are. */
+  /** The actions found, in the order of the exercise's `deeds` and then
+   *  `then`. */
   readonly done: readonly Done[];
 }
 
-/** Says in words why there is nothing to show. */
+/** Thrown when the demo cannot be shown. The message explains why. */
 export class ShopError extends Error {
   override readonly name = 'ShopError';
 }
 
-/** Throws a ShopError if the component did not do what it is there for. */
+/** Runs the demo. Throws a ShopError if an expected action does not happen. */
 export async function playShop(
   exercise: Exercise, shop: ShopSpec, slot: SlotFill, hop: Hop,
 ): Promise<ShopPlayed> {
@@ -69,7 +70,7 @@ export async function playShop(
   return { cluster, done };
 }
 
-/** Gives the span of the run that is to be seen. */
+/** Returns the start and end times of the part of the run that is shown. */
 export function spanOf({ from, run }: ShopSpec): readonly [Millis, Millis] {
   return [parseDuration(from)!, parseDuration(run)!];
 }

@@ -1,5 +1,4 @@
-// Errors and gates in words: what a verdict names by an id, page and terminal
-// say in the same sentence.
+// Messages for a verdict's error and gate IDs, shared by the site and the CLI.
 
 import { seconds } from '../kit/check.ts';
 import type { ErrorKind, GateResult, Thrown } from './verdict.ts';
@@ -13,7 +12,7 @@ export const ERROR_WORDS: Readonly<Record<ErrorKind, string>> = {
   grader: 'the grader could not judge',
 };
 
-/** What each gate asks for. */
+/** The requirement behind each gate. Every submission must pass all gates. */
 export const GATE_WORDS: Readonly<Record<GateResult['id'], string>> = {
   'loads': 'it has to load',
   'uses-only-context': 'it may use only what it is given',
@@ -23,7 +22,8 @@ export const GATE_WORDS: Readonly<Record<GateResult['id'], string>> = {
   'same-seed-same-digest': 'the same seed has to give the same run',
 };
 
-/** 'oops (keep-one.ts:5), 3 times from 1.004s on; each time …' */
+/** Describes an error that was retried, such as 'oops (keep-one.ts:5), 3 times
+ *  from 1.004s on; each time …'. */
 export function thrownText({ at, message, times }: Thrown): string {
   return times === 1
     ? `${message}, at ${seconds(at)}; after that it was called again`

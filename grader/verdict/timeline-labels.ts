@@ -1,5 +1,5 @@
-// What a row of both timelines says where a run has nothing at its time: that
-// nothing came, or when it did. Page and terminal say the same.
+// Labels for a row of the paired timelines, saying that one run took the step
+// at another time or not at all. Shared by the site and the CLI.
 
 import type { Millis } from '@clusterwright/engine';
 import type { PairedStep } from './verdict.ts';
@@ -8,13 +8,15 @@ const NEAR_MS = 500;
 
 type Side = 'yours' | 'reference';
 
-/** Behind the step, if this run has it: ', at 76.2 s'. Else instead of it. */
+/** Returns a suffix such as ', at 76.2 s' if this side has the step, and
+ *  otherwise the label to show in its place. */
 export function whenText(step: PairedStep, side: Side): string {
   const { at, isFirstWrong } = step;
   const other = side === 'yours' ? step.yoursAt : step.referenceAt;
   const time = other === undefined ? '' : secondsText(other, at);
   if (step[side] !== undefined) {
-    // Beside the other's text a moment sooner or later says nothing.
+    // When both runs have a step here, a small time difference is not worth
+    // showing.
     return Math.abs((other ?? at) - at) < NEAR_MS ? '' : `, at ${time}`;
   }
   if (side === 'yours' && isFirstWrong) {
@@ -24,7 +26,7 @@ export function whenText(step: PairedStep, side: Side): string {
   return time === '' ? 'no entry' : `the same at ${time}`;
 }
 
-/** As exact as it must be to differ from the other time. */
+/** Formats a time precisely enough to tell it apart from `other`. */
 function secondsText(at: Millis, other: Millis): string {
   const digits = Math.abs(at - other) < 1_000 ? 3 : 1;
   return `${(at / 1000).toFixed(digits)} s`;

@@ -1,6 +1,6 @@
-// Annotations of a GitHub workflow: a line a failed check, which GitHub shows
-// beside the learner's own line. It takes ten of a kind from a step and drops
-// the others without a word, so the tenth says how many there are.
+// GitHub Actions annotations, one per failed check, shown next to the learner's
+// code. GitHub silently drops all but ten per step and type, so the tenth says
+// how many more there are.
 
 import type { Graded } from './graded.ts';
 import { cleanLine } from './clean.ts';

@@ -1,5 +1,5 @@
-// Classroom 50: result.json, which its autograder.py leaves behind, and the
-// tests which tell its own runner what to run instead.
+// Output for Classroom 50: the result.json that an autograder.py writes, and
+// test definitions for its built-in runner as an alternative.
 
 import { jsonText } from './clean.ts';
 import type { Graded } from './graded.ts';
@@ -7,7 +7,7 @@ import { testsOf, totalOf } from './tests.ts';
 
 const TYPES = ['individual', 'group', 'team'] as const;
 
-/** What the workflow knows of a submission; see `fromEnvironment`. */
+/** The workflow's metadata about a submission. See `fromEnvironment`. */
 export interface Handing {
   readonly classroom: string;
   readonly assignment: string;
@@ -26,8 +26,8 @@ const VARIABLES = {
   commit: ['COMMIT_URL'], release: ['RELEASE_URL'], review: ['REVIEW_URL'],
 } as const;
 
-/** `now`: 2026-11-21T09:30:00.123Z. Throws a sentence that names what is
- *  missing. */
+/** Reads the submission's metadata, and throws if a variable is missing. `now`
+ *  is an ISO timestamp such as 2026-11-21T09:30:00.123Z. */
 export function fromEnvironment(
   env: Readonly<Record<string, string | undefined>>, now: string,
 ): Handing {
@@ -66,8 +66,9 @@ export function classroom50(
   });
 }
 
-/** Outside of the checkout, where no file of the learner's has a say. The
- *  runner starts a shell for each test, so each names it anew. */
+/** The install directory, outside the checkout so that the learner's files
+ *  cannot affect it. Each test runs in a new shell, so each repeats the
+ *  path. */
 const PLACE = '"${RUNNER_TEMP:-/tmp}/clusterwright"';
 const RESULTS = `${PLACE}/graded`;
 
@@ -79,8 +80,8 @@ interface RunnerTest {
   readonly run: string;
 }
 
-/** The first test installs, the second judges, and each other one looks for
- *  its line in what that left behind. A check without points has no test. */
+/** The first test installs the grader, the second runs it, and each of the rest
+ *  greps the results for one check. Checks without points get no test. */
 function runnerTests(all: readonly Graded[]): RunnerTest[] {
   const exercises = [...new Set(all.map(({ verdict }) => verdict.exercise))];
   const checks = exercises.flatMap((slug) => {
@@ -93,14 +94,15 @@ function runnerTests(all: readonly Graded[]): RunnerTest[] {
   return [
     {
       name: 'installed', type: 'run', points: 0, timeout: 600,
-      // With these options each npm from 10 on takes each kind of address.
+      // These options make npm 10 and later accept any kind of package address.
       run: 'CLUSTERWRIGHT=\'\'; npm install --global --install-links '
         + `--prefix ${PLACE} --allow-git=all --allow-remote=all `
         + '"${CLUSTERWRIGHT:?has to say where the grader is}"',
     },
     {
       name: 'judged', type: 'run', points: 0, timeout: 600,
-      // 1 says that somebody has not passed, and so does a shell's mistake.
+      // Exit code 1 can be a failed check or a shell error, so test for results
+      // too.
       run: `rm -rf ${RESULTS}; ${PLACE}/bin/clusterwright grade . --here `
         + `--exercise ${exercises.join(',')} --reporter list,tap `
         + `--out ${RESULTS}; test $? -lt 2 && test -s ${RESULTS}/results.tap`,
@@ -112,12 +114,12 @@ function runnerTests(all: readonly Graded[]): RunnerTest[] {
   ];
 }
 
-/** As Classroom 50 publishes an assignment's tests. */
+/** Formats the tests as the tests.json that Classroom 50 publishes. */
 export function classroom50Tests(all: readonly Graded[]): string {
   return jsonText({ schema: 'classroom50/tests/v1', tests: runnerTests(all) });
 }
 
-/** As its commands take them. */
+/** Formats the tests as the plain list that Classroom 50's commands accept. */
 export function classroom50List(all: readonly Graded[]): string {
   return jsonText(runnerTests(all));
 }

@@ -1,11 +1,11 @@
-// A class for a spreadsheet: a row a learner, a column an exercise, the sum,
-// and why something is missing.
+// Class results as CSV: one row per learner, with a column per exercise, the
+// total, and notes on any problems.
 
 import { cleanLine, unsteering } from './clean.ts';
 import { mayBeConverted } from './spreadsheet-text.ts';
 import { tableOf } from './table.ts';
 
-/** Excel takes a file without it for one of an old code page. */
+/** A byte order mark. Without it, Excel assumes a legacy code page. */
 const MARK = '\ufeff';
 
 export function csv(all: Parameters<typeof tableOf>[0]): string {
@@ -24,8 +24,8 @@ export function csv(all: Parameters<typeof tableOf>[0]): string {
 
 type Cells = ReturnType<typeof tableOf>['rows'][number]['cells'];
 
-/** What somebody has to look at: nothing was there, it did not run, nobody
- *  could judge, or it took a guess to find the file. */
+/** Returns notes for the teacher: a file was missing or did not run, grading
+ *  failed, or the grader had to guess which file to use. */
 function notesOf(cells: Cells): readonly string[] {
   return cells.flatMap((cell) => {
     const { problem, note, verdict } = cell ?? {};
@@ -37,18 +37,18 @@ function notesOf(cells: Cells): readonly string[] {
   });
 }
 
-/** In the middle of a text a name can stand as it is in all other files. */
+/** If a spreadsheet might alter a name, repeats it verbatim inside a note. */
 function nameNote(submission: string): readonly string[] {
   const name = cleanLine(submission);
   return FORMULA.test(name) || mayBeConverted(name)
     ? [`the name is ${submission}`] : [];
 }
 
-/** How a formula begins, for a spreadsheet. It makes an error of -jan, too. */
+/** Matches text that a spreadsheet would treat as a formula, even '-jan'. */
 const FORMULA = /^[=+\-@]/;
 
-/** A text that begins like a formula gets an apostrophe, which spreadsheets
- *  take for "this is text". */
+/** Formats a cell. A leading apostrophe keeps text from being run as a
+ *  formula. */
 function cellOf(value: string | number): string {
   if (typeof value === 'number') return String(value);
   const text = cleanLine(value).replace(FORMULA, "'$&");

@@ -1,5 +1,5 @@
-// CTRF, the common JSON of test reports. It asks for times; they are 0, so
-// that equal verdicts give equal bytes.
+// Output in CTRF (Common Test Report Format). Its required times are set to 0,
+// so that equal verdicts produce identical files.
 
 import { jsonText } from './clean.ts';
 import type { Graded } from './graded.ts';

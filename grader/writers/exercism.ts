@@ -1,4 +1,5 @@
-// results.json of an Exercism test runner, version 3: one exercise.
+// Writes the results.json (version 3) of an Exercism test runner, for a single
+// exercise.
 
 import { ERROR_WORDS } from '../verdict/messages.ts';
 import { clean, jsonText } from './clean.ts';
@@ -30,7 +31,7 @@ export function exercism(all: readonly Graded[]): string {
       name: test.sentence,
       status: STATES[test.state],
       ...test.state === 'passed' ? {} : { message: test.message },
-      // The log is of the run in which this one failed.
+      // Attach the log to the first failed test, whose run it came from.
       ...test === shown ? outputOf(verdict.logs.lines) : {},
     })),
   });

@@ -1,4 +1,4 @@
-// What a grading can be written as. The keys are what `--reporter` takes.
+// The output formats for grading results, keyed by their `--reporter` name.
 
 import { classroom50List, classroom50Tests } from './classroom50.ts';
 import { csv } from './csv.ts';
@@ -14,11 +14,12 @@ import { prairielearn } from './prairielearn.ts';
 import { tap } from './tap.ts';
 
 export interface Format {
-  /** In the folder of results. */
+  /** The file's name in the results folder. */
   readonly file: string;
   readonly write: (all: readonly Graded[]) => string;
-  /** Its reader knows one submission, or one exercise of it. It takes what is
-   *  missing for the grader's fault, so a fault leaves no file. */
+  /** Set if the format holds only one submission, or one exercise of it. Its
+   *  consumer treats a missing file as a grader failure, so none is written
+   *  then. */
   readonly of?: 'submission' | 'exercise';
 }
 

@@ -1,9 +1,7 @@
-// What the older grader of GitHub Classroom handed from step to step: base64 of
-// a JSON. That service closed in August 2026. Who still has a reader of the
-// format gets it, and neither the help nor a kit tells of it.
-// The reader makes two totals, one of points and one of how many tests passed.
-// They are equal where all tests weigh the same, so a check becomes as many
-// tests as its points need.
+// Output for the older GitHub Classroom autograder: base64-encoded JSON. That
+// service closed in August 2026, so the format is undocumented and kept only
+// for existing consumers. They compute one total from points and another from
+// passed tests. To keep those equal, checks are split into equal-weight tests.
 
 import { cleanLine } from './clean.ts';
 import type { Graded } from './graded.ts';
@@ -47,7 +45,7 @@ function divisor(a: number, b: number): number {
 const SIGNS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
   + '0123456789+/';
 
-/** Of a JSON, in which every sign beyond ASCII can be written with some. */
+/** Encodes JSON as base64, after escaping its non-ASCII characters. */
 function base64Of(json: string): string {
   const ascii = json.replace(/[^\0-\x7f]/g, (sign) =>
     `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`);

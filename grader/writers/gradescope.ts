@@ -1,5 +1,5 @@
-// results.json of Gradescope: one submission, a test a check. The sum of the
-// tests is the score, so that no second figure can differ from it.
+// Writes Gradescope's results.json for one submission, with one test per check.
+// It has no overall score, so Gradescope always uses the sum of the tests.
 
 import { jsonText } from './clean.ts';
 import type { Graded } from './graded.ts';
@@ -11,7 +11,7 @@ export function gradescope(all: readonly Graded[]): string {
     number: String(i + 1),
     score: test.points,
     max_score: test.pointsMax,
-    // Without it, Gradescope takes 0 of 0 points for a pass.
+    // Without an explicit status, Gradescope shows 0 of 0 points as a pass.
     status: test.state === 'passed' ? 'passed' : 'failed',
     output: [test.sentence, test.message].filter(Boolean).join('\n'),
     output_format: 'text',

@@ -1,4 +1,4 @@
-// The room's door: verdicts in the forms that others read.
+// Writes verdicts in formats for people and for grading platforms.
 
 export { annotations } from './annotations.ts';
 export { classroom50, fromEnvironment } from './classroom50.ts';

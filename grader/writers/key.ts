@@ -1,11 +1,11 @@
-// Whose hidden seeds a class was judged on. Nothing else in its results shows
-// that a key of its own was not found.
+// Reports which key the hidden seeds were derived from. Nothing else in the
+// results would reveal that a class's private key was not found.
 
 import { keyId, PUBLIC_KEY } from '../exercise/seeds.ts';
 import type { Graded } from './graded.ts';
 
 export function keySentence(all: readonly Graded[]): string {
-  // Whoever was not judged has met no key.
+  // Ignore submissions that could not be graded, since they used no key.
   const ids = new Set(all.filter(({ verdict: { error } }) =>
     error?.kind !== 'grader').map(({ verdict }) => verdict.keyId));
   const [id] = ids;

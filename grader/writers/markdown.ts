@@ -1,4 +1,5 @@
-// A class to read: who has how many points, and where people are stuck.
+// A Markdown report for a class: each learner's points, and where they are
+// stuck.
 
 import type { CheckResult } from '../verdict/verdict.ts';
 import { firstTrouble } from '../verdict/verdict.ts';
@@ -22,7 +23,7 @@ export function markdown(all: readonly Graded[]): string {
       rows.map(({ submission, cells, points, pointsMax }) => [
         text(submission), ...cells.map(cellOf), `${points} / ${pointsMax}`,
       ])),
-    // Of one learner the reasons below say all.
+    // With a single learner, the list of reasons below is enough.
     ...rows.length > 1 ? stuckLines(all, exercises) : [],
     ...reasonLines(all),
     ...noteLines(all),
@@ -36,8 +37,8 @@ function cellOf(cell: Graded | undefined): string {
   return `${status === 'pass' ? '✓' : '✗'} ${points} / ${pointsMax}`;
 }
 
-/** What each learner has to mend first, most common first: this is what a
- *  class does not understand. */
+/** Tabulates the learners' first failures, most common first, to show what the
+ *  class has not understood. */
 function stuckLines(
   all: readonly Graded[], exercises: readonly string[],
 ): string[] {
@@ -77,7 +78,7 @@ function reasonLines(all: readonly Graded[]): string[] {
     ...tableLines(['Submission', 'Exercise', 'Why'], rows), ''];
 }
 
-/** Which file counted, and the like. */
+/** Tabulates the grader's notes, such as which file was graded. */
 function noteLines(all: readonly Graded[]): string[] {
   const rows = all.flatMap(({ submission, note, verdict }) =>
     (note === undefined ? []
@@ -93,19 +94,19 @@ function tableLines(
     .map((cells) => `| ${cells.join(' | ')} |`);
 }
 
-/** Text that stays text: no markup, no link, no picture. */
+/** Escapes text so that Markdown does not render markup, links or images. */
 function text(value: string): string {
   return cleanLine(value).replace(/[\\`*_{}[\]()#+\-!|~$:@]/g, '\\$&')
     .replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }
 
-/** What a learner's run said may name people and issues; in code, nobody is
- *  called and nothing is linked. */
+/** Formats learner output as inline code, so that it cannot trigger @mentions
+ *  or link to issues. */
 function code(value: string): string {
   const line = cleanLine(value).replaceAll('|', '\\|');
   const runs = line.match(/`+/g) ?? [];
   if (runs.length === 0) return `\`${line}\``;
-  // A longer run of backticks than any in the text begins and ends it.
+  // The delimiter must be longer than any run of backticks in the text.
   const fence = '`'.repeat(1 + Math.max(...runs.map(({ length }) => length)));
   return `${fence} ${line} ${fence}`;
 }

@@ -1,5 +1,6 @@
-// results.json of PrairieLearn's external grader: one submission. What does
-// not compile is not gradable there, and costs no attempt.
+// Writes the results.json of a PrairieLearn external grader, for one
+// submission. Code that does not compile is marked ungradable, so it costs no
+// attempt.
 
 import { clean, jsonText } from './clean.ts';
 import type { Graded } from './graded.ts';

@@ -1,6 +1,6 @@
-// What a failed check reveals, as a class wants it: all, the first wrong step
-// alone, or nothing but that it failed. Points and the learner's own errors
-// are always told.
+// Lets a teacher limit what a failed check reveals: everything, only the first
+// wrong step, or only that it failed. Points and the learner's own errors are
+// always shown.
 
 import type { CheckResult, Verdict } from '../verdict/verdict.ts';
 import { withoutLogs } from './redact.ts';

@@ -1,11 +1,12 @@
-// A class as a table: a row a learner, a column an exercise, and the sum.
+// Class results as a table: one row per learner, with a column per exercise and
+// the total.
 
 import type { Graded } from './graded.ts';
 import { totalOf } from './tests.ts';
 
 export interface ClassRow {
   readonly submission: string;
-  /** By exercise, in the columns' order. */
+  /** The result for each exercise, in column order. */
   readonly cells: readonly (Graded | undefined)[];
   readonly points: number;
   readonly pointsMax: number;
@@ -16,7 +17,7 @@ export interface ClassTable {
   readonly rows: readonly ClassRow[];
 }
 
-/** In the order in which submissions and exercises come. */
+/** Builds the table, with rows and columns in order of first appearance. */
 export function tableOf(all: readonly Graded[]): ClassTable {
   const exercises = [...new Set(all.map(({ verdict }) => verdict.exercise))];
   const byName = grouped(all, ({ submission }) => submission);
@@ -29,7 +30,7 @@ export function tableOf(all: readonly Graded[]): ClassTable {
   return { exercises, rows };
 }
 
-/** In the order in which the groups first come. */
+/** Groups items by key, with the groups in order of first appearance. */
 export function grouped<T, K>(
   all: readonly T[], keyOf: (one: T) => K,
 ): ReadonlyMap<K, readonly T[]> {

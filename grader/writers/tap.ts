@@ -1,5 +1,5 @@
-// TAP 14. A submission that does not run is one test that fails, and the
-// others go on: `Bail out!` would end the whole class.
+// Output in TAP 14. A submission that does not run is reported as one failed
+// test, because `Bail out!` would abort the report for the whole class.
 
 import type { Graded } from './graded.ts';
 import { cleanLine, unsteering } from './clean.ts';
@@ -16,7 +16,7 @@ export function tap(all: readonly Graded[]): string {
 
 function linesOf(test: Test, number: number): string[] {
   const { name, state, message, points, pointsMax } = test;
-  // A backslash keeps a # from beginning a directive.
+  // Escape `#` so that it does not start a TAP directive.
   const described = name.replace(/[\\#]/g, '\\$&');
   if (state === 'skipped') {
     return [`ok ${number} - ${described} # SKIP not run`];
@@ -25,7 +25,7 @@ function linesOf(test: Test, number: number): string[] {
   return [
     `not ok ${number} - ${described}`,
     '  ---',
-    // A text of JSON is one of YAML.
+    // A JSON string is also a valid YAML string.
     `  message: ${JSON.stringify(cleanLine(message))}`,
     `  severity: ${state === 'error' ? 'error' : 'fail'}`,
     `  points: ${points}`,

@@ -1,5 +1,5 @@
-// A grading as tests, which is how graders of other people know it: one a
-// check, and before them what kept the checks from being asked.
+// Flattens verdicts into the list of tests that other grading tools expect: one
+// per check, preceded by any error that kept the checks from running.
 
 import type { CheckResult, Verdict } from '../verdict/verdict.ts';
 import { clean, cleanLine } from './clean.ts';
@@ -8,16 +8,16 @@ import { casesOf } from './junit.ts';
 import type { Case } from './junit.ts';
 
 export interface Test {
-  /** Unlike any other; plain ASCII where the submission has no say in it. */
+  /** A unique name. It is plain ASCII, except for the submission's name. */
   readonly name: string;
-  /** What the check asks for, else its name again. */
+  /** The check's description, or the test's name if it is not a check. */
   readonly sentence: string;
   readonly state: Case['state'];
   /** Empty on a pass. */
   readonly message: string;
   readonly points: number;
   readonly pointsMax: number;
-  /** 'ada first-loop' */
+  /** The submission and exercise, such as 'ada first-loop'. */
   readonly suite: string;
   readonly check?: CheckResult;
 }
@@ -44,7 +44,7 @@ export function testsOf(all: readonly Graded[]): Test[] {
   });
 }
 
-/** Whole points of all of them. */
+/** Sums the earned and the maximum points of several verdicts. */
 export function totalOf(
   all: readonly Pick<Verdict, 'points' | 'pointsMax'>[],
 ): { readonly points: number; readonly pointsMax: number } {

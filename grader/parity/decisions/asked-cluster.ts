@@ -1,6 +1,6 @@
-// Asks a scheduler where each Pod of a recorded table goes, in a cluster whose
-// nodes are objects alone. After each answer it makes the cluster as the real
-// one was, so that a wrong answer spoils none of the next.
+// Replays a recorded table of Pods against a scheduler, in a cluster of Node
+// objects without kubelets. After each decision the cluster is reset to match
+// the recording, so that one wrong decision does not affect the next.
 
 import {
   conditionOf, createClusterWithVerbs, defaultProfile, isTerminating,
@@ -15,33 +15,33 @@ import type { Placement, RecordedTable } from './recorded-table.ts';
 const SLOT = 'kube-scheduler';
 
 export interface Asked {
-  /** Stands in the slot kube-scheduler. */
+  /** The scheduler under test, which replaces kube-scheduler. */
   readonly slot: SlotFill;
   readonly hop: Hop;
 }
 
 export interface Answer {
-  /** Undefined: the Pod got none. */
+  /** The chosen node, or undefined if the Pod was not scheduled. */
   readonly nodeName: string | undefined;
-  /** Names of the Pods that were asked to leave. */
+  /** The names of the Pods that were preempted. */
   readonly victims: readonly string[];
-  /** Reason in the Pod's condition PodScheduled. */
+  /** The message of the Pod's PodScheduled condition. */
   readonly message: string | undefined;
 }
 
-/** Says why the scheduler has stopped for good. */
+/** Thrown when the scheduler has failed permanently. */
 export class SchedulerStopped extends Error {
   override readonly name = 'SchedulerStopped';
 }
 
-/** Virtual time after which a Pod without an answer has none. */
+/** How long to wait for a scheduling decision, in virtual time. */
 const PATIENCE_MS = 3_000;
 const EVICTION_MS = 300;
 const LIMIT_MS = 10_000;
 
 export class AskedCluster {
   readonly #cluster: Cluster;
-  /** Pods that have a node, as they were sent, by name. */
+  /** The original manifests of the scheduled Pods, by name. */
   readonly #placed = new Map<string, object>();
 
   constructor({ slot, hop }: Asked) {
@@ -49,7 +49,7 @@ export class AskedCluster {
       nodes: 0, seed: 1, storage: 'none', retention: { lastMs: 60_000 }, hop,
       slots: {
         [SLOT]: slot,
-        // Leaves alone nodes of which no kubelet says that they are alive.
+        // Disabled because these nodes have no kubelets to send heartbeats.
         'node-lifecycle-controller': 'empty',
         'taint-eviction-controller': 'empty',
       },
@@ -60,7 +60,7 @@ export class AskedCluster {
     const { nodes, services, priorityClasses } = table;
     await this.#create(
       [...nodes.map(nodeObject), ...services, ...priorityClasses]);
-    // Removes what a new node has until its kubelet says that it is ready.
+    // Remove the taint that new nodes have until their kubelet reports Ready.
     await this.#kubectl(['taint', 'nodes', '--all',
       'node.kubernetes.io/not-ready:NoSchedule-']);
   }
@@ -72,7 +72,8 @@ export class AskedCluster {
       this.#pod(name)?.spec.nodeName !== undefined
         || this.#saidOf(name)?.status === 'False', PATIENCE_MS);
     const isRefused = this.#pod(name)?.spec.nodeName === undefined;
-    // Waits for those who are asked to leave at about the same time.
+    // Wait for any preemption victims, which are deleted at about the same
+    // time.
     if (isRefused) await this.#cluster.runAsync(EVICTION_MS);
     const said = this.#saidOf(name);
     if (isRefused && said === undefined) this.#checkThatItRuns();
@@ -86,7 +87,8 @@ export class AskedCluster {
     };
   }
 
-  /** Says why kube-scheduler would not let a Pod onto a node, as things are. */
+  /** Returns why kube-scheduler's filters would reject the Pod on this node in
+   *  the current cluster, or undefined if they would accept it. */
   rejectionOf(name: string, nodeName: string): Rejection | undefined {
     const cache = new SchedulerCache();
     for (const node of this.#cluster.objects<v1.Node>('nodes')) {
@@ -108,7 +110,8 @@ export class AskedCluster {
     return undefined;
   }
 
-  /** Makes of the answer what became of the Pod in the recording. */
+  /** Corrects the cluster so that it matches the recorded decision for this
+   *  Pod. */
   async settle(
     { pod, node, victims = [] }: Placement,
     answer: Answer | undefined,
@@ -133,7 +136,7 @@ export class AskedCluster {
     if (again.length > 0) await this.#create(again);
   }
 
-  /** Gives what the scheduler has written about a Pod. */
+  /** Returns the Pod's PodScheduled condition. */
   #saidOf(name: string): v1.PodCondition | undefined {
     const pod = this.#pod(name);
     return pod && conditionOf(pod, 'PodScheduled');

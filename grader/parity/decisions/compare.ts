@@ -1,5 +1,5 @@
-// Holds a learner's scheduler against what a real kube-scheduler decided, for
-// each Pod.
+// Compares a learner's scheduler with the recorded decisions of a real
+// kube-scheduler, Pod by Pod.
 
 import { BudgetExceeded, RealmFault } from '@clusterwright/engine';
 import { AskedCluster, SchedulerStopped } from './asked-cluster.ts';
@@ -11,27 +11,27 @@ import type { Abilities } from './stages.ts';
 
 export interface TableResult {
   readonly table: string;
-  /** Number of Pods about which the learner's scheduler has decided. */
+  /** The number of Pods that the learner's scheduler was asked to place. */
   readonly pods: number;
   readonly differences: readonly Difference[];
-  /** Says that the real scheduler was configured to decide in another way. */
+  /** Whether the recorded scheduler had a non-default configuration. */
   readonly isConfigured: boolean;
-  /** Reason for which the learner's code could not go on. */
+  /** The error that stopped the learner's code, if any. */
   readonly ended?: string;
 }
 
 export interface TableProgress {
-  /** Name of the table that is asked about now. */
+  /** The name of the table being compared. */
   readonly table: string;
-  /** Number of tables before it. */
+  /** The number of tables already compared. */
   readonly done: number;
   readonly of: number;
 }
 
 const DEFAULT_SCHEDULER = 'default-scheduler';
 
-/** Compares one table after the other, and calls `begins` before each. Ends
- *  with the first in which the learner's code cannot go on. */
+/** Compares the tables in order, calling `begins` before each. Stops after the
+ *  first table in which the learner's code fails. */
 export async function compareTables(
   tables: readonly RecordedTable[],
   abilities: Abilities,
@@ -48,7 +48,8 @@ export async function compareTables(
   return results;
 }
 
-/** Pods of another scheduler's name are placed as they were. */
+/** Compares one table. Pods with another `schedulerName` are placed as
+ *  recorded. */
 export async function compareTable(
   table: RecordedTable,
   abilities: Abilities,
@@ -91,7 +92,7 @@ export async function compareTable(
   return { table: table.table, pods, differences, isConfigured };
 }
 
-/** Tells whether a table was decided as kube-scheduler did. */
+/** Whether all decisions in a table matched those of kube-scheduler. */
 export function isSame({ differences, ended }: TableResult): boolean {
   return differences.length === 0 && ended === undefined;
 }

@@ -1,5 +1,5 @@
-// Explains why a learner's scheduler decided otherwise than kube-scheduler: by
-// a plugin that the file does not have, or by one that says something else.
+// Explains why a learner's scheduler decided differently from kube-scheduler:
+// either it lacks a plugin, or one of its plugins gives a different result.
 
 import type { Rejection } from '@clusterwright/engine';
 import type { Answer } from './asked-cluster.ts';
@@ -8,15 +8,15 @@ import type { Abilities } from './stages.ts';
 
 export interface Difference {
   readonly pod: string;
-  /** 'n1 or n2', 'no node' */
+  /** kube-scheduler's decision, such as 'n1 or n2' or 'no node'. */
   readonly expected: string;
   readonly found: string;
-  /** Part of kube-scheduler that makes the difference: 'the score
-   *  ImageLocality'. Several Pods may differ by the same. */
+  /** The part of kube-scheduler that causes the difference, such as 'the score
+   *  ImageLocality'. Differences are grouped by this value. */
   readonly part: string;
-  /** Sentence without a full stop. */
+  /** The explanation, as a sentence without a final period. */
   readonly why: string;
-  /** Set if the exercise does not ask for that part. */
+  /** Set if that part of kube-scheduler is beyond the scope of the exercise. */
   readonly isBeyond?: true;
 }
 
@@ -24,16 +24,17 @@ export interface Question {
   readonly placement: Placement;
   readonly answer: Answer;
   readonly abilities: Abilities;
-  /** True if kube-scheduler was configured to score in another way. */
+  /** Whether the recorded scheduler had a non-default scoring configuration. */
   readonly isConfigured: boolean;
-  /** Gives how important the Pods of these names are, as a text that is the
-   *  same for equally important ones. */
+  /** Returns a string that identifies the priority classes of the named Pods,
+   *  so that sets of victims with the same priorities compare equal. */
   readonly importance: (names: readonly string[]) => string;
-  /** Says why kube-scheduler would not let the Pod onto this node. */
+  /** Returns why kube-scheduler's filters would reject the Pod on this node. */
   readonly rejectionOn: (nodeName: string) => Rejection | undefined;
 }
 
-/** Undefined: the answer is right, as any of the best nodes is. */
+/** Explains a wrong decision, or returns undefined for a correct one. Any of
+ *  the top-scoring nodes is correct. */
 export function differenceIn(question: Question): Difference | undefined {
   const { placement, answer, abilities } = question;
   const { node, best = [], scores = {}, victims = [] } = placement;
@@ -58,7 +59,8 @@ export function differenceIn(question: Question): Difference | undefined {
   return { ...both, ...why.isBeyond ? why : excuseFor(question) ?? why };
 }
 
-/** Finds why kube-scheduler's own numbers are not those of the exercise. */
+/** Returns why kube-scheduler's scores cannot match the exercise's here, if
+ *  so. */
 function excuseFor({ isConfigured, placement }: Question): Why | undefined {
   if (isConfigured) {
     const why = 'its configuration scores these nodes in another way';
@@ -70,7 +72,7 @@ function excuseFor({ isConfigured, placement }: Question): Why | undefined {
   };
 }
 
-/** Names as many nodes as one can take in. */
+/** The most nodes to list by name in a message. */
 const NODES_MAX = 3;
 
 function anyOf(nodes: readonly string[]): string {
@@ -80,7 +82,8 @@ function anyOf(nodes: readonly string[]): string {
 
 type Why = Pick<Difference, 'part' | 'why' | 'isBeyond'>;
 
-/** `deed` says what the part did here: 'refuses n1'. */
+/** Builds an explanation. `deed` is what the plugin did, such as 'refuses
+ *  n1'. */
 function because(part: string, isMissing: boolean, deed: string): Why {
   return isMissing
     ? { part, why: `your file lacks ${part}, which ${deed}`, isBeyond: true }
@@ -103,7 +106,7 @@ function differenceInVictims(
   };
 }
 
-/** Explains a Pod that the file let nowhere, though a node would do. */
+/** Explains a Pod that the learner's scheduler left pending although it fit. */
 function refusedAll({ placement, answer }: Question): Why {
   const { podAffinity, podAntiAffinity } = placement.pod.spec.affinity ?? {};
   const isAboutPods = (podAffinity ?? podAntiAffinity) !== undefined;
@@ -143,7 +146,7 @@ function lowerScore(
     (scores[winner]?.[plugin] ?? 0) - (scores[nodeName]?.[plugin] ?? 0);
   const sumOf = (node: string): number => known.reduce((sum, plugin) =>
     sum + (scores[node]?.[plugin] ?? 0), 0);
-  // Finds nothing wrong with a file that chooses the best by what it knows.
+  // The choice is acceptable if it is the best by the plugins the learner has.
   const isBestKnown = Object.keys(scores).every((node) =>
     sumOf(node) <= sumOf(nodeName));
   if (!isBestKnown) return numbersOf(scores, [winner, nodeName], known);
@@ -156,8 +159,8 @@ function lowerScore(
       scores[nodeName]?.[plugin] ?? 0}`);
 }
 
-/** Shows the right points in which both nodes differ. The file's own numbers
- *  are not known: only the nodes that it chooses are seen. */
+/** Lists kube-scheduler's scores that differ between the two nodes. The
+ *  learner's scores are unknown, because only the chosen node is observable. */
 function numbersOf(
   scores: NonNullable<Placement['scores']>,
   nodes: readonly string[],

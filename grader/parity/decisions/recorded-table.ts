@@ -1,10 +1,10 @@
-// Tables of recordings/scheduler: nodes, and Pods that came one after another,
-// with what a real kube-scheduler made of each.
+// The format of the tables in recordings/scheduler: a set of nodes, a sequence
+// of Pods, and a real kube-scheduler's decision for each Pod.
 
 import type { v1 } from '@clusterwright/engine';
 
 export interface RecordedTable {
-  /** 't05-pod-affinity' */
+  /** The table's name, such as 't05-pod-affinity'. */
   readonly table: string;
   /** Version of the scheduler, and its configuration if it had one. */
   readonly scheduler?: string | { readonly config?: object };
@@ -25,14 +25,15 @@ export interface RecordedNode {
 
 export interface Placement {
   readonly pod: v1.Pod;
-  /** null: the Pod got none, and was deleted before the next one came. */
+  /** The chosen node, or null if the Pod was unschedulable. Such a Pod was
+   *  deleted before the next one was created. */
   readonly node: string | null;
-  /** Node -> plugin -> its score, times its weight. Empty where one node or
-   *  none could take the Pod. */
+  /** Weighted scores by node, then by plugin. Empty if at most one node was
+   *  feasible. */
   readonly scores?: Readonly<Record<string, Readonly<Record<string, number>>>>;
-  /** Nodes with the highest total, of which chance chose one. */
+  /** The nodes with the highest total score. One was chosen at random. */
   readonly best?: readonly string[];
-  /** Pods that had to leave for it. */
+  /** The Pods that were preempted to make room for this one. */
   readonly victims?: readonly string[];
   readonly message?: string;
 }

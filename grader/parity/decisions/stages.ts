@@ -1,9 +1,9 @@
-// Says what the learner's scheduler.ts can do in each exercise that it grows
-// through, by the names of kube-scheduler's plugins.
+// Lists the kube-scheduler plugins that the learner's scheduler.ts implements
+// at each stage of the scheduler exercises.
 
 export interface Abilities {
   readonly filters: readonly string[];
-  /** Empty: any node will do that may take the Pod. */
+  /** The score plugins. If empty, any feasible node is a correct choice. */
   readonly scores: readonly string[];
   readonly evicts: boolean;
 }
@@ -12,8 +12,8 @@ const FILTERS = [
   'NodeUnschedulable', 'TaintToleration', 'NodeAffinity', 'NodePorts',
   'NodeResourcesFit',
 ];
-/** Leaves out PodTopologySpread: the learner's spreads the Pods of a
- *  controller, and no Pod of the tables has one. */
+/** Omits PodTopologySpread: the learner's version spreads the Pods of a
+ *  controller, and no Pod in the tables has one. */
 const SCORES = ['TaintToleration', 'NodeAffinity', 'NodeResourcesFit'];
 
 export const ABILITIES: Readonly<Record<string, Abilities>> = {

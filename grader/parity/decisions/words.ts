@@ -1,5 +1,5 @@
-// Words the results of a comparison. Terminal and page lay these sentences out
-// and add none of their own, so that a learner reads the same in both.
+// Builds the messages for a scheduler comparison. The CLI and the site only lay
+// them out, so the learner reads the same text in both.
 
 import { counted } from '../../base/format-count.ts';
 import type { SubmissionError } from '../../sandbox/sandbox.ts';
@@ -8,33 +8,35 @@ import type { TableResult } from './compare.ts';
 import type { Difference } from './difference.ts';
 
 export interface ComparisonWords {
-  /** Counts the tables: '25 of 28 recorded tables as kube-scheduler'. */
+  /** The table count, such as '25 of 28 recorded tables as kube-scheduler'. */
   readonly headline: string;
   readonly isAllSame: boolean;
-  /** Sums up all tables. Absent if no Pod differs. */
+  /** A summary across all tables. Absent if no Pod differs. */
   readonly sum?: SumWords;
-  /** Tables that were not decided as kube-scheduler did, in their order. */
+  /** The tables with decisions that differ from kube-scheduler's, in order. */
   readonly tables: readonly TableWords[];
 }
 
 export interface SumWords {
-  /** Counts the Pods: '661 of 1 043 Pods as kube-scheduler'. */
+  /** The Pod count, such as '661 of 1 043 Pods as kube-scheduler'. */
   readonly pods: string;
-  /** Words that lead to the causes. */
+  /** The phrase that introduces the list of causes. */
   readonly lead: string;
-  /** Names what makes the differences, the most frequent first:
-   *  'preemption (17)'. */
+  /** The causes with their counts, most frequent first, such as 'preemption
+   *  (17)'. */
   readonly causes: readonly string[];
 }
 
 export interface TableWords {
   readonly table: string;
-  /** Counts its Pods. Absent if the learner's file decided about none. */
+  /** The table's Pod count. Absent if the learner's scheduler decided on
+   *  none. */
   readonly pods?: string;
-  /** Says that the real scheduler was configured, if it was. */
+  /** A note that is present if the real scheduler had a custom
+   *  configuration. */
   readonly configured?: string;
   readonly differences: readonly DifferenceWords[];
-  /** Says why the learner's file could not go on, if it could not. */
+  /** The error that stopped the learner's code, if any. */
   readonly ended?: string;
 }
 
@@ -43,8 +45,8 @@ export interface DifferenceWords {
   readonly text: string;
 }
 
-/** Chooses which differences of a table are told: all, or the first of those
- *  that have the same cause. */
+/** Whether to report every difference in a table, or only the first per
+ *  cause. */
 export type Detail = 'each Pod' | 'each cause';
 
 const CONFIGURED = 'kube-scheduler had a configuration of its own here, which '
@@ -65,7 +67,7 @@ export function comparisonWords(
   };
 }
 
-/** Says why a file cannot be asked at all, and where. */
+/** Formats the error and location for a file that failed to load. */
 export function unfitText(
   { message, where }: Pick<SubmissionError, 'message' | 'where'>,
 ): string {
@@ -90,7 +92,7 @@ function sumWords(results: readonly TableResult[]): SumWords | undefined {
   };
 }
 
-/** Groups differences by their cause, in the order in which causes come. */
+/** Groups differences by cause, in order of first occurrence. */
 function byCause(differences: readonly Difference[]): Difference[][] {
   const parts = new Set(differences.map(({ part }) => part));
   return [...parts].map((part) =>

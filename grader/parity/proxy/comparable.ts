@@ -1,13 +1,15 @@
-// Text of rules without what two runs of a real kube-proxy would not agree on.
+// Normalizes iptables and nftables dumps by removing whatever varies between
+// two runs of a real kube-proxy.
 
 import { blocksOf } from './read-nftables.ts';
 import type { RecordedMode } from './recording.ts';
 
-/** Rules for Services in the chains that all of them share. kube-proxy writes
- *  them in the order of a Go map, before the chain's own last rule. */
+/** Matches per-Service rules in the shared chains. kube-proxy writes them in
+ *  Go's random map order, before the chain's fixed last rule. */
 const SHARED = new RegExp('^-A KUBE-(SERVICES|NODEPORTS|EXTERNAL-SERVICES'
   + '|PROXY-FIREWALL) (?!.*must be the last rule)');
-/** Head of a set or a chain that belongs to one Service. */
+/** Matches the header of an nftables set or chain that belongs to one
+ *  Service. */
 const OWN = /^(set|chain) \w+-[A-Z2-7]{8}-/;
 
 export function comparable(
@@ -17,16 +19,16 @@ export function comparable(
   return mode === 'iptables' ? ofIptables(text) : ofNftables(text);
 }
 
-/** Leaves out the dates, and a kernel's own chains if kube-proxy has none. */
+/** Drops timestamp comments. Returns no lines if kube-proxy has no chains. */
 function ofIptables(text: readonly string[]): readonly string[] {
   if (!text.some((line) => line.startsWith(':KUBE-SERVICES'))) return [];
   return sortRuns(text.filter((line) => !line.startsWith('#')),
     (line) => SHARED.test(line));
 }
 
-/** Leaves out the empty chains that kube-proxy deletes only with a later sync.
- *  nft lists the other ones of Services by age, which is a Go map's order where
- *  one sync has made several. */
+/** Drops empty chains, which kube-proxy deletes only in a later sync. Sorts the
+ *  per-Service chains, because nft lists them in creation order, which within
+ *  one sync is Go's random map order. */
 function ofNftables(text: readonly string[]): readonly string[] {
   const blocks = blocksOf(text).filter(({ lines }) => lines.length > 0)
     .map(({ head, lines }) => [head, ...lines].join('\n'));
@@ -34,7 +36,7 @@ function ofNftables(text: readonly string[]): readonly string[] {
     .flatMap((block) => block.split('\n'));
 }
 
-/** Sorts each run of neighbours whose order is free. */
+/** Sorts each run of adjacent items whose order does not matter. */
 function sortRuns(
   items: readonly string[],
   isFree: (item: string) => boolean,

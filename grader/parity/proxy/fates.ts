@@ -1,5 +1,5 @@
-// Fates of a new connection: what a text of rules does with it, what the
-// engine's table does, and which connections both are asked about.
+// Computes what happens to a new connection under a dump of real rules and
+// under the engine's rule table, and generates the connections to test.
 
 import { actionOf, isMasqueraded } from '@clusterwright/engine';
 import type { NodeRules, v1 } from '@clusterwright/engine';
@@ -13,15 +13,15 @@ export interface Probe {
   readonly protocol: 'TCP' | 'UDP';
 }
 
-/** Addresses that send: a Pod of the node that is no endpoint, and clients
- *  within and without the recorded source ranges. The node sends, too. */
+/** Source addresses: a local Pod that is not an endpoint, and clients inside
+ *  and outside the recorded source ranges. The node's own IP is added later. */
 const SOURCES = ['10.244.1.99', '198.51.100.20', '192.0.2.20'];
-/** Port that no recorded Service has. */
+/** A port that no recorded Service uses. */
 const OTHER_PORT = 7;
 export const UNTOUCHED = 'untouched';
 
-/** Aims at each port of each Service at each of its addresses and the node's,
- *  by both protocols, and at a port that it has not. */
+/** Returns TCP and UDP test connections to every Service port and one unused
+ *  port, on each of the Service's addresses and on the node's. */
 export function probesOf(
   services: readonly v1.Service[],
   nodeIP: string,
@@ -44,7 +44,8 @@ export function probesOf(
     ]));
 }
 
-/** Follows a client's first connection, and for each end its second one. */
+/** Describes where the rules send a client's first connection. A second
+ *  connection is traced for each destination, to detect session affinity. */
 export function fateByText(
   rules: Ruleset,
   probe: Probe,
@@ -94,7 +95,8 @@ function endText(
     keptSeconds === undefined ? '' : ` kept ${keptSeconds} s`}`;
 }
 
-/** Gives each end with its chance, to six decimals; a sure end stands alone. */
+/** Lists each result with its probability to six decimals, omitted if it is
+ *  1. */
 function fateText(ends: readonly (readonly [string, number])[]): string {
   return ends.map(([end, chance]) =>
     (chance === 1 ? end : `${end} by ${chance.toFixed(6)}`)).sort().join(', ');

@@ -1,4 +1,4 @@
-// Door of this room: the engine's kube-proxy held against a real one.
+// Compares the engine's kube-proxy with recordings of a real one.
 
 export { proxyParity } from './parity.ts';
 export type { ProxyRow } from './parity.ts';

@@ -1,19 +1,20 @@
-// Netfilter, as far as kube-proxy's rules need it: follows the first packet of
-// a connection through chains, along every way that chance can take. It shares
-// no code with the engine, so that it can judge the engine.
+// A minimal netfilter interpreter for kube-proxy's rules. It traces a
+// connection's first packet through the chains, along every random branch. It
+// shares no code with the engine, so it is an independent check.
 
-/** Packet on one of its ways. */
+/** The state of a packet on one possible path through the rules. */
 export interface Flow {
   readonly source: string;
   readonly ip: string;
   readonly port: number;
-  /** Protocol in small letters. */
+  /** The protocol, in lowercase. */
   readonly protocol: string;
-  /** Probability that the packet takes this way. */
+  /** The probability that the packet takes this path. */
   readonly chance: number;
-  /** Names of the lists of clients that have its sender. */
+  /** The session affinity lists that contain the packet's source address. */
   readonly lists: readonly string[];
-  /** Time-out of the list by which a rule has known the sender. */
+  /** The timeout of the affinity list in which a rule found the source
+   *  address. */
   readonly knownSeconds?: number;
   readonly isMarked?: boolean;
   readonly isTranslated?: true;
@@ -21,22 +22,24 @@ export interface Flow {
   readonly end?: 'refused' | 'dropped';
 }
 
-/** 'on' asks the rule's next clause, and 'next' the chain's next rule. 'done'
- *  leaves all chains up to the hook's. */
+/** 'on' continues with the rule's next clause, and 'next' with the chain's next
+ *  rule. 'done' exits all chains, including the hook's base chain. */
 export type Verdict = 'on' | 'next' | 'return' | 'done'
   | { readonly jump: string } | { readonly goto: string };
 export type Way = readonly [Flow, Verdict];
 /** Match or action within a rule. */
 export type Clause = (flow: Flow) => readonly Way[];
 export type Rule = readonly Clause[];
-/** Patterns of clauses, each with what makes the clause of its groups. */
+/** Pairs of a clause's pattern and a function that builds the clause from the
+ *  pattern's capture groups. */
 export type Grammar = readonly (readonly [
   RegExp, (...groups: string[]) => Clause,
 ])[];
 
 export interface Ruleset {
   readonly chains: ReadonlyMap<string, readonly Rule[]>;
-  /** Gives the chains at a hook such as 'prerouting', in their order. */
+  /** Returns the base chains of a hook such as 'prerouting', in priority
+   *  order. */
   at(hook: string): readonly string[];
 }
 
@@ -52,7 +55,7 @@ export const knows = (list: string, knownSeconds: number): Clause => (flow) =>
   [flow.lists.includes(list) ? [{ ...flow, knownSeconds }, 'on']
     : [flow, 'next']];
 
-/** Tells whether an address is in a range, or is that address. */
+/** Whether `ip` is in `range`, which is a CIDR or a single address. */
 export function isWithin(range: string, ip: string): boolean {
   const [network = '', length = '32'] = range.split('/');
   const bits = (address: string): string => address.split('.')
@@ -61,8 +64,8 @@ export function isWithin(range: string, ip: string): boolean {
   return bits(network) === bits(ip);
 }
 
-/** Throws at the first word that the grammar lacks, so that no rule is
- *  understood by half. */
+/** Parses a rule. Throws on any unknown clause, so that no rule is only partly
+ *  interpreted. */
 export function readRule(text: string, grammar: Grammar): Rule {
   const clauses: Clause[] = [];
   for (let rest = text.trim(); rest !== '';) {
@@ -77,7 +80,7 @@ export function readRule(text: string, grammar: Grammar): Rule {
   return clauses;
 }
 
-/** Gives what may become of a packet at the node that has `nodeIP`. */
+/** Returns every possible result for a packet on the node with IP `nodeIP`. */
 export function follow(
   rules: Ruleset,
   packet: Flow,
@@ -94,7 +97,7 @@ export function follow(
   });
 }
 
-/** Gives the ways out of a chain, each with 'return' or 'done'. */
+/** Returns every path through a chain, each ending in 'return' or 'done'. */
 function walk(rules: Ruleset, chain: string, flow: Flow): readonly Way[] {
   const found = rules.chains.get(chain);
   if (found === undefined) throw new Error(`expected a chain ${chain}`);

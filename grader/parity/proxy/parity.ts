@@ -1,5 +1,5 @@
-// Plays a recording of kube-proxy on the engine, and compares after each step:
-// what becomes of packets, the text of the rules, and the times of the syncs.
+// Replays a kube-proxy recording on the engine. After each step, it compares
+// packet handling, rule text and sync timing.
 
 import { createCluster, kubeProxy, NodeRules } from '@clusterwright/engine';
 import type { Cluster, Component, Millis, v1 } from '@clusterwright/engine';
@@ -15,24 +15,26 @@ export interface ProxyRow {
   readonly mode: RecordedMode;
   readonly step: number;
   readonly does: string;
-  /** Numbers of the packets and of the lines that were compared. */
+  /** How many packets and rule lines were compared. */
   readonly packets: number;
   readonly lines: number;
-  /** Times at which syncs ended, from the answer to the step's first write. */
+  /** When each sync finished, relative to the response to the step's first
+   *  write. */
   readonly syncsMs: {
     readonly real: readonly Millis[];
     readonly engine: readonly Millis[];
   };
-  /** Sentence on the first difference of each kind; none if all agrees. */
+  /** The first difference of each kind. Empty if everything matches. */
   readonly differences: readonly string[];
 }
 
 type Span = readonly [Millis, Millis];
 
-/** Time by which each sync of a step may end earlier or later than the real
- *  one, beside what the syncs before it did. Real ones took 5 to 36 ms. */
+/** How much earlier or later than the real one each sync may finish, relative
+ *  to the previous sync. Real syncs took 5 to 36 ms. */
 const SYNC_TOLERANCE_MS: Millis = 35;
-/** Commits that are less far apart belong to one sync, for IPv4 and IPv6. */
+/** Commits closer together than this are the IPv4 and IPv6 halves of one
+ *  sync. */
 const ONE_SYNC_MS: Millis = 500;
 const SERVICE_RANGE = '10.96.0.0/16';
 const READERS = { iptables: readIptables, nftables: readNftables };
@@ -62,7 +64,7 @@ export function proxyParity(
     const spans = syncsOf(step);
     const syncsMs = {
       real: spans.map(([, last]) => last),
-      // Step 0 has no write, and no times of the start's commits.
+      // Step 0 has no writes, and its startup commits were not timed.
       engine: at === 0 ? [] : commits.map((time) =>
         Math.round(time - (begins.get(step.step) ?? begin))),
     };
@@ -78,8 +80,8 @@ export function proxyParity(
   });
 }
 
-/** Makes a cluster in which nobody but the recorder writes EndpointSlices, and
- *  whose kube-proxy notes in `commits` when its kernel has taken a sync. */
+/** Creates a cluster in which only the recorder writes EndpointSlices, and
+ *  whose kube-proxy appends the time of each netfilter commit to `commits`. */
 function clusterFor(
   { mode, node: { name, zone }, steps }: ProxyRecording,
   seed: string,
@@ -104,7 +106,7 @@ function clusterFor(
   });
 }
 
-/** Repeats what the recorder did to kube-proxy itself. */
+/** Replays the steps that stop kube-proxy or flush its rules. */
 function act(cluster: Cluster, node: string, step: ProxyStep): void {
   if (step.do.includes('SIGTERM')) void cluster.stop(`kube-proxy/${node}`);
   if (step.do.includes('--cleanup')) {
@@ -112,8 +114,8 @@ function act(cluster: Cluster, node: string, step: ProxyStep): void {
   }
 }
 
-/** Asks about the addresses of all Services so far, so that rules which should
- *  have gone are noticed. */
+/** Tests the addresses of all Services seen so far, including deleted ones, to
+ *  detect stale rules. */
 function comparePackets(
   mode: RecordedMode,
   text: readonly string[],
@@ -127,8 +129,8 @@ function comparePackets(
     const { source, protocol, ip, port } = probe;
     const expected = fateByText(real, probe, ours.ip);
     const found = fateByTable(ours, probe);
-    // nftables drops what is for a free cluster IP. The engine lets it pass,
-    // and it is lost since no machine has the address.
+    // nftables drops packets to an unallocated cluster IP. The engine lets them
+    // pass, but they are lost anyway because no node has that address.
     const isLost = expected === 'dropped' && found === UNTOUCHED
       && isWithin(SERVICE_RANGE, ip) && !owned.has(ip);
     if (found === expected || isLost) continue;
@@ -151,8 +153,8 @@ function lineDifference(
     real[at] ?? 'the end'}, found ${ours[at] ?? 'the end'}`;
 }
 
-/** Gives the first and the last commit of each sync. The recording does not say
- *  which one was for IPv4. */
+/** Returns the times of each sync's first and last commit. The recording does
+ *  not say which one was for IPv4. */
 function syncsOf({ ruleCommits = [] }: ProxyStep): readonly Span[] {
   const spans: [Millis, Millis][] = [];
   for (const seconds of ruleCommits) {

@@ -1,10 +1,10 @@
-// Reads the text of iptables-save into rules that netfilter.ts can follow.
+// Parses iptables-save output into rules that netfilter.ts can evaluate.
 
 import { does, isWithin, knows, notes, readRule, translates, when }
   from './netfilter.ts';
 import type { Grammar, Rule, Ruleset } from './netfilter.ts';
 
-/** Tables in the order in which a packet meets them at one hook. */
+/** The tables in the order in which a packet traverses them at one hook. */
 const TABLES = ['mangle', 'nat', 'filter'];
 
 export function readIptables(

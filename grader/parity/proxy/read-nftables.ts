@@ -1,5 +1,5 @@
-// Reads kube-proxy's table for IPv4 out of the text of `nft list ruleset`, into
-// rules that netfilter.ts can follow.
+// Parses kube-proxy's IPv4 table from `nft list ruleset` output into rules that
+// netfilter.ts can evaluate.
 
 import { does, isWithin, knows, notes, readRule, translates, when }
   from './netfilter.ts';
@@ -7,13 +7,13 @@ import type { Clause, Flow, Grammar, Rule, Ruleset } from './netfilter.ts';
 
 /** Set, map or chain of the table. */
 export interface Block {
-  /** First line without its brace: 'chain services'. */
+  /** The block's first line without the brace, such as 'chain services'. */
   readonly head: string;
   readonly lines: readonly string[];
 }
 
 interface Collection {
-  /** Verdict of each key of a map; '' for those of a set. */
+  /** The verdict for each key of a map, or '' for each element of a set. */
   readonly elements: ReadonlyMap<string, string>;
   readonly timeoutSeconds: number;
 }
@@ -88,7 +88,8 @@ function keyOf(fields: string, flow: Flow): string {
   return fields.split(' . ').map((field) => FIELDS[field]!(flow)).join(' . ');
 }
 
-/** Draws a number below `count`, and does what the map has for it. */
+/** Implements `numgen random mod count`: branches on each possible number and
+ *  applies the map's entry for it. */
 function draws(
   count: string,
   map: string,

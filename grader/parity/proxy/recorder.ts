@@ -1,5 +1,5 @@
-// Component that writes a recording's Services and EndpointSlices into a
-// cluster of the engine, at the pace at which the recorder wrote them.
+// A component that replays a recording's Service and EndpointSlice writes into
+// a simulated cluster, with the recorded timing.
 
 import type {
   ApiObject, Component, ComponentContext, Millis,
@@ -8,13 +8,14 @@ import { keyOf } from '@clusterwright/engine';
 import type { Process, ResourceClient } from '@clusterwright/engine/realm';
 import type { ProxyStep } from './recording.ts';
 
-/** Time of one step: long enough for the 35 s of the one that only waits. */
+/** The time allowed for each step. The longest step waits for 35 s. */
 export const STEP_MS: Millis = 40_000;
-/** Annotation that makes a write a change. The recording has only an object's
- *  last state of each step. */
+/** An annotation that makes each intermediate write a real change. The
+ *  recording only has an object's final state in each step. */
 const DRAFT = 'draft';
 
-/** `begins` gets the time at which each step's first write was answered. */
+/** Creates the component. It stores the time of the response to each step's
+ *  first write in `begins`. */
 export function recorder(
   steps: readonly ProxyStep[],
   begins: Map<number, Millis>,

@@ -1,5 +1,5 @@
-// Recording of a real kube-proxy: steps that write Services and EndpointSlices,
-// and the node's rules after each. recordings/README.md has the format.
+// The format of a real kube-proxy's recording: steps that write Services and
+// EndpointSlices, and the node's rules after each. See recordings/README.md.
 
 import type { EndpointSlice, v1 } from '@clusterwright/engine';
 
@@ -7,10 +7,12 @@ export const RECORDED_MODES = ['iptables', 'nftables'] as const;
 export type RecordedMode = typeof RECORDED_MODES[number];
 
 export interface RecordedWrite {
-  /** Kind of the answer, which is 'Status' for a deleted EndpointSlice. */
+  /** The `kind` of the response, which is 'Status' for a deleted
+   *  EndpointSlice. */
   readonly kind: string;
   readonly name: string | null;
-  /** Seconds after the answer to the step's first write. */
+  /** When the response arrived, in seconds after that of the step's first
+   *  write. */
   readonly answered: number;
 }
 
@@ -18,9 +20,10 @@ export interface ProxyStep {
   readonly step: number;
   readonly do: string;
   readonly writes?: readonly RecordedWrite[];
-  /** Times of the kernel's commits, counted as those of the writes are. */
+  /** When netfilter commits happened, on the same time scale as `answered`. */
   readonly ruleCommits?: readonly number[];
-  /** Objects stored after the step; absent once kube-proxy is ended. */
+  /** The objects stored after the step. Absent once kube-proxy has been
+   *  stopped. */
   readonly services?: readonly v1.Service[];
   readonly endpointSlices?: readonly EndpointSlice[];
   readonly rules: readonly string[];
@@ -36,7 +39,7 @@ export interface ProxyRecording {
   readonly steps: readonly ProxyStep[];
 }
 
-/** Reads one of the project's own files, and trusts their form. */
+/** Parses one of the project's own recordings, without validation. */
 export function readProxyRecording(text: string): ProxyRecording {
   const [header, ...steps] = text.trimEnd().split('\n')
     .map((line) => JSON.parse(line) as unknown);

@@ -1,4 +1,4 @@
-// Table of the comparison with a real kube-proxy, a row for each step.
+// Formats the comparison with a real kube-proxy as a table, one row per step.
 
 import type { ProxyRow } from './parity.ts';
 

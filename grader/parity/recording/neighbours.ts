@@ -1,22 +1,22 @@
-// Pods of other scenarios that stood in a recording's cluster when it began.
-// A recording has its own namespaces alone, but its scheduler saw these Pods,
-// too: without them the engine would decide about another cluster.
+// Pods left over from other scenarios when a recording began. A recording
+// covers only its own namespaces, but the real scheduler saw these Pods too, so
+// the replay needs them to make the same decisions.
 
 export interface Neighbour {
   readonly name: string;
   readonly node: string;
-  /** CPU that it asks for: '100m'. */
+  /** The Pod's CPU request, such as '100m'. */
   readonly cpu: string;
 }
 
-/** Namespace in which they are put. A comparison leaves it out. */
+/** The namespace for these Pods, which comparisons ignore. */
 export const NEIGHBOURHOOD = 'neighbours';
 
-/** Neighbours by scenario. */
+/** The leftover Pods, by scenario name. */
 export const NEIGHBOURS: ReadonlyMap<string, readonly Neighbour[]> = new Map([
-  // `unschedulable` had ended in the same cluster three seconds before, and its
-  // Pods had not gone yet. So node-2 was full at first, and two Pods were
-  // refused until `fourth` had left it.
+  // The `unschedulable` scenario had ended in the same cluster three seconds
+  // earlier, and its Pods were still there. So node-2 was full at first, and
+  // two Pods were unschedulable until `fourth` was gone.
   ['preemption', [
     { name: 'fourth', node: 'node-2', cpu: '1500m' },
     { name: 'gpu', node: 'node-2', cpu: '100m' },

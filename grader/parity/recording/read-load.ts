@@ -1,13 +1,13 @@
-// Reads what a recorded metrics server answered at first; later loads are steps
-// of the recording.
+// Reads the initial CPU load from a recorded metrics server. Later changes in
+// load are steps of the recording.
 
 import { FieldReader, refuse } from './fields.ts';
 
 const PODS_MAX = 100_000;
 const MILLI_MAX = 1e9;
 
-/** Adds up the CPU of the first answer: '100m'. Undefined if there is none.
- *  Throws a RecordingError for a line that makes no sense. */
+/** Returns the total CPU in the first response, such as '100m', or undefined if
+ *  there is none. Throws a RecordingError if the line is malformed. */
 export function readLoad(text: string): string | undefined {
   const [first = ''] = text.split('\n', 1);
   if (first.trim() === '') return undefined;

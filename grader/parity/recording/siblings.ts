@@ -1,13 +1,14 @@
-// Finds objects that are as others of their scenario but for the name. Which of
-// them meets with what is chance, in the real cluster too: a scheduler that
-// has two equal nodes takes either, and of two equal Pods either has to leave.
+// Finds objects in a recording that are identical except for their names. They
+// are interchangeable even in a real cluster: the scheduler may pick either of
+// two equal nodes, and either of two equal Pods may be evicted.
 
 import type { Recording } from './recording.ts';
 
-/** Keys of objects ("resource namespace/name") that are alike. */
+/** The keys ("resource namespace/name") of interchangeable objects. */
 export type Siblings = readonly string[];
 
-/** Groups of nodes that no step names and that are as their siblings. */
+/** Groups the nodes that have equal capacity and labels and that no step
+ *  names. */
 export function siblingNodes(
   real: Recording, ours: Recording,
 ): readonly Siblings[] {
@@ -24,8 +25,8 @@ export function siblingNodes(
   return groups.all;
 }
 
-/** Groups of Pods that one manifest creates, equal but for the name, and that
- * no later step names. */
+/** Groups the Pods of one manifest that differ only in name and that no step
+ *  refers to. */
 export function siblingPods(recording: Recording): readonly Siblings[] {
   const named = wordsOfSteps(recording);
   const groups = new Groups();

@@ -1,19 +1,20 @@
-// Control planes of the recordings that had more than one of each. Their
-// headers tell them in prose; here they are as the engine's options.
+// The control plane layouts of the recordings that had several replicas. Their
+// headers describe these in prose, so they are repeated here as engine options.
 
 import type { Cluster, ClusterOptions } from '@clusterwright/engine';
 
 export interface Topology {
   readonly controlPlane: NonNullable<ClusterOptions['controlPlane']>;
-  /** Machine whose scheduler and manager lead at t = 0. */
+  /** The machine whose scheduler and controller manager are the leaders at t =
+   *  0. */
   readonly leading: string;
   /** Replicas that do not run at t = 0. */
   readonly down: readonly string[];
-  /** Names in the recording's steps -> those of the engine. */
+  /** Maps component names in the recording's steps to those in the engine. */
   readonly names: Readonly<Record<string, string>>;
 }
 
-/** Three members and two API servers, A and B, with no balancer before them. */
+/** Three etcd members and two API servers, A and B, without a load balancer. */
 function twoServers(leading: string, kubectl: string): Topology {
   const pinned = {
     'cp-1': 'cp-1', 'node-1': 'cp-1', 'cp-2': 'cp-2', 'node-2': 'cp-2',
@@ -48,7 +49,7 @@ export const TOPOLOGIES: ReadonlyMap<string, Topology> = new Map([
 
 const ELECTED = ['kube-scheduler', 'kube-controller-manager'];
 
-/** Runs on until those lead who did in the recording. */
+/** Runs the cluster until the same replicas are leaders as in the recording. */
 export function arrange(cluster: Cluster, { leading, down }: Topology): void {
   const wanted = ELECTED.map((slot) => `${slot}/${leading}`);
   const others = cluster.components.filter((name) =>
