@@ -5,12 +5,13 @@ import type { Component } from '@clusterwright/engine';
 import type { Exercise, World } from '@clusterwright/grader';
 import { playedIn, playTrial } from '@clusterwright/grader';
 import { apartIn, apartWith } from '../../grader/outcomes/index.ts';
-import type { Apart, Play, Played } from '../../grader/outcomes/index.ts';
+import type { Divergence, Play, RunResult }
+  from '../../grader/outcomes/index.ts';
 import { hop } from '../hop.ts';
 
 const SEED = '1';
 
-export class Beside {
+export class SolutionComparer {
   readonly #exercise: Exercise;
   readonly #solution: Play;
 
@@ -18,7 +19,7 @@ export class Beside {
     this.#exercise = exercise;
     const play = this.#player(solution);
     // All answers run in the same scenarios, so cache the solution's runs.
-    const played = new Map<string, Promise<Played>>();
+    const played = new Map<string, Promise<RunResult>>();
     this.#solution = (world, seed) => {
       const key = JSON.stringify([seed, world]);
       const known = played.get(key) ?? play(world, seed);
@@ -29,7 +30,7 @@ export class Beside {
 
   /** Returns how the answer's run differs from the solution's, or undefined if
    *  they match in this scenario or differ only with some seeds. */
-  apart(text: Component, world: World): Promise<Apart | undefined> {
+  apart(text: Component, world: World): Promise<Divergence | undefined> {
     return apartIn(world, SEED,
       { solution: this.#solution, other: this.#player(text) });
   }

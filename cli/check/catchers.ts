@@ -6,7 +6,7 @@ import { earlierOf } from '../course/exercise-parts.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
 import type { TextJudge } from '../judging/judging.ts';
 import type { Fault } from './fault.ts';
-import { TextPlayer } from './text-player.ts';
+import { AnswerRunner } from './text-player.ts';
 
 export interface Catch {
   /** The only scenario that catches the answer. Undefined if several do, or if
@@ -59,7 +59,7 @@ export class Catchers {
     return found === 'none' ? undefined : found ?? { isHidden: false };
   }
 
-  #publicFault(player: TextPlayer): Promise<Fault | undefined> {
+  #publicFault(player: AnswerRunner): Promise<Fault | undefined> {
     return player.firstFault(this.#exercises, { needsWitness: true });
   }
 
@@ -73,11 +73,11 @@ export class Catchers {
   /** Calls `ask` with a player for the source `text`. Returns undefined if the
    *  source fails to load. */
   async #in<T>(
-    text: string, ask: (player: TextPlayer) => Promise<T>,
+    text: string, ask: (player: AnswerRunner) => Promise<T>,
   ): Promise<T | undefined> {
-    let player: TextPlayer | undefined;
+    let player: AnswerRunner | undefined;
     try {
-      player = new TextPlayer(await this.#judge.hosts(this.#loaded, text));
+      player = new AnswerRunner(await this.#judge.hosts(this.#loaded, text));
       return await ask(player);
     } catch (error) {
       if (!(error instanceof SubmissionError)) throw error;

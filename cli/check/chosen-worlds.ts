@@ -2,12 +2,12 @@
 // as possible without failing any correct answer.
 
 import type { World } from '@clusterwright/grader';
-import type { Beside } from './beside.ts';
+import type { SolutionComparer } from './beside.ts';
 import { secondsOf, smallerWorld } from './smaller-world.ts';
 import type { Answer, Answers } from './wrong-answers.ts';
-import type { Apart } from '../../grader/outcomes/index.ts';
+import type { Divergence } from '../../grader/outcomes/index.ts';
 
-export interface Chosen {
+export interface SelectedScenario {
   readonly world: World;
   /** The wrong answers that this scenario catches, among those still being
    *  sought when it was selected. */
@@ -25,17 +25,17 @@ const WORK_MAX = 5_000;
  *  may catch the rest. */
 const HELD_MAX = 3;
 
-export class Choice {
-  readonly chosen: Chosen[] = [];
+export class ScenarioSelector {
+  readonly chosen: SelectedScenario[] = [];
   /** Correct answers whose outcome differs from the solution's, by name. Either
    *  the answer or the solution has a bug. */
-  readonly misjudged = new Map<string, Apart>();
-  readonly #beside: Beside;
+  readonly misjudged = new Map<string, Divergence>();
+  readonly #beside: SolutionComparer;
   readonly #answers: Answers;
   readonly #told = new Map<string, number>();
   readonly #worked = new Map<string, number>();
 
-  constructor(beside: Beside, answers: Answers) {
+  constructor(beside: SolutionComparer, answers: Answers) {
     this.#beside = beside;
     this.#answers = answers;
   }

@@ -14,11 +14,11 @@ import type { LoadedExercise } from '../course/exercises.ts';
 import { topOf } from '../course/own-exercises.ts';
 import { hop } from '../hop.ts';
 import { counted } from '../terminal/wrap.ts';
-import { Beside } from './beside.ts';
-import { Choice } from './chosen-worlds.ts';
-import type { Chosen } from './chosen-worlds.ts';
+import { SolutionComparer } from './beside.ts';
+import { ScenarioSelector } from './chosen-worlds.ts';
+import type { SelectedScenario } from './chosen-worlds.ts';
 import { callsOf, mishapWorlds } from './mishaps.ts';
-import type { Calls } from './mishaps.ts';
+import type { CallTimes } from './mishaps.ts';
 import { apartText } from './outcome-text.ts';
 import { peopleOf, withoutPeople } from './outcomes.ts';
 import type { OutcomeRuns } from './outcomes.ts';
@@ -40,7 +40,8 @@ export async function* keepProofs(
   const { exercise, folder, solution } = loaded;
   const answers = await answersOf(loaded, seed, wrong);
   const own = await ownComponent(folder, solution);
-  const choice = new Choice(new Beside(exercise, own), answers);
+  const choice =
+    new ScenarioSelector(new SolutionComparer(exercise, own), answers);
   const there = comparedIn(exercise.spec);
   for (const world of there) {
     note(`${world.name}, which is there`);
@@ -96,7 +97,7 @@ async function candidates(
 async function callsIn(
   { exercise }: LoadedExercise, { fixture, usual }: UserActions,
   slot: Component,
-): Promise<Calls> {
+): Promise<CallTimes> {
   const scenario = { name: 'usual', seeds: [1], fixture, ...usual };
   const { cluster } = await playTrial(
     exercise, { scenario, seed: '1', ordering: [] }, { slot, hop });
@@ -134,7 +135,7 @@ const HEAD = `\
 `;
 
 /** Appends scenarios to the file, preserving its contents and comments. */
-function addWorlds(path: string, added: readonly Chosen[]): void {
+function addWorlds(path: string, added: readonly SelectedScenario[]): void {
   if (added.length === 0) return;
   const before = existsSync(path) ? readFileSync(path, 'utf8') : HEAD;
   const items = added.map(({ world }) => {

@@ -10,13 +10,13 @@ import { parseDuration } from '../../grader/scenario/index.ts';
 import { secondsOf } from './smaller-world.ts';
 
 /** Call times in milliseconds, by method name such as 'pods.create'. */
-export type Calls = ReadonlyMap<string, readonly number[]>;
+export type CallTimes = ReadonlyMap<string, readonly number[]>;
 
 const BINDS = new Map([['binding', 'bind'], ['eviction', 'evict']]);
 
 export function callsOf(
   entries: Iterable<JournalEntry>, actor: string,
-): Calls {
+): CallTimes {
   const calls = new Map<string, number[]>();
   for (const entry of entries) {
     if (!('actor' in entry) || entry.actor !== actor || entry.at < 0) continue;
@@ -49,7 +49,7 @@ const MISHAPS = [
 /** Returns one scenario per fault and injection time. `calls` must come from a
  *  run of the exercise's normal scenario. */
 export function mishapWorlds(
-  { fixture, usual, rest }: UserActions, slot: string, calls: Calls,
+  { fixture, usual, rest }: UserActions, slot: string, calls: CallTimes,
 ): readonly World[] {
   const run = `${secondsOf(usual.run) + rest}s`;
   const worldWith = (at: number, step: string): World => ({

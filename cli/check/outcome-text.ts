@@ -2,7 +2,7 @@
 // is correct: the scenario, then each differing value over time in both runs.
 
 import { valuesAt } from '../../grader/outcomes/index.ts';
-import type { Apart, Difference } from '../../grader/outcomes/index.ts';
+import type { Divergence, Difference } from '../../grader/outcomes/index.ts';
 import { cut } from '../terminal/wrap.ts';
 import { scenarioText } from './worlds.ts';
 
@@ -10,7 +10,7 @@ import { scenarioText } from './worlds.ts';
 const SHOWN_MAX = 4;
 const CELL = 32;
 
-export function apartText(apart: Apart): string {
+export function apartText(apart: Divergence): string {
   const { world, other: { ended }, differences } = apart;
   const shown = differences.slice(0, SHOWN_MAX);
   const more = differences.length - shown.length;
@@ -23,7 +23,7 @@ export function apartText(apart: Apart): string {
 }
 
 function differenceText(
-  difference: Difference, { solution, other }: Apart,
+  difference: Difference, { solution, other }: Divergence,
 ): string {
   const { name, path, from, to, isAtEnd } = difference;
   const until = isAtEnd ? 'the end' : `${to.toFixed(1)}s`;

@@ -4,12 +4,12 @@
 
 import { comparedIn } from '@clusterwright/grader';
 import type { UserActions } from '../../grader/kit/generated-scenarios.ts';
-import type { Apart } from '../../grader/outcomes/index.ts';
+import type { Divergence } from '../../grader/outcomes/index.ts';
 import { proofFile } from '../course/exercise-files.ts';
 import { partOf } from '../course/exercise-parts.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
 import { counted } from '../terminal/wrap.ts';
-import { Beside } from './beside.ts';
+import { SolutionComparer } from './beside.ts';
 import { answersIn } from './folder-answers.ts';
 import { apartText } from './outcome-text.ts';
 import { ownComponent } from './own-component.ts';
@@ -42,11 +42,12 @@ export async function* outcomeProofs(
   // Imported lazily because it needs fast-check, which learners don't install.
   const { worldsOf } = await import('./people.ts');
   const worlds = worldsOf(people, exercise.spec.slot);
-  const beside = new Beside(exercise, await ownComponent(folder, solution));
+  const beside =
+    new SolutionComparer(exercise, await ownComponent(folder, solution));
   const kept = comparedIn(exercise.spec);
   const apart = async (
     text: string, triesMax = 100,
-  ): Promise<Apart | undefined> => {
+  ): Promise<Divergence | undefined> => {
     const component = await ownComponent(folder, text);
     for (const world of kept) {
       const found = await beside.apart(component, world);

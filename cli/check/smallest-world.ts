@@ -4,7 +4,7 @@
 import type { World } from '@clusterwright/grader';
 import type { Arbitrary } from 'fast-check';
 
-export interface MadeWorlds {
+export interface SearchOptions {
   readonly worlds: Arbitrary<World>;
   readonly count: number;
   /** The random seed for generating scenarios. */
@@ -17,7 +17,7 @@ export interface MadeWorlds {
  *  scenario's finding, if any. While shrinking, it also receives the finding of
  *  the smallest scenario so far. */
 export async function smallestWorld<T>(
-  { worlds, count, seed, triesMax = 100 }: MadeWorlds,
+  { worlds, count, seed, triesMax = 100 }: SearchOptions,
   shownBy: (world: World, before?: T) => Promise<T | undefined>,
 ): Promise<T | undefined> {
   // An optional package. packages.ts checks that it is installed.

@@ -9,7 +9,7 @@ import { Trials } from '../../grader/judge/trials.ts';
 import { faultIn } from './fault.ts';
 import type { Fault } from './fault.ts';
 
-export interface Played {
+export interface RunOptions {
   /** Which seeds to run. Defaults to the public ones. */
   readonly seeds?: 'public' | 'all';
   /** Whether the exercise's witness check must pass non-vacuously in some
@@ -18,7 +18,7 @@ export interface Played {
 }
 
 /** Runs the trials of one answer on a pool of trial hosts. */
-export class TextPlayer {
+export class AnswerRunner {
   readonly #hosts: readonly TrialHost[];
 
   constructor(hosts: readonly TrialHost[]) {
@@ -31,7 +31,7 @@ export class TextPlayer {
    *  load. */
   async firstFault(
     exercises: readonly Exercise[],
-    { seeds = 'public', needsWitness = false }: Played = {},
+    { seeds = 'public', needsWitness = false }: RunOptions = {},
   ): Promise<Fault | undefined> {
     const trials = new Trials(exercises, PUBLIC_KEY, {
       seeds, stopAtFirst: true,

@@ -10,7 +10,7 @@ import type {
   CheckSpec, Exercise, ExerciseSpec, ScenarioSpec, World,
 } from '../exercise/exercise.ts';
 import { differencesIn, failureIn, outcomeOf } from '../outcomes/index.ts';
-import type { Apart, Played } from '../outcomes/index.ts';
+import type { Divergence, RunResult } from '../outcomes/index.ts';
 import type { Trial } from '../judge/trial.ts';
 
 export const OUTCOME_SENTENCE = 'In other worlds, too, users have the same '
@@ -69,7 +69,7 @@ export function madeScenarios(
   }));
 }
 
-export function playedIn({ cluster, ended, run }: Trial): Played {
+export function playedIn({ cluster, ended, run }: Trial): RunResult {
   const outcome = outcomeOf(cluster.entries(), cluster.now / 1000, run.actor);
   return { outcome, ...ended && { ended: ended.message } };
 }
@@ -78,7 +78,7 @@ export function playedIn({ cluster, ended, run }: Trial): Played {
  *  result for the same trial, and is called only for `same-outcome`. */
 export async function outcomeOn(
   { checks }: Exercise, id: string, trial: Trial,
-  solved: () => Promise<Played>,
+  solved: () => Promise<RunResult>,
 ): Promise<Outcome> {
   return id === SAME_OUTCOME
     ? besideOutcome(trial.spec.scenario, playedIn(trial), await solved())
@@ -87,7 +87,7 @@ export async function outcomeOn(
 
 /** Compares two runs of the same scenario with the same seed. */
 export function besideOutcome(
-  world: World, other: Played, solution: Played,
+  world: World, other: RunResult, solution: RunResult,
 ): Outcome {
   const differences = differencesIn(world, solution.outcome, other.outcome);
   return outcomeFrom({ world, solution, other, differences });
@@ -96,7 +96,7 @@ export function besideOutcome(
 /** Converts a comparison into a check result. Undefined means that the runs
  *  match, which is a pass. A scenario with nothing to do passes vacuously, but
  *  an exercise always has others. */
-export function outcomeFrom(apart: Apart | undefined): Outcome {
+export function outcomeFrom(apart: Divergence | undefined): Outcome {
   const failure = apart && failureIn(apart);
   return failure === undefined ? pass() : fail(failure);
 }

@@ -6,7 +6,7 @@ import { objectName, pairTimelines, partedRow } from '@clusterwright/engine';
 import type { EntryOf, JournalEntry, PairedRow } from '@clusterwright/engine';
 import type { Failure, Run } from '../kit/check.ts';
 
-export interface Marked {
+export interface MarkedTimeline {
   /** The paired timeline rows, in time order. */
   readonly rows: readonly PairedRow[];
   /** The row to mark as wrong, or undefined if no step differs. */
@@ -17,7 +17,7 @@ type Named = Pick<Failure, 'at' | 'entries'> & Partial<Failure>;
 
 export function markedRows(
   run: Run, reference: Run, failure: Named,
-): Marked {
+): MarkedTimeline {
   const { actor } = run;
   const named = stepNamed(run, failure);
   const rows = pairTimelines(run.entries, reference.entries,
@@ -56,7 +56,7 @@ const APART_MS = 50;
 /** Marks the learner's step as wrong, unless the reference took it too. */
 function doneRows(
   rows: readonly PairedRow[], named: JournalEntry, yours: Run, reference: Run,
-): Marked {
+): MarkedTimeline {
   const done = rows.find(({ entry }) => entry === named);
   if (done === undefined) return { rows };
   if (named.kind === 'request') {

@@ -4,7 +4,7 @@
 import type { Millis } from '@clusterwright/engine';
 import type { Run } from '../kit/check.ts';
 
-export interface Moment {
+export interface Execution {
   /** Virtual time. */
   readonly at: Millis;
   readonly values: readonly (readonly [name: string, value: string])[];
@@ -19,7 +19,7 @@ export interface LineValues {
   /** How many times the statement ran. */
   readonly count: number;
   /** The values at each execution, or at only the first and last few. */
-  readonly moments: readonly Moment[];
+  readonly moments: readonly Execution[];
 }
 
 const MARK = '\u0002';
@@ -27,8 +27,8 @@ const MARK = '\u0002';
 const KEPT = 3;
 
 /** The record format that grader/sandbox/value-probe.ts logs. */
-interface Said extends Omit<LineValues, 'moments'> {
-  readonly had: readonly Omit<Moment, 'at'>[];
+interface ProbeRecord extends Omit<LineValues, 'moments'> {
+  readonly had: readonly Omit<Execution, 'at'>[];
 }
 
 /** Returns the recorded values per line, in order of first execution. */
@@ -62,7 +62,7 @@ export function valuesAt(
 
 /** Formats one execution's values, such as 'pod = Pod ferry/web' and '→
  *  true'. */
-export function wordsOf({ values, result }: Moment): string[] {
+export function wordsOf({ values, result }: Execution): string[] {
   return [
     ...values.map(([name, value]) => `${name} = ${value}`),
     ...result === undefined ? [] : [`→ ${result}`],
@@ -71,7 +71,7 @@ export function wordsOf({ values, result }: Moment): string[] {
 
 /** Parses a probe record. It comes from the learner's code, so it is
  *  untrusted. */
-function readSaid(text: string): readonly Said[] {
+function readSaid(text: string): readonly ProbeRecord[] {
   try {
     const said = JSON.parse(text.slice(MARK.length)) as unknown;
     return Array.isArray(said) ? said.filter(isSaid) : [];
@@ -80,14 +80,14 @@ function readSaid(text: string): readonly Said[] {
   }
 }
 
-function isSaid(each: unknown): each is Said {
-  const { line, to, count, had } = (each ?? {}) as Partial<Said>;
+function isSaid(each: unknown): each is ProbeRecord {
+  const { line, to, count, had } = (each ?? {}) as Partial<ProbeRecord>;
   return [line, to, count].every(Number.isSafeInteger)
     && Array.isArray(had) && had.every(isMoment);
 }
 
 function isMoment(each: unknown): boolean {
-  const { values, result = '' } = (each ?? {}) as Partial<Moment>;
+  const { values, result = '' } = (each ?? {}) as Partial<Execution>;
   return typeof result === 'string' && Array.isArray(values)
     && values.every((pair) => Array.isArray(pair) && pair.length === 2
       && pair.every((text) => typeof text === 'string'));

@@ -6,7 +6,7 @@ import type { Failure, Run } from '../kit/check.ts';
 import type { Lens, OtherLine } from '../verdict/verdict.ts';
 
 /** A source line and its values, as logged by grader/sandbox/probe.ts. */
-interface Place {
+interface ProbedLine {
   readonly line: number;
   /** The first line of the enclosing function. */
   readonly of: number;
@@ -14,16 +14,16 @@ interface Place {
   readonly result?: string;
 }
 
-interface Said extends Place {
+interface ProbeRecord extends ProbedLine {
   readonly asked?: number;
   /** Methods that the statement calls. */
   readonly calls: readonly string[];
   /** Whether the function returned at this statement. */
   readonly isEnd?: boolean;
   /** The call site of the enclosing function. */
-  readonly by?: Place;
+  readonly by?: ProbedLine;
   /** The return statement of the function that supplied this line's values. */
-  readonly from?: Place;
+  readonly from?: ProbedLine;
 }
 
 /** A marked line (`Lens`) without its source text, which the grader adds
@@ -96,7 +96,7 @@ function partOf(
   return last && lensOn(last, last.at, undefined, false);
 }
 
-type Moment = Said & { readonly at: number };
+type Moment = ProbeRecord & { readonly at: number };
 
 function saidIn(run: Run, until: number): Moment[] {
   return run.of('says').filter(({ actor, at, text }) =>
@@ -124,8 +124,8 @@ interface Blame {
 }
 
 function lensOn(
-  { line, values, result }: Place, at: number,
-  other: Place | undefined, isCaller: boolean,
+  { line, values, result }: ProbedLine, at: number,
+  other: ProbedLine | undefined, isCaller: boolean,
 ): FoundLens {
   const gave = (text: string | undefined) =>
     (text === undefined ? {} : { result: text });
@@ -170,7 +170,7 @@ export function quoted({ other, ...lens }: FoundLens, file = ''): Lens {
   };
 }
 
-interface Behind {
+interface CausingCall {
   readonly methods: readonly string[];
   readonly at: number;
   /** The names of the objects that the call refers to. */
@@ -190,7 +190,7 @@ const METHODS: Readonly<Record<string, readonly string[]>> = {
 /** Returns the learner's call that produced a journal entry, if any. */
 function callBehind(
   run: Run, entry: JournalEntry | undefined,
-): Behind | undefined {
+): CausingCall | undefined {
   if (entry?.kind === 'process') return runtimeCall(run, entry);
   if (entry?.kind === 'cri') {
     const { op, sentAt, pod, container = '' } = entry;
@@ -206,7 +206,7 @@ function callBehind(
 /** Returns the container runtime call that started or signaled a process. */
 function runtimeCall(
   run: Run, { pod, container, what, signal, at }: EntryOf<'process'>,
-): Behind | undefined {
+): CausingCall | undefined {
   const verb = what === 'started' ? 'start' : 'stop';
   const call = run.of('cri').findLast((each) => each.actor === run.actor
     && each.pod === pod && each.op.startsWith(verb) && each.sentAt <= at
@@ -220,7 +220,7 @@ function runtimeCall(
 /** Finds the last statement that called one of the methods, preferring those
  *  whose values mention the same objects. */
 function madeBy(
-  { methods, about }: Behind, said: readonly Moment[],
+  { methods, about }: CausingCall, said: readonly Moment[],
 ): Moment | undefined {
   const all = said.filter(({ calls }) =>
     calls.some((name) => methods.includes(name)));
@@ -252,7 +252,7 @@ function requestOf(run: Run, entry: JournalEntry | undefined) {
 
 /** Parses a probe record. It comes from the learner's code, so it is
  *  untrusted. */
-function readSaid(text: string): readonly Said[] {
+function readSaid(text: string): readonly ProbeRecord[] {
   try {
     const said = JSON.parse(text.slice(MARK.length)) as unknown;
     return Array.isArray(said) ? said.filter(isSaid) : [];
@@ -261,15 +261,15 @@ function readSaid(text: string): readonly Said[] {
   }
 }
 
-function isSaid(each: unknown): each is Said {
-  const said = (each ?? {}) as Partial<Said>;
+function isSaid(each: unknown): each is ProbeRecord {
+  const said = (each ?? {}) as Partial<ProbeRecord>;
   const { calls, by, from } = said;
   return [said, by ?? said, from ?? said].every(isPlace)
     && Array.isArray(calls) && calls.every(isText);
 }
 
-function isPlace(each: unknown): each is Place {
-  const { line, of, values, result = '' } = (each ?? {}) as Partial<Place>;
+function isPlace(each: unknown): each is ProbedLine {
+  const { line, of, values, result = '' } = (each ?? {}) as Partial<ProbedLine>;
   return Number.isSafeInteger(line) && Number.isSafeInteger(of)
     && isText(result) && Array.isArray(values) && values.every((pair) =>
       Array.isArray(pair) && pair.length === 2 && pair.every(isText));

@@ -2,14 +2,16 @@
 
 import type { Story } from '../kit/check.ts';
 
-export interface ToldStep {
+export interface StepWithManifest {
   readonly step: string;
   /** The lines of the manifest that the step applies. Empty if an earlier step
    *  already showed it. */
   readonly manifest: readonly string[];
 }
 
-export function appliedIn({ steps, files = {} }: Story): readonly ToldStep[] {
+export function appliedIn(
+  { steps, files = {} }: Story,
+): readonly StepWithManifest[] {
   const left = new Map(Object.entries(files));
   return steps.map((step) => {
     const name = step.split(' ').find((word) => left.has(word));

@@ -13,7 +13,7 @@ import {
   besideOutcome, outcomeFrom, outcomeOn, playedIn,
 } from '../checks/outcome-check.ts';
 import { apartIn, neededOf } from '../outcomes/index.ts';
-import type { Played as PlayedOut, Players } from '../outcomes/index.ts';
+import type { RunResult, Players } from '../outcomes/index.ts';
 import { evidenceOf, noEvidence } from './results.ts';
 import { SubmissionError, tracedProgram } from '../sandbox/sandbox.ts';
 import type { Program, Sandbox, SandboxMaker } from '../sandbox/sandbox.ts';
@@ -120,7 +120,7 @@ export class LocalTrialHost implements TrialHost {
   /** Confirms a difference with more runs. It may be due to chance, or to user
    *  commands that had different effects in the two runs. */
   async #confirmed(
-    exercise: Exercise, { scenario, seed }: TrialSpec, mine: PlayedOut,
+    exercise: Exercise, { scenario, seed }: TrialSpec, mine: RunResult,
     shown: readonly string[],
   ): Promise<Outcome> {
     const sandbox = await this.#opened();
@@ -218,7 +218,7 @@ export class LocalTrialHost implements TrialHost {
   }
 
   /** Returns the reference solution's outcome for a trial, from the cache. */
-  #solved(exercise: Exercise, spec: TrialSpec): Promise<PlayedOut> {
+  #solved(exercise: Exercise, spec: TrialSpec): Promise<RunResult> {
     return solved(spec, () => this.#reference(exercise, spec).then(playedIn));
   }
 

@@ -7,18 +7,18 @@ import type { Difference } from './compare.ts';
 import { otherAnswers } from './outcome.ts';
 import type { Outcome } from './outcome.ts';
 
-export interface Played {
+export interface RunResult {
   readonly outcome: Outcome;
   /** The reason the run ended early, if it did. */
   readonly ended?: string;
 }
 
 /** Two runs that differ. */
-export interface Apart {
+export interface Divergence {
   /** The scenario as both runs actually executed it. */
   readonly world: World;
-  readonly solution: Played;
-  readonly other: Played;
+  readonly solution: RunResult;
+  readonly other: RunResult;
   /** Can be empty if the only difference is that `other` ended early. */
   readonly differences: readonly Difference[];
   /** A minimized scenario that still reproduces the first difference. */
@@ -26,7 +26,7 @@ export interface Apart {
 }
 
 /** Runs one answer in a scenario with the given seed. */
-export type Play = (world: World, seed: string) => Promise<Played>;
+export type Play = (world: World, seed: string) => Promise<RunResult>;
 
 export interface Players {
   readonly solution: Play;
@@ -41,7 +41,7 @@ const CONFIRMING = ['2', '3', '4'];
  *  scenario or differ only with some seeds. */
 export async function apartIn(
   world: World, seed: string, players: Players,
-): Promise<Apart | undefined> {
+): Promise<Divergence | undefined> {
   const found = await apartWith(world, seed, players);
   if (found === undefined) return undefined;
   // A race rarely leaves an object missing for good, so one more seed is
@@ -60,7 +60,7 @@ export async function apartIn(
  *  both answers are run again. */
 export async function apartWith(
   world: World, seed: string, players: Players,
-): Promise<Apart | undefined> {
+): Promise<Divergence | undefined> {
   const solution = await players.solution(world, seed);
   const other = await players.other(world, seed);
   const seconds = otherAnswers(solution.outcome, other.outcome);

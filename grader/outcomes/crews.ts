@@ -6,14 +6,14 @@ import { controllerOf } from '@clusterwright/engine';
 import type { ApiObject, EntryOf, Key, v1 } from '@clusterwright/engine';
 import { textOf } from './text.ts';
 
-interface Crew {
+interface PodGroup {
   /** The group's name, such as 'pods default/web-*'. */
   readonly name: string;
   /** Each Pod's normalized JSON, by key. */
   readonly members: Map<Key, string>;
 }
 
-export interface CrewNow {
+export interface PodGroupState {
   readonly name: string;
   /** The group as JSON, or '' if it has no Pods left. */
   readonly text: string;
@@ -21,10 +21,10 @@ export interface CrewNow {
   readonly first: string;
 }
 
-export class Crews {
+export class PodGroups {
   readonly #actor: string | undefined;
-  readonly #byOwner = new Map<string, Crew>();
-  readonly #byPod = new Map<Key, Crew>();
+  readonly #byOwner = new Map<string, PodGroup>();
+  readonly #byPod = new Map<Key, PodGroup>();
 
   constructor(actor: string | undefined) {
     this.#actor = actor;
@@ -36,7 +36,7 @@ export class Crews {
 
   /** Records a change to a Pod and returns the new state of its group, or
    *  undefined if the Pod is not in a group. */
-  note(entry: EntryOf<'stored'>): CrewNow | undefined {
+  note(entry: EntryOf<'stored'>): PodGroupState | undefined {
     const { resource, key, after } = entry;
     if (resource !== 'pods') return undefined;
     const crew = this.#byPod.get(key) ?? this.#joined(entry);
@@ -54,7 +54,7 @@ export class Crews {
 
   #joined(
     { key, before, after, by }: EntryOf<'stored'>,
-  ): Crew | undefined {
+  ): PodGroup | undefined {
     const isMade = this.#actor !== undefined && by === this.#actor
       && before === undefined;
     const owner = isMade && after !== undefined

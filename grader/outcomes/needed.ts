@@ -5,7 +5,7 @@ import type { World } from '../exercise/exercise.ts';
 import { parseDuration } from '../scenario/duration.ts';
 import { ScenarioError } from '../scenario/read.ts';
 import { apartWith } from './beside.ts';
-import type { Apart, Players } from './beside.ts';
+import type { Divergence, Players } from './beside.ts';
 import { fewest } from './fewest.ts';
 
 /** The maximum number of smaller scenarios to try, each with both answers. */
@@ -17,7 +17,7 @@ type Part =
   | { readonly file: string; readonly manifest: string };
 
 export async function neededOf(
-  { world, differences }: Apart, seed: string, players: Players,
+  { world, differences }: Divergence, seed: string, players: Players,
 ): Promise<World> {
   const [first] = differences;
   if (first === undefined) return world;

@@ -4,7 +4,7 @@
 
 import type { EntryOf, JournalEntry } from '@clusterwright/engine';
 import { MOMENT } from './compare.ts';
-import { Crews } from './crews.ts';
+import { PodGroups } from './crews.ts';
 import { textOf } from './text.ts';
 
 export interface Version {
@@ -48,7 +48,7 @@ export function outcomeOf(
   entries: Iterable<JournalEntry>, endedAt: number, actor?: string,
 ): Outcome {
   let requests = 0;
-  const courses = new Courses(actor);
+  const courses = new Histories(actor);
   const answers = new Map<number, string>();
   for (const entry of entries) {
     if (entry.kind === 'stored' && UNSEEN.has(entry.resource)) {
@@ -87,15 +87,15 @@ interface EventFields {
   readonly regarding?: Regarded;
 }
 
-class Courses {
+class Histories {
   readonly all = new Map<string, Version[]>();
   readonly #running = new Map<string, number>();
   /** Each object's creation time, in microseconds. */
   readonly #madeAt = new Map<string, number>();
-  readonly #crews: Crews;
+  readonly #crews: PodGroups;
 
   constructor(actor: string | undefined) {
-    this.#crews = new Crews(actor);
+    this.#crews = new PodGroups(actor);
   }
 
   noteObject(entry: EntryOf<'stored'>): void {

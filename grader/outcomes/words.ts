@@ -4,14 +4,14 @@ import { objectName } from '@clusterwright/engine';
 import { parseDuration } from '../scenario/duration.ts';
 import { seconds } from '../kit/check.ts';
 import type { Failure } from '../kit/check.ts';
-import type { Apart } from './beside.ts';
+import type { Divergence } from './beside.ts';
 import { valuesAt } from './compare.ts';
 import type { Difference } from './compare.ts';
 
 /** Describes the first difference as expected (the solution's value) and actual
  *  (the other answer's). */
 export function failureIn(
-  { world, solution, other, differences, needed = world }: Apart,
+  { world, solution, other, differences, needed = world }: Divergence,
 ): Failure | undefined {
   const [difference] = differences;
   if (difference === undefined) return undefined;

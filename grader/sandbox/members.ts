@@ -135,16 +135,16 @@ const SYMBOLS_THAT_STAY: readonly string[] = ['asyncDispose', 'dispose'];
 
 /** A built-in object and its allowed member names, each surrounded by spaces.
  *  Building Sets instead would noticeably slow the sandbox's startup. */
-export interface Listed {
+export interface AllowlistEntry {
   readonly path: string;
   readonly object: object;
   readonly members: string;
 }
 
 /** Returns the listed built-in objects that exist in this JavaScript engine. */
-export function listedObjects(global: object): Listed[] {
+export function listedObjects(global: object): AllowlistEntry[] {
   const hidden = hiddenObjects();
-  const listed: Listed[] = [];
+  const listed: AllowlistEntry[] = [];
   const add = (path: string, members: string): void => {
     const object = hidden[path] ?? valueAt(global, path);
     if (object === undefined) return;
@@ -171,7 +171,7 @@ export function nameOfMember(key: PropertyKey): string {
 
 /** Returns the object's own keys that are not on the allowlist. */
 export function membersBeside(
-  { path, object, members }: Listed,
+  { path, object, members }: AllowlistEntry,
 ): PropertyKey[] {
   return Reflect.ownKeys(object).filter((key) => {
     const name = nameOfMember(key);

@@ -5,31 +5,31 @@
 
 import ts from 'typescript';
 
-export interface Newer {
+export interface UnsupportedSyntax {
   readonly start: number;
   readonly length: number;
   readonly message: string;
 }
 
 /** An unsupported feature, and what to write instead. */
-type Told = readonly [what: string, instead: string];
+type Advice = readonly [what: string, instead: string];
 
-const USING: Told = ['using', 'write const, and clean up in a finally'];
-const DECORATOR: Told = ['a decorator', 'write a call'];
-const ACCESSOR: Told = ['accessor', 'write get and set'];
-const ATTRIBUTES: Told = ['an import with attributes', 'leave them out'];
-const DEFER: Told = ['import defer', 'write import'];
-const FLAG_V: Told = ['the flag v of a pattern', 'write u'];
-const PART: Told = [
+const USING: Advice = ['using', 'write const, and clean up in a finally'];
+const DECORATOR: Advice = ['a decorator', 'write a call'];
+const ACCESSOR: Advice = ['accessor', 'write get and set'];
+const ATTRIBUTES: Advice = ['an import with attributes', 'leave them out'];
+const DEFER: Advice = ['import defer', 'write import'];
+const FLAG_V: Advice = ['the flag v of a pattern', 'write u'];
+const PART: Advice = [
   'a flag for a part of a pattern', 'give it to the whole pattern',
 ];
-const SAME_NAME: Told = [
+const SAME_NAME: Advice = [
   'a pattern with two groups of one name', 'give each its own',
 ];
 
 /** Returns every use of newer syntax, in source order. */
-export function newerSyntax(source: ts.SourceFile): Newer[] {
-  const found: Newer[] = [];
+export function newerSyntax(source: ts.SourceFile): UnsupportedSyntax[] {
+  const found: UnsupportedSyntax[] = [];
   const visit = (node: ts.Node): void => {
     const told = newerIn(node);
     if (told !== undefined) {
@@ -44,7 +44,7 @@ export function newerSyntax(source: ts.SourceFile): Newer[] {
   return found;
 }
 
-function newerIn(node: ts.Node): Told | undefined {
+function newerIn(node: ts.Node): Advice | undefined {
   if (ts.isRegularExpressionLiteral(node)) return newerInPattern(node.text);
   if (ts.isNewExpression(node) || ts.isCallExpression(node)) {
     return newerInRegExp(node);
@@ -65,7 +65,7 @@ function newerIn(node: ts.Node): Told | undefined {
 /** Checks a call with literal arguments, such as RegExp('a+', 'g'). */
 function newerInRegExp(
   { expression, arguments: given }: ts.NewExpression | ts.CallExpression,
-): Told | undefined {
+): Advice | undefined {
   if (!ts.isIdentifier(expression) || expression.text !== 'RegExp') {
     return undefined;
   }
@@ -75,7 +75,7 @@ function newerInRegExp(
 }
 
 /** Checks a regular expression literal, such as '/a+/g'. */
-function newerInPattern(text: string): Told | undefined {
+function newerInPattern(text: string): Advice | undefined {
   const end = text.lastIndexOf('/');
   if (text.includes('v', end)) return FLAG_V;
   // Blank out escapes and character classes, where no group can start.

@@ -6,7 +6,7 @@
 import ts from 'typescript';
 
 /** An error message about an invalid character, and the character's offset. */
-export interface Misplaced {
+export interface InvalidCharacter {
   readonly message: string;
   readonly start: number;
 }
@@ -28,7 +28,7 @@ const CLOSING = /[‘’′´“”″»](?![\p{L}\p{N}])/u;
 export function misplacedIn(
   { text }: ts.SourceFile,
   errors: readonly ts.DiagnosticWithLocation[],
-): Misplaced | undefined {
+): InvalidCharacter | undefined {
   for (const { code, start } of errors) {
     if (code === INVALID) return { message: wordsFor(text, start), start };
     if (code !== UNTERMINATED) continue;

@@ -8,7 +8,7 @@ import { testsOf, totalOf } from './tests.ts';
 const TYPES = ['individual', 'group', 'team'] as const;
 
 /** The workflow's metadata about a submission. See `fromEnvironment`. */
-export interface Handing {
+export interface SubmissionInfo {
   readonly classroom: string;
   readonly assignment: string;
   readonly assignment_type: typeof TYPES[number];
@@ -30,7 +30,7 @@ const VARIABLES = {
  *  is an ISO timestamp such as 2026-11-21T09:30:00.123Z. */
 export function fromEnvironment(
   env: Readonly<Record<string, string | undefined>>, now: string,
-): Handing {
+): SubmissionInfo {
   const valueOf = (names: readonly string[]): string => {
     const value = names.map((name) => env[name]).find(Boolean);
     if (value !== undefined) return value;
@@ -48,7 +48,7 @@ export function fromEnvironment(
 }
 
 export function classroom50(
-  all: readonly Graded[], handing: Handing,
+  all: readonly Graded[], handing: SubmissionInfo,
 ): string {
   const { points, pointsMax } = totalOf(all.map(({ verdict }) => verdict));
   return jsonText({

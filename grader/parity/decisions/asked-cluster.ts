@@ -14,13 +14,13 @@ import type { Placement, RecordedTable } from './recorded-table.ts';
 
 const SLOT = 'kube-scheduler';
 
-export interface Asked {
+export interface SchedulerSetup {
   /** The scheduler under test, which replaces kube-scheduler. */
   readonly slot: SlotFill;
   readonly hop: Hop;
 }
 
-export interface Answer {
+export interface Decision {
   /** The chosen node, or undefined if the Pod was not scheduled. */
   readonly nodeName: string | undefined;
   /** The names of the Pods that were preempted. */
@@ -39,12 +39,12 @@ const PATIENCE_MS = 3_000;
 const EVICTION_MS = 300;
 const LIMIT_MS = 10_000;
 
-export class AskedCluster {
+export class ReplayCluster {
   readonly #cluster: Cluster;
   /** The original manifests of the scheduled Pods, by name. */
   readonly #placed = new Map<string, object>();
 
-  constructor({ slot, hop }: Asked) {
+  constructor({ slot, hop }: SchedulerSetup) {
     this.#cluster = createClusterWithVerbs(() => VERBS_AT_HAND, {
       nodes: 0, seed: 1, storage: 'none', retention: { lastMs: 60_000 }, hop,
       slots: {
@@ -65,7 +65,7 @@ export class AskedCluster {
       'node.kubernetes.io/not-ready:NoSchedule-']);
   }
 
-  async ask({ pod }: Placement): Promise<Answer> {
+  async ask({ pod }: Placement): Promise<Decision> {
     const { name } = pod.metadata;
     await this.#create([pod]);
     await this.#cluster.runUntilAsync(() =>
@@ -114,7 +114,7 @@ export class AskedCluster {
    *  Pod. */
   async settle(
     { pod, node, victims = [] }: Placement,
-    answer: Answer | undefined,
+    answer: Decision | undefined,
   ): Promise<void> {
     const { name } = pod.metadata;
     const placed = { ...pod, spec: { ...pod.spec, nodeName: node } };

@@ -2,8 +2,8 @@
 // kube-scheduler, Pod by Pod.
 
 import { BudgetExceeded, RealmFault } from '@clusterwright/engine';
-import { AskedCluster, SchedulerStopped } from './asked-cluster.ts';
-import type { Asked } from './asked-cluster.ts';
+import { ReplayCluster, SchedulerStopped } from './asked-cluster.ts';
+import type { SchedulerSetup } from './asked-cluster.ts';
 import { differenceIn } from './difference.ts';
 import type { Difference } from './difference.ts';
 import type { RecordedTable } from './recorded-table.ts';
@@ -35,7 +35,7 @@ const DEFAULT_SCHEDULER = 'default-scheduler';
 export async function compareTables(
   tables: readonly RecordedTable[],
   abilities: Abilities,
-  asked: Asked,
+  asked: SchedulerSetup,
   begins: (progress: TableProgress) => void,
 ): Promise<readonly TableResult[]> {
   const results: TableResult[] = [];
@@ -53,9 +53,9 @@ export async function compareTables(
 export async function compareTable(
   table: RecordedTable,
   abilities: Abilities,
-  asked: Asked,
+  asked: SchedulerSetup,
 ): Promise<TableResult> {
-  const cluster = new AskedCluster(asked);
+  const cluster = new ReplayCluster(asked);
   const importances = new Map(table.pods.map(({ pod }) =>
     [pod.metadata.name, pod.spec.priorityClassName ?? '']));
   const importance = (names: readonly string[]): string =>

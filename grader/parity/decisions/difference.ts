@@ -2,7 +2,7 @@
 // either it lacks a plugin, or one of its plugins gives a different result.
 
 import type { Rejection } from '@clusterwright/engine';
-import type { Answer } from './asked-cluster.ts';
+import type { Decision } from './asked-cluster.ts';
 import type { Placement } from './recorded-table.ts';
 import type { Abilities } from './stages.ts';
 
@@ -20,9 +20,9 @@ export interface Difference {
   readonly isBeyond?: true;
 }
 
-export interface Question {
+export interface DecisionContext {
   readonly placement: Placement;
-  readonly answer: Answer;
+  readonly answer: Decision;
   readonly abilities: Abilities;
   /** Whether the recorded scheduler had a non-default scoring configuration. */
   readonly isConfigured: boolean;
@@ -35,7 +35,9 @@ export interface Question {
 
 /** Explains a wrong decision, or returns undefined for a correct one. Any of
  *  the top-scoring nodes is correct. */
-export function differenceIn(question: Question): Difference | undefined {
+export function differenceIn(
+  question: DecisionContext,
+): Difference | undefined {
   const { placement, answer, abilities } = question;
   const { node, best = [], scores = {}, victims = [] } = placement;
   const { nodeName } = answer;
@@ -61,7 +63,9 @@ export function differenceIn(question: Question): Difference | undefined {
 
 /** Returns why kube-scheduler's scores cannot match the exercise's here, if
  *  so. */
-function excuseFor({ isConfigured, placement }: Question): Why | undefined {
+function excuseFor(
+  { isConfigured, placement }: DecisionContext,
+): Why | undefined {
   if (isConfigured) {
     const why = 'its configuration scores these nodes in another way';
     return { part: 'a configuration', why, isBeyond: true };
@@ -91,7 +95,7 @@ function because(part: string, isMissing: boolean, deed: string): Why {
 }
 
 function differenceInVictims(
-  { placement, answer, abilities, importance }: Question,
+  { placement, answer, abilities, importance }: DecisionContext,
 ): Difference | undefined {
   const { pod, victims = [] } = placement;
   if (importance(victims) === importance(answer.victims)) return undefined;
@@ -107,7 +111,7 @@ function differenceInVictims(
 }
 
 /** Explains a Pod that the learner's scheduler left pending although it fit. */
-function refusedAll({ placement, answer }: Question): Why {
+function refusedAll({ placement, answer }: DecisionContext): Why {
   const { podAffinity, podAntiAffinity } = placement.pod.spec.affinity ?? {};
   const isAboutPods = (podAffinity ?? podAntiAffinity) !== undefined;
   if (answer.message === undefined && isAboutPods) {
@@ -124,7 +128,7 @@ function refusedAll({ placement, answer }: Question): Why {
 }
 
 function letIn(
-  { abilities, rejectionOn }: Question,
+  { abilities, rejectionOn }: DecisionContext,
   nodeName: string,
 ): Why {
   const rejection = rejectionOn(nodeName);

@@ -1,5 +1,5 @@
 // Compares a learner's scheduler with the recorded decisions of a real one.
-export type { Asked } from './asked-cluster.ts';
+export type { SchedulerSetup } from './asked-cluster.ts';
 export { compareTable, compareTables, isSame } from './compare.ts';
 export type { TableProgress, TableResult } from './compare.ts';
 export type { Difference } from './difference.ts';

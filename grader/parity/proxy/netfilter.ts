@@ -26,9 +26,9 @@ export interface Flow {
  *  rule. 'done' exits all chains, including the hook's base chain. */
 export type Verdict = 'on' | 'next' | 'return' | 'done'
   | { readonly jump: string } | { readonly goto: string };
-export type Way = readonly [Flow, Verdict];
+export type Branch = readonly [Flow, Verdict];
 /** Match or action within a rule. */
-export type Clause = (flow: Flow) => readonly Way[];
+export type Clause = (flow: Flow) => readonly Branch[];
 export type Rule = readonly Clause[];
 /** Pairs of a clause's pattern and a function that builds the clause from the
  *  pattern's capture groups. */
@@ -98,10 +98,10 @@ export function follow(
 }
 
 /** Returns every path through a chain, each ending in 'return' or 'done'. */
-function walk(rules: Ruleset, chain: string, flow: Flow): readonly Way[] {
+function walk(rules: Ruleset, chain: string, flow: Flow): readonly Branch[] {
   const found = rules.chains.get(chain);
   if (found === undefined) throw new Error(`expected a chain ${chain}`);
-  let ways: readonly Way[] = [[flow, 'next']];
+  let ways: readonly Branch[] = [[flow, 'next']];
   for (const rule of found) {
     ways = ways.flatMap((way) =>
       (way[1] === 'next' ? apply(rules, rule, way[0]) : [way]));
@@ -110,10 +110,10 @@ function walk(rules: Ruleset, chain: string, flow: Flow): readonly Way[] {
     [after, verdict === 'done' ? 'done' : 'return']);
 }
 
-function apply(rules: Ruleset, rule: Rule, flow: Flow): readonly Way[] {
+function apply(rules: Ruleset, rule: Rule, flow: Flow): readonly Branch[] {
   const [clause, ...rest] = rule;
   if (clause === undefined) return [[flow, 'next']];
-  return clause(flow).flatMap(([after, verdict]): readonly Way[] => {
+  return clause(flow).flatMap(([after, verdict]): readonly Branch[] => {
     if (verdict === 'on') return apply(rules, rest, after);
     if (typeof verdict === 'string') return [[after, verdict]];
     if ('goto' in verdict) return walk(rules, verdict.goto, after);

@@ -7,7 +7,7 @@ import vm from 'node:vm';
 import ts from 'typescript';
 import { ALLOWED } from '../../../../grader/sandbox/globals.ts';
 import type * as members from '../../../../grader/sandbox/members.ts';
-import type { Listed } from '../../../../grader/sandbox/members.ts';
+import type { AllowlistEntry } from '../../../../grader/sandbox/members.ts';
 import { partText } from '../../../../grader/sandbox/merge.ts';
 import { stripTypes } from '../../../../grader/sandbox/strip.ts';
 
@@ -131,7 +131,7 @@ test('every object of the language is on the list', () => {
   const { global, list } = freshRealm();
   list.closeMembers(global);
   const listed = new Set(list.listedObjects(global)
-    .map(({ object }: Listed) => object));
+    .map(({ object }: AllowlistEntry) => object));
   const missing = [...reachedFrom(global)].filter(([object, path]) => (
     !listed.has(object)
       && list.membersBeside({ path, object, members: '' }).length > 0));
