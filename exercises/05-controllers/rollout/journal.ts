@@ -4,7 +4,7 @@
 import { conditionOf, controllerOf, isTerminating, matches } from '#engine';
 import type { appsv1, Key, Millis, v1 } from '#engine';
 import { perRun } from '#kit';
-import type { Run, StoredEntry } from '#kit';
+import type { EntryOf, Run, StoredEntry } from '#kit';
 import type { Rollout, SetNow, Sizes } from './contract.ts';
 
 const SETS = 'replicasets.apps';
@@ -123,13 +123,7 @@ export function changeTimesIn(run: Run): ReadonlyMap<Key, readonly Millis[]> {
   return times;
 }
 
-// ---- passengers ----
-
-type Routed = ReturnType<typeof routedIn>[number];
-
-function routedIn(run: Run) {
-  return run.of('routed');
-}
+type Routed = EntryOf<'routed'>;
 
 export interface Outage {
   /** The first request that was refused. */
@@ -142,7 +136,7 @@ export interface Outage {
 /** Finds a request that was refused because the rollout left no ready Pod.
  *  Outages caused by a failed node or container do not count. */
 export function outageIn(run: Run): Outage | undefined {
-  for (const entry of routedIn(run)) {
+  for (const entry of run.of('routed')) {
     if (entry.outcome !== 'refused' || entry.endpoint !== undefined) continue;
     const step = stepBehind(run, entry);
     if (step !== undefined) return { entry, at: entry.sentAt / 1000, step };
