@@ -1,5 +1,4 @@
-// Computes one node's rules for all Services, which tell the kernel where to
-// send a new connection.
+// Computes one node's Service rules, which route each new connection.
 // Real thing: pkg/proxy/topology.go and pkg/proxy/iptables/proxier.go.
 
 import type { discoveryv1, NodeName, v1 } from '#engine';
