@@ -1,11 +1,9 @@
-// The properties of stage three, in the order in which they are told.
+// The checks of stage three, in the order in which they are reported.
 
-import { fail, pass } from '#kit';
-import type { Check } from '#kit';
-import { isAsked } from '../../../grader/kit/case-transport.ts';
-import { deviationIn, isProven } from './answers.ts';
+import { ruleChecks } from '#kit';
+import { resultsIn, suite } from './cases.ts';
 
-const SENTENCES: Readonly<Record<string, string>> = {
+export const checks = ruleChecks({
   'startup-holds-back': 'Until a container has started only its startup probe '
     + 'is asked.',
   'stops-in-time': 'Who has ended is not asked any more, nor a startup probe '
@@ -17,14 +15,5 @@ const SENTENCES: Readonly<Record<string, string>> = {
   'comes-back': 'Who was not ready for a while may be ready again.',
   'restarts-the-dead': 'A container is given up after enough failures in a '
     + 'row, and never before.',
-};
-
-export const checks: readonly Check[] =
-  Object.entries(SENTENCES).map(([id, sentence]) => ({
-    id, sentence,
-    run(run) {
-      if (!isAsked(run, 'probes')) return pass(false);
-      const failure = deviationIn(run, id);
-      return failure === undefined ? pass(isProven(run, id)) : fail(failure);
-    },
-  }));
+}, (run) => (suite.ranIn(run) ? resultsIn(run)
+  : { failures: new Map(), proven: new Set() }));

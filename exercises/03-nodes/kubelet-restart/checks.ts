@@ -1,12 +1,10 @@
-// The properties of stage two, in the order in which they are told. All of them
-// are asked in bulk; what a cluster shows is held against a recording.
+// The checks of stage two, in the order in which they are reported. They all
+// read the test cases. The run in a cluster is compared with a recording.
 
-import { fail, pass } from '#kit';
-import type { Check } from '#kit';
-import { isAsked } from '../../../grader/kit/case-transport.ts';
-import { isProven, wrongAnswer } from './answers.ts';
+import { ruleChecks } from '#kit';
+import { suite } from './cases.ts';
 
-const SENTENCES: Readonly<Record<string, string>> = {
+export const checks = ruleChecks({
   'honours-policy': 'Always runs a container again, OnFailure only after a '
     + 'failure, Never not at all.',
   'first-at-once': 'After its first end a container starts again at once.',
@@ -15,14 +13,5 @@ const SENTENCES: Readonly<Record<string, string>> = {
   'calm-resets': 'After a run of more than 10 min it begins anew.',
   'phase-tells': 'The phase says whether a Pod has begun, goes on, or is over, '
     + 'and how it ended.',
-};
-
-export const checks: readonly Check[] =
-  Object.entries(SENTENCES).map(([id, sentence]) => ({
-    id, sentence,
-    run(run) {
-      if (!isAsked(run)) return pass(false);
-      const failure = wrongAnswer(run, id);
-      return failure === undefined ? pass(isProven(run, id)) : fail(failure);
-    },
-  }));
+}, (run) => (suite.ranIn(run) ? suite.results(run)
+  : { failures: new Map(), proven: new Set() }));

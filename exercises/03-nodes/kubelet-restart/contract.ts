@@ -1,12 +1,15 @@
 // What kubelet.ts exports in this stage: the one before, and what becomes of
 // containers that have ended.
 
-import type { Call, ComponentContext, Millis, v1 } from '#engine';
+import type { Millis, v1 } from '#engine';
+import type { ContainerId, KubeletContext, SandboxId }
+  from '../kubelet-start/contract.ts';
 
 // ---- stage one ----
 
-export type SandboxId = string;
-export type ContainerId = string;
+export * from '../kubelet-start/contract.ts';
+
+// ---- stage two ----
 
 /** A container of the Pod, as the runtime has it. */
 export interface Container {
@@ -31,41 +34,6 @@ export interface PodNow {
   /** The newest of each name. */
   readonly containers: readonly Container[];
 }
-
-/** The container runtime of your node, about the Pod that you were called for.
- *  It remembers what was done, whoever did it. What it refuses ends in an
- *  error, and 10 to 15 s later you are called again, also if you have caught
- *  it. */
-export interface Cri {
-  /** What there is now. */
-  list(): Call<PodNow>;
-  /** The Pod's own namespaces and address, in which its containers run. */
-  runPodSandbox(): Call<SandboxId>;
-  /** Whether the image is on your node. */
-  hasImage(image: string): Call<boolean>;
-  /** Asks the registry for the container's image. */
-  pullImage(container: v1.Container): Call<void>;
-  /** Afterwards it exists, and does not run. Its image has to be there. */
-  createContainer(
-    sandbox: SandboxId, container: v1.Container,
-  ): Call<ContainerId>;
-  startContainer(id: ContainerId, container: v1.Container): Call<void>;
-}
-
-export interface Report {
-  readonly phase: v1.PodPhase;
-  /** Whether it can serve: then Services send it requests. */
-  readonly ready: boolean;
-}
-
-export interface KubeletContext extends ComponentContext {
-  readonly cri: Cri;
-  /** Writes the Pod's status, if it has changed. What each container does the
-   *  harness adds. */
-  report(report: Report): void;
-}
-
-// ---- stage two ----
 
 /** One run of a container, by your own clock. */
 export interface Exit {

@@ -4,15 +4,12 @@
 // Real thing: computePodActions and doBackOff in pkg/kubelet/kuberuntime, and
 // getPhase in pkg/kubelet.
 
-import { nodes } from '#engine';
 import type { Component, ComponentContext } from '#engine';
-import { catchAsOutput, describeMissing, kubeletWith } from '#kit';
+import { describeMissing, kubeletWith } from '#kit';
 import type { GivenParts } from '#kit';
-import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import { stepsFor } from '../kubelet-start/harness.ts';
-import type { Decision, Learner } from './contract.ts';
-import { questions } from './questions.ts';
-import type { Question } from './questions.ts';
+import { suite } from './cases.ts';
+import type { Learner } from './contract.ts';
 
 export function harness(learner: Learner): Component {
   return (ctx) => kubeletWith(partsOf(ctx, learner))(ctx);
@@ -23,8 +20,7 @@ export function harness(learner: Learner): Component {
 export function partsOf(
   ctx: ComponentContext, learner: Learner,
 ): Pick<GivenParts, 'afterExit' | 'syncPod'> {
-  askWhenWanted(ctx, ctx.informer(nodes), questions, (question) =>
-    catchAsOutput(() => answer(learner, question)));
+  suite.serve(learner, ctx);
   return {
     afterExit: (policy, exits, now) =>
       needed('afterExit', learner.afterExit(policy, exits, now)),
@@ -45,18 +41,4 @@ function needed<T>(name: string, given: T): T {
   const odd = describeMissing(given);
   if (odd === undefined) return given;
   throw new Error(`your ${name} gives back ${odd}`);
-}
-
-function answer(learner: Learner, question: Question): string {
-  if (question.about === 'phase') {
-    const phase = learner.phaseOf(question.pod, question.now);
-    return describeMissing(phase) ?? phase;
-  }
-  const { policy, exits, now } = question;
-  const decision = learner.afterExit(policy, exits, now);
-  return describeMissing(decision) ?? textOf(decision);
-}
-
-function textOf(decision: Decision): string {
-  return decision.do === 'wait' ? String(decision.until) : decision.do;
 }

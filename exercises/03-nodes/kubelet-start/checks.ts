@@ -3,17 +3,14 @@
 import { conditionOf, isFinished } from '#engine';
 import type { Millis, v1 } from '#engine';
 import { dueBy, fail, pass, seconds } from '#kit';
-import type { Check, Failure, Run } from '#kit';
+import type { Check, Failure, Run, StoredEntry } from '#kit';
+import { standstill, STEP_MS } from './checks/standstill.ts';
 import {
-  crashText, isTaken, lastOf, podsIn, processesOf, readyAt, reportsOf, stepsIn,
-  stepsOf,
+  crashText, endsBefore, hasInitsBehind, hasPulled, hasReported, hasRestarted,
+  hasResumed, hasSandbox, isTaken, lastOf, podsIn, processesOf, readyAt,
+  reportsOf, stepsIn, stepsOf,
 } from './journal.ts';
 import type { Bound, Process } from './journal.ts';
-import { standstill, STEP_MS } from './standstill.ts';
-import {
-  endsBefore, hasInitsBehind, hasPulled, hasReported, hasRestarted, hasResumed,
-  hasSandbox,
-} from './witnesses.ts';
 
 /** A container's end is seen a second later, and told. */
 const NEWS_MS: Millis = 3_000;
@@ -46,9 +43,7 @@ const sandboxFirst: Check = {
   run(run) {
     const second = stepsIn(run).find((step) =>
       step.op === 'runPodSandbox' && isTaken(step));
-    if (second === undefined) {
-      return pass(hasSandbox(run));
-    }
+    if (second === undefined) return pass(hasSandbox(run));
     return fail({
       expected: `${second.pod} to keep its sandbox`,
       happened: 'a second one was asked for',
@@ -318,8 +313,7 @@ function staleReady(
 }
 
 function lie(
-  { key }: Bound, entry: ReturnType<typeof reportsOf>[number],
-  said: string, truth: string,
+  { key }: Bound, entry: StoredEntry, said: string, truth: string,
 ): Failure {
   return {
     expected: `no ${said} of ${key} yet`,

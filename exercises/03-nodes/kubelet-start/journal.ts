@@ -3,6 +3,7 @@
 
 import { conditionOf, isFinished } from '#engine';
 import type { Key, Millis, v1 } from '#engine';
+import { storedIn } from '#kit';
 import type { Run } from '#kit';
 
 /** A Pod from its binding to this node on. */
@@ -16,13 +17,13 @@ export interface Bound {
 
 export function podsIn(run: Run): readonly Bound[] {
   const nodeName = run.actor.slice(run.actor.indexOf('/') + 1);
-  return storedPods(run).flatMap((entry): Bound[] => {
+  return storedIn(run, 'pods').flatMap((entry): Bound[] => {
     const pod = entry.after as v1.Pod | undefined;
     const before = entry.before as v1.Pod | undefined;
     const isNew = pod?.spec.nodeName === nodeName
       && before?.spec.nodeName === undefined;
     if (!isNew) return [];
-    const end = storedPods(run).find((each) =>
+    const end = storedIn(run, 'pods').find((each) =>
       each.index > entry.index && each.key === entry.key
       && (each.after === undefined
         || each.after.metadata.deletionTimestamp !== undefined));
@@ -33,13 +34,9 @@ export function podsIn(run: Run): readonly Bound[] {
   });
 }
 
-function storedPods(run: Run) {
-  return run.of('stored').filter(({ resource }) => resource === 'pods');
-}
-
 /** What the learner's kubelet wrote about a Pod, with what it said before. */
 export function reportsOf(run: Run, { key, at, to }: Bound) {
-  return storedPods(run).filter((entry) => entry.key === key
+  return storedIn(run, 'pods').filter((entry) => entry.key === key
     && entry.by === run.actor && entry.at / 1000 >= at
     && entry.at / 1000 <= to);
 }
@@ -84,7 +81,7 @@ export function lastOf(
 export function readyAt(run: Run, bound: Bound): Millis | undefined {
   const isProbed = bound.pod.spec.containers.some(({ readinessProbe }) =>
     readinessProbe !== undefined);
-  const entry = storedPods(run).find(({ key, after, at }) => {
+  const entry = storedIn(run, 'pods').find(({ key, after, at }) => {
     if (key !== bound.key || at / 1000 < bound.at) return false;
     const pod = after as v1.Pod | undefined;
     return pod !== undefined && (isFinished(pod)
@@ -120,4 +117,73 @@ export function crashText(run: Run, at: Millis): string | undefined {
   if (when === '') return `your kubelet was killed at ${time}`;
   return `your kubelet was killed at ${time}, ${when} ${
     step ?? 'it wrote the status'}`;
+}
+
+// ---- evidence that the kubelet acted: doing nothing proves no check ----
+
+export function hasSandbox(run: Run): boolean {
+  return stepsIn(run).some((step) => isDone(step, 'runPodSandbox'));
+}
+
+function isDone({ op, result }: Step, wanted: string): boolean {
+  return op === wanted && result === 'ok';
+}
+
+/** An app's container has started after the last init container ended well. */
+export function hasInitsBehind(run: Run): boolean {
+  return podsIn(run).some((bound) => {
+    const { initContainers = [], containers } = bound.pod.spec;
+    const processes = processesOf(run, bound);
+    return initContainers.length > 0 && processes.some((each) =>
+      each.what === 'started'
+      && containers.some(({ name }) => name === each.container));
+  });
+}
+
+/** A container was made of an image that was asked for. */
+export function hasPulled(run: Run): boolean {
+  return podsIn(run).some((bound) => {
+    const steps = stepsOf(run, bound);
+    return steps.some((pull) => isDone(pull, 'pullImage')
+      && steps.some((made) => isDone(made, 'createContainer')
+        && made.container === pull.container && made.index > pull.index));
+  });
+}
+
+/** The Pod was said to be running and ready. */
+export function hasReported(run: Run): boolean {
+  return podsIn(run).some((bound) => reportsOf(run, bound).some(({ after }) => {
+    const pod = after as v1.Pod | undefined;
+    return pod?.status.phase === 'Running'
+      && conditionOf(pod, 'Ready')?.status === 'True';
+  }));
+}
+
+/** A Pod that was begun before a crash had a container started after it. */
+export function hasResumed(run: Run): boolean {
+  return podsIn(run).some((bound) => {
+    const steps = stepsOf(run, bound);
+    return steps.some((step) => {
+      const crash = crashBefore(run, step.sentAt / 1000);
+      return isDone(step, 'startContainer') && crash !== undefined
+        && steps.some(({ sentAt }) => sentAt < crash.at);
+    });
+  });
+}
+
+/** The last two ends of a container before it started this time. */
+export function endsBefore(
+  processes: readonly Process[], start: Process,
+): readonly Process[] {
+  return processes.filter(({ index, container, what }) => index < start.index
+    && container === start.container && what === 'exited').slice(-2);
+}
+
+/** A container has started again. */
+export function hasRestarted(run: Run): boolean {
+  return podsIn(run).some((bound) => {
+    const processes = processesOf(run, bound);
+    return processes.some((each) => each.what === 'started'
+      && endsBefore(processes, each).length > 0);
+  });
 }

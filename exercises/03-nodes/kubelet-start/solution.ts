@@ -37,7 +37,7 @@ export async function syncPod(
 }
 
 /** Takes the steps that are left: none for a container that runs. */
-async function start(
+export async function start(
   container: v1.Container,
   now: Container | undefined,
   sandbox: SandboxId,
@@ -57,7 +57,9 @@ async function start(
   await cri.startContainer(id, container);
 }
 
-function tell(pod: v1.Pod, now: PodNow, { report }: KubeletContext): void {
+export function tell(
+  pod: v1.Pod, now: PodNow, { report }: KubeletContext,
+): void {
   const all = pod.spec.containers.map((container) => named(now, container));
   const hasBegun = all.every((each) =>
     each !== undefined && each.state !== 'created');
@@ -65,7 +67,7 @@ function tell(pod: v1.Pod, now: PodNow, { report }: KubeletContext): void {
   report({ phase: hasBegun ? 'Running' : 'Pending', ready });
 }
 
-function named(
+export function named(
   { containers }: PodNow,
   { name }: v1.Container,
 ): Container | undefined {

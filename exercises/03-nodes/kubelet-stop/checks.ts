@@ -3,15 +3,12 @@
 import type { Millis, v1 } from '#engine';
 import { dueBy, fail, pass, seconds } from '#kit';
 import type { Check, Failure, Run } from '#kit';
+import { hasSidecarsLast, sidecarsLast } from './checks/sidecars.ts';
 import {
-  aliveAt, askedOf, crashText, deletesOf, lastWords, leavingIn, mistakeText,
-  processesOf,
+  aliveAt, askedOf, crashText, deletesOf, failuresOf, goneBy, lastDeadline,
+  lastWords, LEAST_MS, leavingIn, mistakeText, processesOf, STEP_MS,
 } from './journal.ts';
 import type { Leaving, Process } from './journal.ts';
-import { hasSidecarsLast, sidecarsLast } from './sidecars.ts';
-import {
-  failuresOf, goneBy, lastDeadline, LEAST_MS, STEP_MS,
-} from './times.ts';
 
 /** A stamp has whole seconds, and so has the clock that it is held against. */
 const ROUND_MS: Millis = 1_200;

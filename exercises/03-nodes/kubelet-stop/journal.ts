@@ -1,9 +1,10 @@
 // What the checks read out of a run: Pods of the learner's node that were asked
 // to go, their processes, and what was written about them in the end.
 
-import type { EntryOf, Run } from '#kit';
 import { isFinished } from '#engine';
 import type { Key, Millis, v1 } from '#engine';
+import { dueBy, postponed, requestsIn, storedIn } from '#kit';
+import type { Run, StoredEntry } from '#kit';
 
 /** A Pod from its being asked to go on. */
 export interface Leaving {
@@ -16,12 +17,12 @@ export interface Leaving {
   /** When its object was gone; undefined if it stayed. */
   readonly goneAt: Millis | undefined;
   /** By which write, of whomever. */
-  readonly end: EntryOf<'stored'> | undefined;
+  readonly end: StoredEntry | undefined;
 }
 
 export function leavingIn(run: Run): readonly Leaving[] {
   const nodeName = run.actor.slice(run.actor.indexOf('/') + 1);
-  const stored = run.of('stored').filter(({ resource }) => resource === 'pods');
+  const stored = storedIn(run, 'pods');
   return stored.flatMap((entry): Leaving[] => {
     const [before, pod] = [entry.before, entry.after] as
       (v1.Pod | undefined)[];
@@ -56,7 +57,7 @@ export function askedOf(
 }
 
 /** What the runtime was asked for since then, and has answered or not. */
-export function stepsOf(run: Run, { key, at, goneAt }: Leaving) {
+function stepsOf(run: Run, { key, at, goneAt }: Leaving) {
   return run.of('cri').filter((step) => step.actor === run.actor
     && step.pod === key && step.sentAt / 1000 >= at
     && step.sentAt / 1000 <= (goneAt ?? run.endedAt));
@@ -75,16 +76,15 @@ export function aliveAt(run: Run, { key, at }: Leaving): readonly string[] {
 
 /** The first status that says that it is over. */
 export function lastWords(run: Run, { key, at }: Leaving) {
-  return run.of('stored').find((entry) => entry.resource === 'pods'
-    && entry.key === key && entry.at / 1000 >= at
+  return storedIn(run, 'pods').find((entry) =>
+    entry.key === key && entry.at / 1000 >= at
     && entry.after !== undefined && isFinished(entry.after as v1.Pod));
 }
 
 /** What the learner's kubelet asked the API server to delete. */
 export function deletesOf(run: Run, { key, at, goneAt }: Leaving) {
-  return run.of('request').filter(({ actor, request, key: about, sentAt }) =>
-    actor === run.actor && request.resource === 'pods'
-    && request.verb === 'delete' && about === key && sentAt / 1000 >= at
+  return requestsIn(run, 'pods').filter(({ request, key: about, sentAt }) =>
+    request.verb === 'delete' && about === key && sentAt / 1000 >= at
     // Another Pod may have its name after that.
     && sentAt / 1000 <= (goneAt ?? run.endedAt));
 }
@@ -120,4 +120,49 @@ export function mistakeText(run: Run, { key }: Leaving, until: Millis): string {
   const [, words] = /requeued after error: (.+ \([\w-]+\.ts:\d+\))$/
     .exec(said ?? '') ?? [];
   return words === undefined ? '' : `; your terminatePod ended in: ${words}`;
+}
+
+// ---- deadlines, extended after a kubelet restart or a runtime error ----
+
+/** What every container is given, even at the last moment. */
+export const LEAST_MS: Millis = 2_000;
+/** From one step to the next. */
+export const STEP_MS: Millis = 4_000;
+/** Until a kubelet that was started again has looked around. */
+const BEGIN_MS: Millis = 4_000;
+/** Until it is called again after an error. */
+const AGAIN_MS: Millis = 15_000;
+
+/** A kubelet that began anew before `until`, or whose step failed, may give the
+ *  whole grace once more, as a real one does, or what is left of it. */
+export function lastDeadline(
+  run: Run, leaving: Leaving, until: Millis,
+): Millis {
+  const { at, deadline } = leaving;
+  const anew = [
+    ...run.begins.map((begin) => ({ begin, ms: BEGIN_MS })),
+    ...failuresOf(run, leaving).map((begin) => ({ begin, ms: AGAIN_MS })),
+  ].filter(({ begin }) => begin > at && begin < until);
+  return Math.max(deadline, ...anew.map(({ begin, ms }) =>
+    begin + ms + Math.max(deadline - at, LEAST_MS)));
+}
+
+/** When the runtime refused a step, or was gone before it answered. */
+export function failuresOf(run: Run, leaving: Leaving): readonly Millis[] {
+  return stepsOf(run, leaving).filter(({ result }) => result === 'error')
+    .map(({ at }) => at / 1000);
+}
+
+/** The object goes soon after the last container. */
+export function goneBy(run: Run, leaving: Leaving): Millis {
+  const { at } = leaving;
+  const last = Math.max(at,
+    ...processesOf(run, leaving).map((each) => each.at / 1000),
+    ...failuresOf(run, leaving).map((each) => each + AGAIN_MS));
+  // Statuses are written one after the other, so one that is lost holds up
+  // those of other Pods.
+  const requests = requestsIn(run, 'pods');
+  return postponed(run, dueBy(run, last, 2 * STEP_MS), {
+    since: at, ms: AGAIN_MS + 2 * STEP_MS, requests,
+  }).latest;
 }

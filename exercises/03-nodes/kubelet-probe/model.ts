@@ -1,34 +1,34 @@
 // Holds what a loop did with the containers of scripts.ts against the rules of
-// the real prober, and gives each deviation to the check that it breaks.
+// the real prober, and gives each deviation to the rule that it breaks.
 
-import { THREW } from '#kit';
-import type { Failure, Run } from '#kit';
-import { answersIn } from '../../../grader/kit/case-transport.ts';
 import type { ProbeKind, ProbeResult } from './contract.ts';
-import { outcomeAt, RUN_SECONDS, scripts } from './scripts.ts';
-import type { Script } from './scripts.ts';
+import { outcomeAt, RUN_SECONDS } from './inputs.ts';
+import type { Script } from './inputs.ts';
+
+export type RuleId = 'startup-holds-back' | 'stops-in-time' | 'keeps-its-time'
+  | 'ready-follows' | 'comes-back' | 'restarts-the-dead';
 
 /** Times are rounded, and a loop takes a moment itself. */
-const SLACK = 1;
+export const SLACK = 1;
 /** From one ask to the next, beyond the period. */
 const LATE = 2;
 
-interface Course {
+export interface Trace {
   readonly asked: readonly number[];
-  readonly told: readonly Told[];
+  readonly told: readonly Reported[];
   /** When the loop last saw that the container is over. */
   readonly seenOver: number;
   /** What the loop ended in. */
   readonly error?: string;
 }
 
-interface Told {
+interface Reported {
   readonly result: ProbeResult;
   readonly at: number;
 }
 
 interface Deviation {
-  readonly check: string;
+  readonly rule: RuleId;
   /** Which call was wrong, or the last before one that is missing. */
   readonly call: 'ask' | 'tell';
   /** In seconds from the loop's beginning. */
@@ -38,32 +38,9 @@ interface Deviation {
   readonly look: string;
 }
 
-export function deviationIn(run: Run, check: string): Failure | undefined {
-  const { at, texts } = answersIn(run);
-  for (const [i, script] of scripts().entries()) {
-    const course = courseOf(texts[i] ?? '|');
-    const found = RULES.map((rule) => rule(script, course))
-      .find((each) => each?.check === check);
-    if (found === undefined) continue;
-    const { expected, happened, look, call, when } = found;
-    return {
-      expected: `${expected}, for ${script.words}`,
-      happened: course.error ?? `the container has noted: ${happened}`,
-      look, at,
-      entries: [], asked: i,
-      // The answers are stored when all loops have run their time.
-      step: {
-        call,
-        at: at + (script.bornAt + when + SLACK / 2 - RUN_SECONDS) * 1_000,
-      },
-    };
-  }
-  return undefined;
-}
-
 /** What shows that a loop has a property, and not only that it breaks none. */
-const PROOFS: Readonly<Record<string,
-  (script: Script, course: Course) => boolean>> = {
+const PROOFS: Readonly<Record<RuleId,
+  (script: Script, trace: Trace) => boolean>> = {
   'startup-holds-back': ({ kind, startedAt }, { asked }) =>
     kind !== 'startup' && startedAt > 0 && asked.length > 0,
   // It would have asked once more.
@@ -80,57 +57,31 @@ const PROOFS: Readonly<Record<string,
     && told.some(({ result }) => result === 'failure'),
 };
 
-export function isProven(run: Run, check: string): boolean {
-  const { texts } = answersIn(run);
-  return scripts().some((script, i) =>
-    PROOFS[check]!(script, courseOf(texts[i] ?? '|')));
-}
-
-function courseOf(text: string): Course {
-  if (text.startsWith(THREW)) {
-    return {
-      asked: [], told: [], seenOver: 0,
-      error: `your probeLoop ends in ${text}`,
-    };
-  }
-  const [asked = '', told = '', seenOver = ''] = text.split('|');
-  const words = (part: string): string[] =>
-    part.split(' ').filter((word) => word !== '');
-  return {
-    seenOver: Number(seenOver),
-    asked: words(asked).map(Number),
-    told: words(told).map((word) => ({
-      result: word.startsWith('s') ? 'success' : 'failure',
-      at: Number(word.slice(1)),
-    })),
-  };
-}
-
 /** A loop that has thrown tells nothing else. */
-function broken(
-  _script: Script, { error }: Course,
+function threw(
+  _script: Script, { error }: Trace,
 ): Deviation | undefined {
   return error === undefined ? undefined : {
-    check: 'keeps-its-time', call: 'ask', when: RUN_SECONDS,
+    rule: 'keeps-its-time', call: 'ask', when: RUN_SECONDS,
     expected: 'a loop that goes on until isOver', happened: error,
     look: 'the last line that it came to',
   };
 }
 
 function tooSoon(
-  { kind, startedAt }: Script, { asked }: Course,
+  { kind, startedAt }: Script, { asked }: Trace,
 ): Deviation | undefined {
   const early = asked.find((at) => at < startedAt);
   if (kind === 'startup' || early === undefined) return undefined;
   return {
-    check: 'startup-holds-back', call: 'ask', when: early,
+    rule: 'startup-holds-back', call: 'ask', when: early,
     expected: `no ${kind} probe before ${startedAt}s`,
     happened: `asked at ${early}s`, look: 'what hasStarted is for',
   };
 }
 
 function tooLong(
-  script: Script, { asked, told }: Course,
+  script: Script, { asked, told }: Trace,
 ): Deviation | undefined {
   const passed = script.kind === 'startup'
     ? told.find(({ result }) => result === 'success')?.at : undefined;
@@ -138,7 +89,7 @@ function tooLong(
   const late = asked.find((at) => at > end + SLACK);
   if (late === undefined) return undefined;
   return {
-    check: 'stops-in-time', call: 'ask', when: late,
+    rule: 'stops-in-time', call: 'ask', when: late,
     expected: `nobody asked after ${end}s`,
     happened: `asked at ${late}s`,
     look: end === passed ? 'what a startup probe is for' : 'what isOver says',
@@ -148,14 +99,14 @@ function tooLong(
 /** A loop that has nobody left to ask, and goes on, is one more for each
  *  restart. */
 function leftBehind(
-  { overAt, probe }: Script, { asked, seenOver }: Course,
+  { overAt, probe }: Script, { asked, seenOver }: Trace,
 ): Deviation | undefined {
   // How long its period is others ask.
   const gaps = asked.slice(1).map((at, i) => at - asked[i]!);
   const latest = overAt + Math.max(probe.periodSeconds ?? 10, ...gaps) + LATE;
   if (seenOver <= latest) return undefined;
   return {
-    check: 'stops-in-time', call: 'ask', when: asked.at(-1) ?? 0,
+    rule: 'stops-in-time', call: 'ask', when: asked.at(-1) ?? 0,
     expected: `the loop at its end by ${latest}s`,
     happened: `it still looked at isOver at ${seenOver}s`,
     look: 'what goes on when isOver is true',
@@ -163,7 +114,7 @@ function leftBehind(
 }
 
 function wrongTimes(
-  script: Script, { asked }: Course,
+  script: Script, { asked }: Trace,
 ): Deviation | undefined {
   const { kind, probe, startedAt, overAt, turns, answersIn: takes } = script;
   const { periodSeconds = 10, initialDelaySeconds = 0 } = probe;
@@ -173,7 +124,7 @@ function wrongTimes(
     ? initialDelaySeconds : Math.max(initialDelaySeconds, startedAt);
   const ends = kind === 'startup' ? turns[1] ?? overAt : overAt;
   const deviation = (from: number, at: number | undefined): Deviation => ({
-    check: 'keeps-its-time', call: 'ask', when: at ?? from,
+    rule: 'keeps-its-time', call: 'ask', when: at ?? from,
     expected: from < 0 ? `the first ask ${begins}s after the start`
       : `an ask ${Math.max(periodSeconds, takes)}s after that at ${from}s`,
     happened: at === undefined ? 'there was none' : `it came at ${at}s`,
@@ -212,8 +163,8 @@ const BEFORE: Readonly<Record<ProbeKind, ProbeResult | undefined>> = {
 };
 
 /** What is told is held against the asks that the loop itself has made. */
-function wrongWords(
-  script: Script, { asked, told }: Course,
+function wrongResults(
+  script: Script, { asked, told }: Trace,
 ): Deviation | undefined {
   const { kind, probe } = script;
   const { successThreshold = 1, failureThreshold = 3 } = probe;
@@ -255,7 +206,7 @@ function deviationFor(
 ): Deviation {
   const isBack = wasLost && wanted === 'success';
   return {
-    check: kind !== 'readiness' ? 'restarts-the-dead'
+    rule: kind !== 'readiness' ? 'restarts-the-dead'
       : isBack ? 'comes-back' : 'ready-follows',
     call: 'tell', when: at,
     expected: wanted === undefined
@@ -266,7 +217,12 @@ function deviationFor(
   };
 }
 
-/** Each sees what the others may have missed. */
-const RULES = [
-  broken, tooSoon, tooLong, leftBehind, wrongTimes, wrongWords,
-];
+export function deviationsIn(script: Script, trace: Trace): Deviation[] {
+  return [threw, tooSoon, tooLong, leftBehind, wrongTimes, wrongResults]
+    .flatMap((find) => find(script, trace) ?? []);
+}
+
+export function rulesProvenBy(script: Script, trace: Trace): RuleId[] {
+  return (Object.keys(PROOFS) as RuleId[])
+    .filter((rule) => PROOFS[rule](script, trace));
+}

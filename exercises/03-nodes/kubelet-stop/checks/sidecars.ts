@@ -4,9 +4,8 @@
 import { isSidecar } from '#engine';
 import { dueBy, seconds } from '#kit';
 import type { Failure, Run } from '#kit';
-import { aliveAt, askedOf, processesOf } from './journal.ts';
-import type { Leaving, Process } from './journal.ts';
-import { STEP_MS } from './times.ts';
+import { aliveAt, askedOf, processesOf, STEP_MS } from '../journal.ts';
+import type { Leaving, Process } from '../journal.ts';
 
 /** An app needs its sidecars, and does not wait for their end. */
 function missingOne(

@@ -7,8 +7,8 @@ import { dueBy, seconds } from '#kit';
 import type { Failure, Run } from '#kit';
 import {
   crashText, lastOf, processesOf, readyAt, stepsIn, stepsOf,
-} from './journal.ts';
-import type { Bound, Process, Step } from './journal.ts';
+} from '../journal.ts';
+import type { Bound, Process, Step } from '../journal.ts';
 
 /** From one step to the next, with a look at the runtime between them. */
 export const STEP_MS: Millis = 5_000;

@@ -6,61 +6,66 @@ import type { Millis, v1 } from '#engine';
 import { deepFreeze } from '#kit';
 import type { Container, Exit, PodNow } from './contract.ts';
 
-export type Question = {
+export interface RestartInput {
   readonly about: 'restart';
   readonly policy: v1.RestartPolicy;
   readonly exits: readonly Exit[];
   readonly now: Millis;
-  /** 'a container that has failed three times, 5s after the last end' */
-  readonly words: string;
-} | {
+  /** Describes the input in a failure message. */
+  readonly description: string;
+}
+
+interface PhaseInput {
   readonly about: 'phase';
   readonly pod: v1.Pod;
   readonly now: PodNow;
-  readonly words: string;
-};
+  readonly description: string;
+}
 
-export function* questions(): Generator<Question> {
-  yield* restartQuestions();
-  yield* phaseQuestions();
+export type Input = RestartInput | PhaseInput;
+
+let cached: readonly Input[] | undefined;
+
+export function inputs(): readonly Input[] {
+  return cached ??= [...restartInputs(), ...phaseInputs()];
 }
 
 // ---- restarts ----
 
 const POLICIES: readonly v1.RestartPolicy[] = ['Always', 'OnFailure', 'Never'];
 const SHORT: Millis = 5_000;
-const CALM: Millis = 660_000;
+const LONG: Millis = 660_000;
 /** After the last end. */
-const LOOKS: readonly Millis[] = [0, 5_000, 15_000, 400_000];
+const OFFSETS: readonly Millis[] = [0, 5_000, 15_000, 400_000];
 
-type Course = readonly (readonly [code: number, ms: Millis])[];
+type History = readonly (readonly [code: number, ms: Millis])[];
 
 const FAILED = [1, SHORT] as const;
 const DONE = [0, SHORT] as const;
 
-function times(count: number): Course {
+function times(count: number): History {
   return Array.from({ length: count }, () => FAILED);
 }
 
-const COURSES: readonly Course[] = [
+const HISTORIES: readonly History[] = [
   times(1), [DONE], times(2), [FAILED, DONE], [DONE, FAILED],
   ...[3, 4, 5, 6, 7, 8, 12, 20, 30].map(times),
-  [[1, CALM]], [...times(3), [1, CALM]], [...times(3), [1, CALM], FAILED],
-  [...times(2), [1, 300_000]], [[0, CALM], DONE, DONE],
+  [[1, LONG]], [...times(3), [1, LONG]], [...times(3), [1, LONG], FAILED],
+  [...times(2), [1, 300_000]], [[0, LONG], DONE, DONE],
   // With the wait between them, two ends are more than ten minutes apart.
   [[1, 360_000], [1, 360_000], [1, 360_000]],
 ];
 
-function* restartQuestions(): Generator<Question> {
-  for (const course of COURSES) {
-    const exits = exitsOf(course);
+function* restartInputs(): Generator<Input> {
+  for (const history of HISTORIES) {
+    const exits = exitsOf(history);
     const end = exits.at(-1)!.finishedAt;
     for (const policy of POLICIES) {
-      for (const after of LOOKS) {
+      for (const after of OFFSETS) {
         yield deepFreeze({
           about: 'restart', policy, exits, now: end + after,
-          words: `a container with policy ${policy} that ${
-            wordsOf(course)}, ${after / 1000}s after its end`,
+          description: `a container with policy ${policy} that ${
+            describeHistory(history)}, ${after / 1000}s after its end`,
         });
       }
     }
@@ -68,9 +73,9 @@ function* restartQuestions(): Generator<Question> {
 }
 
 /** Each run begins some time after the last; how long is no help. */
-function exitsOf(course: Course): readonly Exit[] {
+function exitsOf(history: History): readonly Exit[] {
   let at: Millis = 1_000_000;
-  return course.map(([code, ms]) => {
+  return history.map(([code, ms]) => {
     const startedAt = at;
     const finishedAt = at + ms;
     at = finishedAt + (ms > SHORT ? 300_000 : 20_000);
@@ -78,8 +83,8 @@ function exitsOf(course: Course): readonly Exit[] {
   });
 }
 
-function wordsOf(course: Course): string {
-  const ends = course.map(([code, ms]) =>
+function describeHistory(history: History): string {
+  const ends = history.map(([code, ms]) =>
     `${code === 0 ? 'ended well' : 'failed'}${
       ms > SHORT ? ` after ${ms / 60_000} min` : ''}`);
   const isSame = ends.every((end) => end === ends[0]);
@@ -91,7 +96,7 @@ function wordsOf(course: Course): string {
 
 type State = Omit<Container, 'id' | 'name'>;
 
-const BY_WORDS: Readonly<Record<string, State | undefined>> = {
+const STATES: Readonly<Record<string, State | undefined>> = {
   'is not there': undefined,
   'was made': { state: 'created', restartCount: 0, isReady: false },
   'was made again': { state: 'created', restartCount: 2, isReady: false },
@@ -110,28 +115,28 @@ function ended(exitCode: number, restart: 'now' | 'later' | 'never'): State {
   };
 }
 
-function* phaseQuestions(): Generator<Question> {
-  const words = Object.keys(BY_WORDS);
-  for (const one of words) yield phaseQuestion({ web: one });
-  for (const one of words) {
-    for (const other of words) yield phaseQuestion({ web: one, log: other });
+function* phaseInputs(): Generator<Input> {
+  const states = Object.keys(STATES);
+  for (const one of states) yield phaseInput({ web: one });
+  for (const one of states) {
+    for (const other of states) yield phaseInput({ web: one, log: other });
   }
   for (const init of ['runs', 'waits after a crash', 'has failed for good']) {
-    yield phaseQuestion({ web: 'is not there' }, init);
+    yield phaseInput({ web: 'is not there' }, init);
   }
-  yield phaseQuestion({ web: 'runs' }, 'has ended well');
+  yield phaseInput({ web: 'runs' }, 'has ended well');
 }
 
 let count = 0;
 
-function phaseQuestion(
+function phaseInput(
   apps: Readonly<Record<string, string>>, init?: string,
-): Question {
+): Input {
   count += 1;
   const name = `pod-${count}`;
   const all = { ...init === undefined ? {} : { setup: init }, ...apps };
   const containers = Object.entries(all).flatMap(([each, state]) => {
-    const found = BY_WORDS[state];
+    const found = STATES[state];
     return found === undefined ? [] : [{ id: each, name: each, ...found }];
   });
   const pod = {
@@ -147,9 +152,9 @@ function phaseQuestion(
     },
     status: { phase: 'Pending' },
   } as const;
-  const words = Object.entries(all).map(([each, state]) => `${each} ${state}`);
+  const states = Object.entries(all).map(([each, state]) => `${each} ${state}`);
   return deepFreeze({
     about: 'phase', pod, now: { sandbox: 'sandbox', containers },
-    words: `a Pod of which ${words.join(' and ')}`,
+    description: `a Pod of which ${states.join(' and ')}`,
   });
 }

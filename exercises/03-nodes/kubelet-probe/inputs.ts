@@ -18,13 +18,14 @@ export interface Script {
   /** How long it takes for an answer. */
   readonly answersIn: number;
   /** 'a readiness probe each 5s of a container that fails from 20s to 40s' */
-  readonly words: string;
+  readonly description: string;
 }
 
 /** So long all of them are watched. */
 export const RUN_SECONDS = 92;
 
-interface Given extends Partial<Omit<Script, 'kind' | 'probe' | 'words'>> {
+interface ScriptOptions
+  extends Partial<Omit<Script, 'kind' | 'probe' | 'description'>> {
   readonly period?: number;
   readonly delay?: number;
   readonly successes?: number;
@@ -70,22 +71,23 @@ export function scripts(): readonly Script[] {
  *  Pod is the same. */
 function successorOf({ probe }: Script): Script {
   const next = script('liveness', { turns: [0, 8], overAt: 40, bornAt: 36 });
-  const words = `${next.words}, in the place of one that has failed`;
-  return { ...next, probe, words };
+  const description = `${next.description}, in the place of one that has `
+    + 'failed';
+  return { ...next, probe, description };
 }
 
-function script(kind: ProbeKind, given: Given): Script {
+function script(kind: ProbeKind, options: ScriptOptions): Script {
   const {
     period = 5, delay = 0, successes = 1, failures = 3, turns = [],
     startedAt = 0, overAt = RUN_SECONDS + 1, bornAt = 0, answersIn = 0,
-  } = given;
+  } = options;
   const about = [
     successes > 1 ? `successThreshold ${successes}` : '',
     failures !== 3 ? `failureThreshold ${failures}` : '',
     delay > 0 ? `initialDelaySeconds ${delay}` : '',
   ].filter((text) => text !== '').join(' and ');
   const facts = [
-    spansOf(turns),
+    describeFailures(turns),
     answersIn > 0 ? `takes ${answersIn}s for each answer` : '',
     startedAt > 0 && kind !== 'startup' ? `has started at ${startedAt}s` : '',
     overAt <= RUN_SECONDS ? `is over at ${overAt}s` : '',
@@ -97,12 +99,12 @@ function script(kind: ProbeKind, given: Given): Script {
       timeoutSeconds: answersIn + 1,
       successThreshold: successes, failureThreshold: failures,
     },
-    words: `a ${kind} probe each ${period}s${
+    description: `a ${kind} probe each ${period}s${
       about === '' ? '' : ` with ${about}`} of a container that ${facts}`,
   };
 }
 
-function spansOf(turns: readonly number[]): string {
+function describeFailures(turns: readonly number[]): string {
   const spans: string[] = [];
   for (let i = 0; i < turns.length; i += 2) {
     const [from, to] = [turns[i]!, turns[i + 1]];

@@ -1,0 +1,12 @@
+// Stage one's lookup helper, declared again because a Container has a
+// restartCount from this stage on.
+
+import type { v1 } from '#engine';
+import type { Container, PodNow } from './contract.ts';
+
+export function named(
+  { containers }: PodNow,
+  { name }: v1.Container,
+): Container | undefined {
+  return containers.find((each) => each.name === name);
+}

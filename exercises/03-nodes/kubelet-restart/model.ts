@@ -1,0 +1,93 @@
+// The real kubelet's rules for restarts and for a Pod's phase.
+
+import type { Millis, v1 } from '#engine';
+import type { Container, Exit, PodNow } from './contract.ts';
+import type { Input } from './inputs.ts';
+
+export type RuleId = 'honours-policy' | 'first-at-once' | 'waits-double'
+  | 'calm-resets' | 'phase-tells';
+
+const BASE_MS: Millis = 10_000;
+const MAX_MS: Millis = 300_000;
+const RESET_MS: Millis = 600_000;
+/** The real kubelet may wait up to 50% longer, plus its polling interval. */
+const LATE_FACTOR = 1.5;
+const POLL_MS: Millis = 2_000;
+/** A run up to this long is too short to test whether the backoff resets. */
+const SHORT_MS: Millis = 60_000;
+
+export interface Expectation {
+  /** The rule that the input tests. */
+  readonly rule: RuleId;
+  readonly description: string;
+  readonly accepts: (output: string) => boolean;
+}
+
+export function expectationFor(input: Input): Expectation {
+  if (input.about === 'phase') {
+    const phase = phaseOf(input.pod, input.now);
+    return {
+      rule: 'phase-tells', description: phase,
+      accepts: (output) => output === phase,
+    };
+  }
+  const { policy, exits, now } = input;
+  const last = exits.at(-1)!;
+  if (policy === 'Never' || (policy === 'OnFailure' && last.code === 0)) {
+    return {
+      rule: 'honours-policy', description: "'leave'",
+      accepts: (output) => output === 'leave',
+    };
+  }
+  const waitMs = backoffAfter(exits);
+  const due = last.finishedAt + waitMs;
+  const latest = last.finishedAt + waitMs * LATE_FACTOR + POLL_MS;
+  const isNow = (output: string): boolean =>
+    output === 'start' || Number(output) <= now;
+  return {
+    rule: ruleFor(exits, waitMs),
+    description: due <= now ? "'start'"
+      : `a wait until ${waitMs / 1000}s after its end`,
+    accepts: (output) => (due <= now
+      // A slightly longer backoff, which has not expired yet, is correct too.
+      ? isNow(output) || (waitMs > 0 && Number(output) <= latest)
+      : Number(output) >= due && Number(output) <= latest),
+  };
+}
+
+export function isLong({ startedAt, finishedAt }: Exit): boolean {
+  return finishedAt - startedAt > SHORT_MS;
+}
+
+function ruleFor(exits: readonly Exit[], waitMs: Millis): RuleId {
+  if (exits.some(isLong) && exits.length > 1) return 'calm-resets';
+  return waitMs === 0 ? 'first-at-once' : 'waits-double';
+}
+
+/** Counts the exits from the last run that reset the backoff, inclusive. */
+export function exitsSinceReset(exits: readonly Exit[]): number {
+  const reset = exits.findLastIndex(({ startedAt, finishedAt }) =>
+    finishedAt - startedAt > RESET_MS);
+  return exits.length - Math.max(reset, 0);
+}
+
+/** No delay after the first exit, then 10 s, doubling up to 300 s. */
+function backoffAfter(exits: readonly Exit[]): Millis {
+  const count = exitsSinceReset(exits);
+  return count < 2 ? 0 : Math.min(BASE_MS * 2 ** (count - 2), MAX_MS);
+}
+
+/** Upstream: getPhase. */
+function phaseOf({ spec }: v1.Pod, { containers }: PodNow): v1.PodPhase {
+  const find = ({ name }: v1.Container): Container | undefined =>
+    containers.find((each) => each.name === name);
+  const hasFailed = (now: Container | undefined): boolean =>
+    now?.restart === 'never' && now.exitCode !== 0;
+  if ((spec.initContainers ?? []).map(find).some(hasFailed)) return 'Failed';
+  const apps = spec.containers.map(find);
+  const isNew = (now: Container | undefined): boolean => now === undefined
+    || (now.state === 'created' && now.restartCount === 0);
+  if (apps.some(isNew)) return 'Pending';
+  if (apps.some((now) => now?.restart !== 'never')) return 'Running';
+  return apps.some(hasFailed) ? 'Failed' : 'Succeeded';
+}
