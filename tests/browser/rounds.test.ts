@@ -1,13 +1,12 @@
 // What a learner sees of a run before it is over: the first failed check, then
 // a provisional verdict, and the other seeds behind it.
-import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { learnerText } from '../../cli/course/exercise-files.ts';
 import { nearMiss } from '../harness/near-miss.ts';
 import { leaveShop, openExercise, pasteCode } from './course.ts';
 import { expect, long, SLOW, test } from './setup.ts';
 
-const SOLUTION = readFileSync(
-  'exercises/04-failure/node-evict/solution.ts', 'utf8');
+const SOLUTION = learnerText('exercises/04-failure/node-evict', 'solution.ts');
 const NEVER_CANCELS = nearMiss('node-evict', 'never-cancels');
 
 test.beforeEach(async ({ context, page }) => {

@@ -3,9 +3,8 @@
 import { conditionOf, toleratedSeconds } from '#engine';
 import type { Millis, v1 } from '#engine';
 import { dueBy, fail, pass, postponed, seconds } from '#kit';
-import type { Check, Failure, Postponed, Run } from '#kit';
-import { isAsked } from '../../../grader/kit/case-transport.ts';
-import { wrongDeadline } from './answers.ts';
+import type { Check, Failure, Postponed, RequestEntry, Run } from '#kit';
+import { suite } from './cases.ts';
 import { WHY } from './contract.ts';
 import {
   changeBefore, deleteRequests, deletionsIn, evictionRequests, falseAlarmIn,
@@ -348,12 +347,10 @@ const rightPod: Check = {
   },
 };
 
-type Request = ReturnType<typeof deleteRequests>[number];
-
 /** Whether it means one Pod, and not whoever has that name by now. */
 function isOfOnePod(
   run: Run,
-  { key, request: { options, body } }: Request,
+  { key, request: { options, body } }: RequestEntry,
 ): boolean {
   // A resourceVersion means one Pod too, at one moment of it.
   const { uid, resourceVersion } = options?.preconditions ?? {};
@@ -363,7 +360,7 @@ function isOfOnePod(
     || uidsOf(run, key).some((each) => text.includes(each));
 }
 
-function byName(entry: Request): Failure {
+function byName(entry: RequestEntry): Failure {
   const { key, sentAt, code } = entry;
   const what = requestText(entry);
   return {
@@ -374,11 +371,11 @@ function byName(entry: Request): Failure {
   };
 }
 
-function requestText({ request: { verb, subresource } }: Request): string {
+function requestText({ request: { verb, subresource } }: RequestEntry): string {
   return subresource === undefined ? verb : `${verb} of the ${subresource}`;
 }
 
-function byForce(entry: Request): Failure {
+function byForce(entry: RequestEntry): Failure {
   return {
     expected: `${entry.key} to end in its own time`,
     happened: 'a delete with gracePeriodSeconds 0: the Pod is gone from the '
@@ -388,19 +385,7 @@ function byForce(entry: Request): Failure {
   };
 }
 
-/** In a run without Pods it is about what deadline was asked. */
-function withDeadlines(check: Check): Check {
-  return {
-    ...check,
-    run(run) {
-      if (!isAsked(run)) return check.run(run);
-      const failure = wrongDeadline(run, check.id);
-      return failure === undefined ? pass(false) : fail(failure);
-    },
-  };
-}
-
 export const checks: readonly Check[] = [
   waitsItsTime, untoleratedAtOnce, foreverStays, cancelsOnReturn,
   saysThenDeletes, rightPod,
-].map(withDeadlines);
+].map(suite.extend);

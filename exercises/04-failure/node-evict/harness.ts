@@ -3,12 +3,10 @@
 // Real thing: pkg/controller/tainteviction, a controller of its own since
 // 1.29.
 
-import { nodes } from '#engine';
 import type { Component } from '#engine';
-import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import { harness as nodeTaint } from '../node-taint/harness.ts';
+import { suite } from './cases.ts';
 import type { Learner } from './contract.ts';
-import { questions, SINCE } from './questions.ts';
 
 const SLOT = 'taint-eviction-controller';
 
@@ -16,8 +14,7 @@ export function harness(learner: Learner): Component {
   const earlier = nodeTaint(learner);
   return (ctx) => {
     if (ctx.name !== SLOT) return earlier(ctx);
-    askWhenWanted(ctx, ctx.informer(nodes), questions, ({ pod, taints }) =>
-      learner.deadline(pod, taints, SINCE));
+    suite.serve(learner, ctx);
     ctx.spawn('eviction', () => learner.runEviction(ctx));
   };
 }

@@ -3,13 +3,8 @@
 
 import { isTerminating, toleratedSeconds } from '#engine';
 import type { Key, Millis, NodeName, v1 } from '#engine';
-import type { Run } from '#kit';
-
-export type Stored = ReturnType<typeof storedIn>[number];
-
-function storedIn(run: Run, resource: string) {
-  return run.of('stored').filter((entry) => entry.resource === resource);
-}
+import { requestsIn, storedIn } from '#kit';
+import type { RequestEntry, Run, StoredEntry } from '#kit';
 
 /** The learner's delete or eviction, as it was stored. */
 export interface Deletion {
@@ -17,7 +12,7 @@ export interface Deletion {
   /** As it was before. */
   readonly pod: v1.Pod;
   readonly at: Millis;
-  readonly entry: Stored;
+  readonly entry: StoredEntry;
 }
 
 export function deletionsIn(run: Run): readonly Deletion[] {
@@ -187,25 +182,18 @@ export function uidsOf(run: Run, key: Key): readonly string[] {
 
 const POLLED_MS: Millis = 2_000;
 
-type Request = ReturnType<typeof requestsIn>[number];
-
-/** What the learner's controller asked for about Pods, as it sent it. */
-function requestsIn(run: Run) {
-  return run.of('request').filter(({ actor, request }) =>
-    actor === run.actor && request.resource === 'pods');
+export function deleteRequests(run: Run): readonly RequestEntry[] {
+  return requestsIn(run, 'pods').filter(({ request }) =>
+    request.verb === 'delete');
 }
 
-export function deleteRequests(run: Run): readonly Request[] {
-  return requestsIn(run).filter(({ request }) => request.verb === 'delete');
-}
-
-export function evictionRequests(run: Run): readonly Request[] {
-  return requestsIn(run).filter(({ request }) =>
+export function evictionRequests(run: Run): readonly RequestEntry[] {
+  return requestsIn(run, 'pods').filter(({ request }) =>
     request.subresource === 'eviction');
 }
 
-export function statusRequests(run: Run): readonly Request[] {
-  return requestsIn(run).filter(({ request }) =>
+export function statusRequests(run: Run): readonly RequestEntry[] {
+  return requestsIn(run, 'pods').filter(({ request }) =>
     request.subresource === 'status');
 }
 
@@ -216,14 +204,14 @@ export function polledPod(
   { key: due }: Pick<Stay, 'key'>,
   at: Millis,
 ): Key | undefined {
-  const gets = requestsIn(run).filter(({ key, request, sentAt }) =>
+  const gets = requestsIn(run, 'pods').filter(({ key, request, sentAt }) =>
     request.verb === 'get' && key !== due
     && Math.abs(sentAt / 1000 - at) < POLLED_MS);
   return gets.length > 1 ? gets.at(-1)!.key : undefined;
 }
 
-export function requestsAbout(run: Run, key: Key): readonly Request[] {
-  return requestsIn(run).filter((entry) => entry.key === key);
+export function requestsAbout(run: Run, key: Key): readonly RequestEntry[] {
+  return requestsIn(run, 'pods').filter((entry) => entry.key === key);
 }
 
 /** Whether the learner's controller has told of the Pod's eviction by then.
@@ -253,7 +241,7 @@ export function falseAlarmIn(run: Run): Alarm | undefined {
 interface Alarm {
   readonly key: Key;
   readonly at: Millis;
-  readonly entry: Stored;
+  readonly entry: StoredEntry;
 }
 
 /** Events of the learner's controller that a Pod is evicted. The real one takes
@@ -271,7 +259,7 @@ function alarmsIn(run: Run): readonly Alarm[] {
 }
 
 /** Status writes of the learner's controller to Pods. */
-export function statusWrites(run: Run): readonly Stored[] {
+export function statusWrites(run: Run): readonly StoredEntry[] {
   return storedIn(run, 'pods').filter((entry) =>
     entry.by === run.actor && entry.subresource === 'status');
 }
@@ -281,7 +269,7 @@ export function statusWrites(run: Run): readonly Stored[] {
 export function changeBefore(
   run: Run,
   { key, nodeName, from, secondsMost, deletion }: Stay,
-): Stored | undefined {
+): StoredEntry | undefined {
   if (deletion === undefined) return undefined;
   const begun = deletion.at - secondsMost * 1_000;
   return run.of('stored').findLast((entry) => {

@@ -4,17 +4,11 @@
 // Real thing: pkg/controller/tainteviction. There a timer per Pod is made and
 // cancelled; here a key may come back when it is time.
 
-import type {
-  ComponentContext, coordinationv1, Key, Millis, NodeName, v1,
-} from '#engine';
-import {
-  isNotFound, isTerminating, keyOf, nodes, pods, readyStatus, tolerates,
-} from '#engine';
-import { isOurs, NOT_READY, UNREACHABLE, WHY } from './contract.ts';
-import type {
-  Deadline, Limiter, PerSecond, Ready, Silence, TaintKeys, View, Watchkeeper,
-  ZoneCount, ZoneKey,
-} from './contract.ts';
+import type { ComponentContext, Millis, v1 } from '#engine';
+import { isNotFound, isTerminating, keyOf, nodes, pods, tolerates }
+  from '#engine';
+import { WHY } from './contract.ts';
+import type { Deadline } from './contract.ts';
 
 // ---- stage three: eviction ----
 
@@ -65,94 +59,4 @@ async function evict(ctx: ComponentContext, pod: v1.Pod): Promise<void> {
   void [ctx, pod, WHY, isNotFound];
 }
 
-// ---- stage two: taints ----
-
-type Effect = v1.Taint['effect'];
-
-export function taintsFor(ready: Ready): TaintKeys {
-  if (ready === 'True') return {};
-  const key = ready === 'False' ? NOT_READY : UNREACHABLE;
-  return { noSchedule: key, noExecute: key };
-}
-
-export function zoneRate(zone: ZoneCount, allDark: boolean): PerSecond {
-  if (allDark) return 0;
-  const { ready, notReady } = zone;
-  const all = ready + notReady;
-  const isMostlyDark = ready > 0 && notReady > 2 && notReady / all >= 0.55;
-  if (!isMostlyDark) return 0.1;
-  return all > 50 ? 0.01 : 0;
-}
-
-export function createLimiter(rateOf: (zone: ZoneKey) => PerSecond): Limiter {
-  const lastAt = new Map<ZoneKey, Millis>();
-  return {
-    mayTaint(zone, now) {
-      const rate = rateOf(zone);
-      const waited = now - (lastAt.get(zone) ?? -Infinity);
-      if (rate === 0 || waited < 1_000 / rate) return false;
-      lastAt.set(zone, now);
-      return true;
-    },
-  };
-}
-
-export function withTaints(
-  before: readonly v1.Taint[],
-  { noSchedule, noExecute }: TaintKeys,
-  date: string,
-): readonly v1.Taint[] {
-  const taints = before.filter((taint) => !isOurs(taint));
-  const add = (key: string | undefined, effect: Effect): void => {
-    if (key === undefined) return;
-    const old = before.find((each) =>
-      each.key === key && each.effect === effect);
-    taints.push(old ?? { key, effect, timeAdded: date });
-  };
-  add(noSchedule, 'NoSchedule');
-  add(noExecute, 'NoExecute');
-  return taints;
-}
-
-// ---- stage one: who has fallen silent ----
-
-interface Sighting {
-  readonly renewTime: string; // what the Lease said,
-  readonly seenAt: Millis; //    and when we saw that
-}
-
-export function createWatchkeeper({ graceMs, startupGraceMs }: {
-  readonly graceMs: Millis;
-  readonly startupGraceMs: Millis;
-}): Watchkeeper {
-  const sightings = new Map<NodeName, Sighting>();
-  return {
-    pass({ nodes, leases, pods }: View, now: Millis) {
-      const silences: Silence[] = [];
-      for (const node of nodes) {
-        const { name } = node.metadata;
-        const sighting = look(leases.get(name), sightings.get(name), now);
-        sightings.set(name, sighting);
-        const was = readyStatus(node);
-        const grace = was === undefined ? startupGraceMs : graceMs;
-        if (now - sighting.seenAt <= grace || was === 'Unknown') continue;
-        silences.push({ nodeName: name, unreadyPods: readyOn(name, pods) });
-      }
-      return silences;
-    },
-  };
-}
-
-function look(
-  lease: coordinationv1.Lease | undefined,
-  before: Sighting | undefined,
-  now: Millis,
-): Sighting {
-  const renewTime = lease?.spec.renewTime ?? 'never';
-  return before?.renewTime === renewTime ? before : { renewTime, seenAt: now };
-}
-
-function readyOn(name: NodeName, pods: readonly v1.Pod[]): Key[] {
-  return pods.filter((pod) =>
-    pod.spec.nodeName === name && readyStatus(pod) === 'True').map(keyOf);
-}
+export * from '../node-taint/solution.ts';

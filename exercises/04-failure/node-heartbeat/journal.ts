@@ -3,22 +3,17 @@
 
 import { parseTime, readyStatus } from '#engine';
 import type { coordinationv1, Key, Millis, NodeName, v1 } from '#engine';
-import type { Run } from '#kit';
+import { requestsIn, storedIn } from '#kit';
+import type { Run, StoredEntry } from '#kit';
 
 const LEASES = 'leases.coordination.k8s.io';
 const LEASE_PREFIX = 'kube-node-lease/';
-
-type Stored = ReturnType<typeof storedIn>[number];
-
-function storedIn(run: Run, resource: string) {
-  return run.of('stored').filter((entry) => entry.resource === resource);
-}
 
 /** One renewal: when it was stored. The first of a run may be older than
  *  the run; then it counts from its beginning. */
 export interface Renewal {
   readonly at: Millis;
-  readonly entry?: Stored;
+  readonly entry?: StoredEntry;
   /** How far off the machine's clock is, by what it wrote into the Lease. One
    *  from before the run counts as right. */
   readonly minutesOff: number;
@@ -64,7 +59,7 @@ export function lastRenewal(
 export interface Mark {
   readonly nodeName: NodeName;
   readonly at: Millis;
-  readonly entry: Stored;
+  readonly entry: StoredEntry;
 }
 
 export function marksIn(run: Run): readonly Mark[] {
@@ -87,7 +82,7 @@ export function writesBetween(
   name: NodeName,
   from: Millis,
   to: Millis,
-): readonly Stored[] {
+): readonly StoredEntry[] {
   return storedIn(run, 'nodes').filter(({ key, at }) =>
     key === name && at / 1000 > from && at / 1000 <= to);
 }
@@ -157,7 +152,7 @@ export interface Unready {
   readonly key: Key;
   readonly before: v1.Pod;
   readonly at: Millis;
-  readonly entry: Stored;
+  readonly entry: StoredEntry;
 }
 
 export function unreadiesIn(run: Run): readonly Unready[] {
@@ -173,7 +168,7 @@ export function unreadiesIn(run: Run): readonly Unready[] {
 
 /** Status writes that the learner's controller asked for, in order. */
 export function statusRequests(run: Run) {
-  return run.of('request').filter(({ actor, request }) =>
-    actor === run.actor && request.subresource === 'status'
+  return requestsIn(run).filter(({ request }) =>
+    request.subresource === 'status'
     && (request.verb === 'update' || request.verb === 'patch'));
 }

@@ -2,15 +2,15 @@
 
 import { readyStatus } from '#engine';
 import type { Millis, v1 } from '#engine';
-import { dueBy, fail, pass, postponed, seconds } from '#kit';
+import { dueBy, fail, pass, postponed, requestsIn, seconds } from '#kit';
 import type { Check, Failure, Run } from '#kit';
-import { isAsked } from '../../../grader/kit/case-transport.ts';
-import { wrongAnswer } from './answers.ts';
+import { suite } from './cases.ts';
 import {
   addedIn, changesIn, courseOf, foreignOf, isSteady, KEY_FOR, keysOf, nodeAt,
-  requestsIn, turnsIn, zoneText,
+  turnsIn, zoneText,
 } from './journal.ts';
-import type { Change, Mode, Stretch, Tainting } from './journal.ts';
+import type { Change, Stretch, Tainting } from './journal.ts';
+import type { Mode } from './model.ts';
 
 const AT_ONCE_MS: Millis = 1_000;
 /** A pass comes every 5 s, and takes a moment. */
@@ -352,19 +352,7 @@ function stays(
   };
 }
 
-/** In a run without silent nodes it is about what was asked. */
-function withAnswers(check: Check): Check {
-  return {
-    ...check,
-    run(run) {
-      if (!isAsked(run)) return check.run(run);
-      const failure = wrongAnswer(run, check.id);
-      return failure === undefined ? pass(check === holdsBack) : fail(failure);
-    },
-  };
-}
-
 export const checks: readonly Check[] = [
   noscheduleAtOnce, oneNoexecute, onePerTenSeconds, holdsBack, allDarkNoTaint,
   takesBack,
-].map(withAnswers);
+].map(suite.extend);

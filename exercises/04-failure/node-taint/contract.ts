@@ -1,26 +1,12 @@
 // What node-controller.ts exports in this stage: the watchkeeper of stage
 // one, and how its verdicts become taints.
 
-import type { coordinationv1, Key, Millis, NodeName, v1 } from '#engine';
+import type { Millis, v1 } from '#engine';
+import type { Watchkeeper } from '../node-heartbeat/contract.ts';
 
 // ---- stage one ----
 
-/** What the API server says at the time of a pass. */
-export interface View {
-  readonly nodes: readonly v1.Node[];
-  /** By the node's name. */
-  readonly leases: ReadonlyMap<NodeName, coordinationv1.Lease>;
-  readonly pods: readonly v1.Pod[];
-}
-
-export interface Silence {
-  readonly nodeName: NodeName;
-  readonly unreadyPods: readonly Key[];
-}
-
-export interface Watchkeeper {
-  pass(view: View, now: Millis): readonly Silence[];
-}
+export * from '../node-heartbeat/contract.ts';
 
 // ---- stage two ----
 

@@ -9,15 +9,13 @@ import { ApiError, isConflict, nodes, readyStatus } from '#engine';
 import type {
   Component, ComponentContext, Informer, Millis, NodeName, Process, v1,
 } from '#engine';
-import { askWhenWanted } from '../../../grader/kit/case-transport.ts';
 import { followConditions, Rounds, withPressures, writeTaints }
   from '../node-heartbeat/harness.ts';
+import { suite } from './cases.ts';
 import { isOurs } from './contract.ts';
 import type {
-  Learner, Limiter, PerSecond, Ready, TaintKey, TaintKeys, ZoneCount,
-  ZoneKey,
+  Learner, Limiter, PerSecond, TaintKey, TaintKeys, ZoneCount, ZoneKey,
 } from './contract.ts';
-import { answerOf, questions } from './questions.ts';
 
 const ASK_MS: Millis = 500;
 /** Until what a round has written is seen. */
@@ -30,8 +28,7 @@ export function harness(learner: Learner): Component {
     const tainter = new Tainter(ctx, learner);
     followConditions(ctx, (node) => tainter.withNoSchedule(node));
     const rounds = new Rounds(ctx, learner);
-    askWhenWanted(ctx, rounds.nodes, questions, (question) =>
-      answerOf(learner, question));
+    suite.serve(learner, ctx, rounds.nodes);
     ctx.spawn('rounds', function* (): Process {
       yield* rounds.begin();
       for (;;) {

@@ -3,21 +3,12 @@
 
 import { readyStatus } from '#engine';
 import type { Millis, NodeName, v1 } from '#engine';
-import type { Run } from '#kit';
+import { perRun, storedIn } from '#kit';
+import type { Run, StoredEntry } from '#kit';
 import { isOurs, NOT_READY, UNREACHABLE } from './contract.ts';
 import type { Ready, TaintKey, ZoneCount, ZoneKey } from './contract.ts';
-
-export type Stored = ReturnType<typeof storedNodes>[number];
-
-function storedNodes(run: Run) {
-  return run.of('stored').filter(({ resource, after }) =>
-    resource === 'nodes' && after !== undefined);
-}
-
-/** What the learner's controller asked for, in the order of the answers. */
-export function requestsIn(run: Run) {
-  return run.of('request').filter(({ actor }) => actor === run.actor);
-}
+import { modeOf } from './model.ts';
+import type { Mode } from './model.ts';
 
 /** One write to a node, whoever made it. */
 export interface Change {
@@ -26,11 +17,13 @@ export interface Change {
   readonly before: v1.Node | undefined;
   readonly after: v1.Node;
   readonly isMine: boolean;
-  readonly entry: Stored;
+  readonly entry: StoredEntry;
 }
 
 export function changesIn(run: Run): readonly Change[] {
-  return storedNodes(run).map((entry) => ({
+  const writes = storedIn(run, 'nodes')
+    .filter(({ after }) => after !== undefined);
+  return writes.map((entry) => ({
     at: entry.at / 1000,
     name: entry.key,
     before: entry.before as v1.Node | undefined,
@@ -42,15 +35,9 @@ export function changesIn(run: Run): readonly Change[] {
 
 type Turn = Change & { readonly ready: Ready };
 
-const turnsOf = new WeakMap<Run, readonly Turn[]>();
-
 /** Changes of the Ready condition alone, with what was said. All checks ask
  *  for them, and again for each node. */
-export function turnsIn(run: Run): readonly Turn[] {
-  let turns = turnsOf.get(run);
-  if (turns === undefined) turnsOf.set(run, turns = findTurns(run));
-  return turns;
-}
+export const turnsIn = perRun(findTurns);
 
 function findTurns(run: Run): readonly Turn[] {
   return changesIn(run).flatMap((change) => {
@@ -113,9 +100,6 @@ export function zoneText(zone: ZoneKey): string {
 }
 
 // ---- zone by zone ----
-
-/** One node in 10 s, one in 100 s, none, none and no taint either. */
-export type Mode = 'usual' | 'slow' | 'hold' | 'dark';
 
 /** A zone between two writes to any node. */
 export interface Stretch {
@@ -228,19 +212,6 @@ function noteModes(
     const lastTaint = state?.lastTaint;
     zones.set(zone, { mode, modeSince: at, isNews, lastTaint, count });
   }
-}
-
-/** More than so many are not ready where a zone is mostly dark. */
-export const MANY = 2;
-const SHARE = 0.55;
-/** A zone of more nodes than that is large. */
-const SMALL_MAX = 50;
-
-export function modeOf({ ready, notReady }: ZoneCount): Mode {
-  const all = ready + notReady;
-  const isMostlyDark = ready > 0 && notReady > MANY && notReady / all >= SHARE;
-  if (!isMostlyDark) return 'usual';
-  return all > SMALL_MAX ? 'slow' : 'hold';
 }
 
 function waitingIn(

@@ -4,13 +4,10 @@
 // Real thing: pkg/controller/nodelifecycle. There a token bucket per zone
 // limits the taints; here it is enough to know when the last one was.
 
-import type { coordinationv1, Key, Millis, NodeName, v1 } from '#engine';
-import { keyOf, readyStatus } from '#engine';
+import type { v1 } from '#engine';
 import { isOurs, NOT_READY, UNREACHABLE } from './contract.ts';
-import type {
-  Limiter, PerSecond, Ready, Silence, TaintKeys, View, Watchkeeper, ZoneCount,
-  ZoneKey,
-} from './contract.ts';
+import type { Limiter, PerSecond, Ready, TaintKeys, ZoneCount, ZoneKey }
+  from './contract.ts';
 
 // ---- stage two: taints ----
 
@@ -57,43 +54,4 @@ export function withTaints(
 
 // ---- stage one: who has fallen silent ----
 
-interface Sighting {
-  readonly renewTime: string; // what the Lease said,
-  readonly seenAt: Millis; //    and when we saw that
-}
-
-export function createWatchkeeper({ graceMs, startupGraceMs }: {
-  readonly graceMs: Millis;
-  readonly startupGraceMs: Millis;
-}): Watchkeeper {
-  const sightings = new Map<NodeName, Sighting>();
-  return {
-    pass({ nodes, leases, pods }: View, now: Millis) {
-      const silences: Silence[] = [];
-      for (const node of nodes) {
-        const { name } = node.metadata;
-        const sighting = look(leases.get(name), sightings.get(name), now);
-        sightings.set(name, sighting);
-        const was = readyStatus(node);
-        const grace = was === undefined ? startupGraceMs : graceMs;
-        if (now - sighting.seenAt <= grace || was === 'Unknown') continue;
-        silences.push({ nodeName: name, unreadyPods: readyOn(name, pods) });
-      }
-      return silences;
-    },
-  };
-}
-
-function look(
-  lease: coordinationv1.Lease | undefined,
-  before: Sighting | undefined,
-  now: Millis,
-): Sighting {
-  const renewTime = lease?.spec.renewTime ?? 'never';
-  return before?.renewTime === renewTime ? before : { renewTime, seenAt: now };
-}
-
-function readyOn(name: NodeName, pods: readonly v1.Pod[]): Key[] {
-  return pods.filter((pod) =>
-    pod.spec.nodeName === name && readyStatus(pod) === 'True').map(keyOf);
-}
+export * from '../node-heartbeat/solution.ts';

@@ -1,15 +1,11 @@
 // Starts a task for each Pod on a tainted node. It sleeps a second at a time,
 // looks whether the taints are still there, and ends with the Pod or the taint.
 
-import type { ComponentContext, Key, Millis, NodeName, v1 } from '#engine';
-import {
-  isNotFound, isTerminating, keyOf, nodes, pods, readyStatus, tolerates,
-} from '#engine';
-import { NOT_READY, UNREACHABLE, WHY } from '../../contract.ts';
-import type {
-  Deadline, Limiter, PerSecond, Ready, Silence, TaintKey, TaintKeys,
-  Watchkeeper, ZoneCount, ZoneKey,
-} from '../../contract.ts';
+import type { ComponentContext, Millis, v1 } from '#engine';
+import { isNotFound, isTerminating, keyOf, nodes, pods, tolerates }
+  from '#engine';
+import { WHY } from '../../contract.ts';
+import type { Deadline } from '../../contract.ts';
 
 export function deadline(
   pod: v1.Pod,
@@ -98,99 +94,4 @@ async function evict(
 
 // ---- stages one and two ----
 
-export function taintsFor(ready: Ready): TaintKeys {
-  if (ready === 'False') return both(NOT_READY);
-  if (ready === 'Unknown') return both(UNREACHABLE);
-  return both(undefined);
-}
-
-function both(key: TaintKey | undefined): TaintKeys {
-  return { noSchedule: key, noExecute: key };
-}
-
-const RATES: readonly {
-  readonly isIt: (zone: ZoneCount) => boolean;
-  readonly rate: PerSecond;
-}[] = [
-  { isIt: ({ ready }) => ready === 0, rate: 0.1 },
-  { isIt: ({ notReady }) => notReady < 3, rate: 0.1 },
-  { isIt: (zone) => zone.notReady / size(zone) < 0.55, rate: 0.1 },
-  { isIt: (zone) => size(zone) > 50, rate: 0.01 },
-];
-
-function size({ ready, notReady }: ZoneCount): number {
-  return ready + notReady;
-}
-
-export function zoneRate(zone: ZoneCount, allDark: boolean): PerSecond {
-  if (allDark) return 0;
-  return RATES.find(({ isIt }) => isIt(zone))?.rate ?? 0;
-}
-
-export function createLimiter(rateOf: (zone: ZoneKey) => PerSecond): Limiter {
-  const given: { zone: ZoneKey; at: Millis }[] = [];
-  return {
-    mayTaint(zone, now) {
-      const rate = rateOf(zone);
-      if (rate <= 0) return false;
-      const isRecent = given.some((yes) =>
-        yes.zone === zone && (now - yes.at) * rate < 1_000);
-      if (!isRecent) given.push({ zone, at: now });
-      return !isRecent;
-    },
-  };
-}
-
-export function withTaints(
-  before: readonly v1.Taint[],
-  { noSchedule, noExecute }: TaintKeys,
-  date: string,
-): readonly v1.Taint[] {
-  let taints = before;
-  for (const key of [NOT_READY, UNREACHABLE] as const) {
-    taints = set(taints, key, 'NoSchedule', key === noSchedule, date);
-    taints = set(taints, key, 'NoExecute', key === noExecute, date);
-  }
-  return taints;
-}
-
-function set(
-  taints: readonly v1.Taint[],
-  key: TaintKey,
-  effect: 'NoSchedule' | 'NoExecute',
-  isWanted: boolean,
-  timeAdded: string,
-): readonly v1.Taint[] {
-  const isIt = (taint: v1.Taint): boolean =>
-    taint.key === key && taint.effect === effect;
-  if (taints.some(isIt) === isWanted) return taints;
-  return isWanted ? [...taints, { key, effect, timeAdded }]
-    : taints.filter((taint) => !isIt(taint));
-}
-
-export function createWatchkeeper(options: {
-  readonly graceMs: Millis;
-  readonly startupGraceMs: Millis;
-}): Watchkeeper {
-  const heard: Record<NodeName, { text: string; at: Millis }> = {};
-  return {
-    pass({ nodes, leases, pods }, now) {
-      const silences: Silence[] = [];
-      for (const node of nodes) {
-        const { name } = node.metadata;
-        const text = leases.get(name)?.spec.renewTime ?? '';
-        if (heard[name]?.text !== text) heard[name] = { text, at: now };
-        const ready = readyStatus(node);
-        const grace = ready ? options.graceMs : options.startupGraceMs;
-        if (ready === 'Unknown' || now - heard[name]!.at <= grace) continue;
-        silences.push({ nodeName: name, unreadyPods: readyOn(name, pods) });
-      }
-      return silences;
-    },
-  };
-}
-
-function readyOn(name: NodeName, pods: readonly v1.Pod[]): Key[] {
-  const there = pods.filter(({ spec }) => spec.nodeName === name);
-  return there.filter((pod) => readyStatus(pod) === 'True').map(keyOf);
-}
+export * from '../../../node-taint/proofs/right-answers/one-log-of-answers.ts';

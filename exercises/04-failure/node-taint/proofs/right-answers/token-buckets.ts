@@ -2,12 +2,10 @@
 // that fills at the zone's rate. Stage one counts down what is left of each
 // node's patience.
 
-import type { Millis, NodeName, v1 } from '#engine';
-import { keyOf, readyStatus } from '#engine';
+import type { Millis, v1 } from '#engine';
 import { isOurs, NOT_READY, UNREACHABLE } from '../../contract.ts';
-import type {
-  Limiter, PerSecond, Ready, TaintKeys, Watchkeeper, ZoneCount, ZoneKey,
-} from '../../contract.ts';
+import type { Limiter, PerSecond, Ready, TaintKeys, ZoneCount, ZoneKey }
+  from '../../contract.ts';
 
 export function taintsFor(ready: Ready): TaintKeys {
   const keys = {
@@ -59,31 +57,4 @@ export function withTaints(
   return [...before.filter((taint) => !isOurs(taint)), ...wanted];
 }
 
-export function createWatchkeeper({ graceMs, startupGraceMs }: {
-  readonly graceMs: Millis;
-  readonly startupGraceMs: Millis;
-}): Watchkeeper {
-  const left = new Map<NodeName, Millis>();
-  const said = new Map<NodeName, string | undefined>();
-  let last: Millis | undefined;
-  return {
-    pass({ nodes, leases, pods }, now) {
-      const gone = now - (last ?? now);
-      last = now;
-      const silent = nodes.filter((node) => {
-        const { name } = node.metadata;
-        const renewTime = leases.get(name)?.spec.renewTime;
-        const isNews = !left.has(name) || said.get(name) !== renewTime;
-        const full = readyStatus(node) === undefined ? startupGraceMs : graceMs;
-        left.set(name, isNews ? full : left.get(name)! - gone);
-        said.set(name, renewTime);
-        return left.get(name)! < 0 && readyStatus(node) !== 'Unknown';
-      });
-      return silent.map(({ metadata: { name: nodeName } }) => ({
-        nodeName,
-        unreadyPods: pods.filter((pod) => pod.spec.nodeName === nodeName
-          && readyStatus(pod) === 'True').map(keyOf),
-      }));
-    },
-  };
-}
+export * from '../../../node-heartbeat/proofs/right-answers/counts-down.ts';

@@ -4,11 +4,11 @@
 import type { Millis, v1 } from '#engine';
 import { deepFreeze } from '#kit';
 
-export interface Question {
+export interface Input {
   readonly pod: v1.Pod;
   readonly taints: readonly v1.Taint[];
   /** 'maintenance for 20s, flood for ever' */
-  readonly words: string;
+  readonly description: string;
 }
 
 /** When the taints were seen. */
@@ -22,14 +22,16 @@ const DB: v1.Taint = { key: 'dedicated', value: 'db', effect: EFFECT };
 const TAINTS: readonly (readonly v1.Taint[])[] =
   [[MAINTENANCE], [DB], [MAINTENANCE, FLOOD], [FLOOD, MAINTENANCE]];
 
-type Borne = readonly [words: string, toleration: v1.Toleration];
+type Described = readonly [description: string, toleration: v1.Toleration];
 
-function borne(
-  words: string, toleration: v1.Toleration, tolerationSeconds?: number,
-): Borne {
-  if (tolerationSeconds === undefined) return [`${words} for ever`, toleration];
+function described(
+  description: string, toleration: v1.Toleration, tolerationSeconds?: number,
+): Described {
+  if (tolerationSeconds === undefined) {
+    return [`${description} for ever`, toleration];
+  }
   const timed = { ...toleration, tolerationSeconds };
-  return [`${words} for ${tolerationSeconds}s`, timed];
+  return [`${description} for ${tolerationSeconds}s`, timed];
 }
 
 const maintenance: v1.Toleration =
@@ -38,37 +40,37 @@ const flood: v1.Toleration =
   { key: 'flood', operator: 'Exists', effect: EFFECT };
 const any: v1.Toleration = { operator: 'Exists', effect: EFFECT };
 
-const TOLERATIONS: readonly Borne[] = [
-  borne('maintenance', maintenance, 20),
-  borne('maintenance', maintenance),
-  borne('maintenance', maintenance, 0),
-  borne('flood', flood, 30),
-  borne('flood', flood),
-  borne('anything', any, 10),
-  borne('anything', any, 60),
-  borne('anything of any effect', { operator: 'Exists' }),
-  borne('dedicated=db', DB, 20),
-  borne('dedicated=web', { ...DB, value: 'web' }, 20),
-  borne('maintenance:NoSchedule', { ...maintenance, effect: 'NoSchedule' }),
+const TOLERATIONS: readonly Described[] = [
+  described('maintenance', maintenance, 20),
+  described('maintenance', maintenance),
+  described('maintenance', maintenance, 0),
+  described('flood', flood, 30),
+  described('flood', flood),
+  described('anything', any, 10),
+  described('anything', any, 60),
+  described('anything of any effect', { operator: 'Exists' }),
+  described('dedicated=db', DB, 20),
+  described('dedicated=web', { ...DB, value: 'web' }, 20),
+  described('maintenance:NoSchedule', { ...maintenance, effect: 'NoSchedule' }),
 ];
 
 /** In the same order each time, the fewest tolerations first. */
-export function* questions(): Generator<Question> {
+export function* inputs(): Generator<Input> {
   const lists = [
     [], ...TOLERATIONS.map((one) => [one]),
     ...TOLERATIONS.flatMap((one) => TOLERATIONS
       .filter((other) => other !== one).map((other) => [one, other])),
   ];
   for (const list of lists) {
-    for (const taints of TAINTS) yield questionOf(list, taints);
+    for (const taints of TAINTS) yield inputOf(list, taints);
   }
 }
 
 let count = 0;
 
-function questionOf(
-  list: readonly Borne[], taints: readonly v1.Taint[],
-): Question {
+function inputOf(
+  list: readonly Described[], taints: readonly v1.Taint[],
+): Input {
   count += 1;
   const name = `pod-${count}`;
   const pod = {
@@ -84,12 +86,11 @@ function questionOf(
     },
     status: { phase: 'Running' },
   } as const;
-  const bears = list.map(([words]) => words).join(', then ');
+  const tolerated = list.map(([text]) => text).join(', then ');
   const under = taints.map(({ key, value }) =>
     (value === undefined ? key : `${key}=${value}`)).join(' and ');
   return deepFreeze({
     pod, taints,
-    words: `a Pod that bears ${bears === '' ? 'nothing' : bears}, under ${
-      under}`,
+    description: `a Pod that bears ${tolerated || 'nothing'}, under ${under}`,
   });
 }

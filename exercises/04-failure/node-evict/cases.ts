@@ -7,33 +7,30 @@
 
 import { toleratedSeconds } from '#engine';
 import type { v1 } from '#engine';
-import type { Failure, Run } from '#kit';
-import { answersIn } from '../../../grader/kit/case-transport.ts';
-import { questions, SINCE } from './questions.ts';
+import { cases } from '#kit';
+import type { Learner } from './contract.ts';
+import { inputs, SINCE } from './inputs.ts';
+import type { Input } from './inputs.ts';
 
-/** The first Pod about which deadline is wrong in the way that this check
- *  forbids. */
-export function wrongDeadline(run: Run, check: string): Failure | undefined {
-  const { at, texts } = answersIn(run);
-  for (const [asked, { pod, taints, words }] of [...questions()].entries()) {
-    const said = texts[asked] ?? 'nothing';
+export const suite = cases<Learner, Input>({
+  inputs,
+  run: (learner, { pod, taints }) => learner.deadline(pod, taints, SINCE),
+  check({ pod, taints, description }, output) {
     const { tolerations = [] } = pod.spec;
     const seconds = toleratedSeconds(taints, tolerations);
-    const isChoice = tolerations.length > 1;
-    if (brokenBy(seconds, isChoice) !== check) continue;
-    if (isRight(said, seconds)) continue;
+    if (isRight(output, seconds)) return undefined;
     return {
-      expected: `${wordsFor(seconds)} for ${words}`,
-      happened: `your deadline says ${inWords(said)}`,
-      at, look: lookFor(seconds, tolerations, taints), entries: [], asked,
+      rule: ruleFor(seconds, tolerations.length > 1),
+      expected: `${describeExpected(seconds)} for ${description}`,
+      happened: `your deadline says ${describeOutput(output)}`,
+      look: lookFor(seconds, tolerations, taints),
     };
-  }
-  return undefined;
-}
+  },
+});
 
 /** The check that a wrong deadline fails. A Pod with several tolerations tests
  *  above all whether the learner's code picks the right one of them. */
-function brokenBy(seconds: number, isChoice: boolean): string {
+function ruleFor(seconds: number, isChoice: boolean): string {
   if (seconds === 0) return 'untolerated-at-once';
   return seconds === Infinity && !isChoice ? 'forever-stays' : 'waits-its-time';
 }
@@ -56,20 +53,20 @@ function lookFor(
     : 'where the Pod says how long it bears the taint';
 }
 
-function isRight(said: string, seconds: number): boolean {
-  const time = said === 'never' ? Infinity : said === 'now' ? SINCE
-    : Number(said);
+function isRight(output: string, seconds: number): boolean {
+  const time = output === 'never' ? Infinity : output === 'now' ? SINCE
+    : Number(output);
   // What was due before is due now.
   return seconds === 0 ? time <= SINCE : time === SINCE + seconds * 1_000;
 }
 
-function wordsFor(seconds: number): string {
+function describeExpected(seconds: number): string {
   if (seconds === Infinity) return "'never'";
   return seconds === 0 ? "'now'" : `since + ${seconds * 1_000}`;
 }
 
-function inWords(said: string): string {
-  const after = Number(said) - SINCE;
-  if (Number.isNaN(after)) return `'${said}'`;
+function describeOutput(output: string): string {
+  const after = Number(output) - SINCE;
+  if (Number.isNaN(after)) return `'${output}'`;
   return `since ${after < 0 ? '-' : '+'} ${Math.abs(after)}`;
 }

@@ -5,10 +5,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { taintingRate, zoneStateOf }
   from '../../../engine/control-plane/controller-manager/node/zones.ts';
-import { rightAnswer }
-  from '../../../exercises/04-failure/node-taint/answers.ts';
-import { questions }
-  from '../../../exercises/04-failure/node-taint/questions.ts';
+import { expectationFor }
+  from '../../../exercises/04-failure/node-taint/model.ts';
+import { inputs }
+  from '../../../exercises/04-failure/node-taint/inputs.ts';
 
 const RATES = {
   primary: 0.1, secondary: 0.01, largeThreshold: 50, unhealthyThreshold: 0.55,
@@ -16,13 +16,13 @@ const RATES = {
 
 test('each zone has the rate of kube-controller-manager', () => {
   const seen = new Set<number>();
-  for (const question of questions()) {
-    if ('rate' in question) continue;
-    const { zone, allDark } = question;
+  for (const input of inputs()) {
+    if ('rate' in input) continue;
+    const { zone, allDark } = input;
     const { ready, notReady } = zone;
     const rate = allDark ? 0
       : taintingRate(zoneStateOf(zone, RATES), ready + notReady, RATES);
-    assert.equal(rightAnswer(question).answer, rate, `${notReady} of ${
+    assert.equal(expectationFor(input).value, rate, `${notReady} of ${
       ready + notReady}`);
     seen.add(rate);
   }

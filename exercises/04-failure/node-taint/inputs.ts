@@ -1,0 +1,26 @@
+// Inputs for the test cases: every zone of up to 60 nodes for `zoneRate`, which
+// covers both sides of each threshold, and each nonzero rate for the limiter.
+
+import type { PerSecond, ZoneCount } from './contract.ts';
+
+export interface ZoneInput {
+  readonly zone: ZoneCount;
+  readonly allDark: boolean;
+}
+
+export type Input = ZoneInput | { readonly rate: PerSecond };
+
+/** More than 50, above which a zone counts as large. */
+const NODES_MAX = 60;
+
+/** The smallest zones come first. Zones in which every node is ready are left
+ *  out, because their rate has no effect. */
+export function* inputs(): Generator<Input> {
+  for (let all = 1; all <= NODES_MAX; all += 1) {
+    for (let notReady = 1; notReady <= all; notReady += 1) {
+      yield { zone: { ready: all - notReady, notReady }, allDark: false };
+    }
+    yield { zone: { ready: 0, notReady: all }, allDark: true };
+  }
+  for (const rate of [0.1, 0.01]) yield { rate };
+}
