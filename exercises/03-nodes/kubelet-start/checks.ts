@@ -6,22 +6,22 @@ import { dueBy, fail, pass, seconds } from '#kit';
 import type { Check, Failure, Run, StoredEntry } from '#kit';
 import { standstill, STEP_MS } from './checks/standstill.ts';
 import {
-  crashText, endsBefore, hasInitsBehind, hasPulled, hasReported, hasRestarted,
-  hasResumed, hasSandbox, isTaken, lastOf, podsIn, processesOf, readyAt,
+  describeCrash, exitsBefore, hasPulled, hasReported, hasRestarted, hasResumed,
+  hasRunInits, hasSandbox, isDuplicate, lastOf, podsIn, processesOf, readyAt,
   reportsOf, stepsIn, stepsOf,
 } from './journal.ts';
-import type { Bound, Process } from './journal.ts';
+import type { BoundPod, Process } from './journal.ts';
 
 /** A container's end is seen a second later, and told. */
-const NEWS_MS: Millis = 3_000;
+const EXIT_LAG_MS: Millis = 3_000;
 /** From a look at the runtime until what it showed is stored. */
-const LOOK_MS: Millis = 1_000;
+const REPORT_MS: Millis = 1_000;
 /** Before the second restart. */
 const BACKOFF_MS: Millis = 10_000;
 /** Ends so far apart are not in a row. */
-const CALM_MICROS = 600_000_000;
+const RESET_MICROS = 600_000_000;
 
-function firstOf(run: Run, find: (bound: Bound) => Failure | undefined) {
+function firstOf(run: Run, find: (bound: BoundPod) => Failure | undefined) {
   const failures = podsIn(run).flatMap((bound) => find(bound) ?? []);
   return failures.sort((a, b) => a.at - b.at)[0];
 }
@@ -42,13 +42,13 @@ const sandboxFirst: Check = {
   sentence: 'Each Pod has one sandbox, in which all its containers run.',
   run(run) {
     const second = stepsIn(run).find((step) =>
-      step.op === 'runPodSandbox' && isTaken(step));
+      step.op === 'runPodSandbox' && isDuplicate(step));
     if (second === undefined) return pass(hasSandbox(run));
     return fail({
       expected: `${second.pod} to keep its sandbox`,
       happened: 'a second one was asked for',
       at: second.sentAt / 1000,
-      look: crashText(run, second.at / 1000)
+      look: describeCrash(run, second.at / 1000)
         ?? 'what the runtime says before you ask for one',
       entries: [second],
     });
@@ -63,11 +63,11 @@ const initsInOrder: Check = {
     const failure = firstOf(run, (bound) =>
       outOfOrder(run, bound) ?? overtaking(run, bound));
     if (failure !== undefined) return fail(failure);
-    return pass(hasInitsBehind(run));
+    return pass(hasRunInits(run));
   },
 };
 
-function outOfOrder(run: Run, bound: Bound): Failure | undefined {
+function outOfOrder(run: Run, bound: BoundPod): Failure | undefined {
   const { pod: { spec: { initContainers = [] } } } = bound;
   const processes = processesOf(run, bound);
   const inits = initContainers.map(({ name }) => name);
@@ -85,9 +85,9 @@ function outOfOrder(run: Run, bound: Bound): Failure | undefined {
         ? `${container} to run once, as it ended well`
         : `${early} to exit 0 first`,
       happened: early === undefined ? 'started again'
-        : `${container} started, ${early} ${stateText(earlier, early)}`,
+        : `${container} started, ${early} ${describeState(earlier, early)}`,
       at: at / 1000,
-      look: crashText(run, at / 1000)
+      look: describeCrash(run, at / 1000)
         ?? 'which containers you start in one call',
       entries: [entry], isOrder: true,
     };
@@ -96,7 +96,7 @@ function outOfOrder(run: Run, bound: Bound): Failure | undefined {
 }
 
 /** A container starts after those above it, unless one of them cannot. */
-function overtaking(run: Run, bound: Bound): Failure | undefined {
+function overtaking(run: Run, bound: BoundPod): Failure | undefined {
   const processes = processesOf(run, bound);
   const names = bound.pod.spec.containers.map(({ name }) => name);
   for (const entry of processes) {
@@ -122,7 +122,7 @@ function hasSucceeded(processes: readonly Process[], name: string): boolean {
     && each.what === 'exited' && each.exitCode === 0);
 }
 
-function stateText(processes: readonly Process[], name: string): string {
+function describeState(processes: readonly Process[], name: string): string {
   const last = processes.findLast(({ container }) => container === name);
   if (last === undefined) return 'was never started';
   return last.what === 'started' ? 'runs' : `exited ${last.exitCode}`;
@@ -140,12 +140,12 @@ const pullsByPolicy: Check = {
   },
 };
 
-function containerNamed({ pod: { spec } }: Bound, name = '') {
+function containerNamed({ pod: { spec } }: BoundPod, name = '') {
   return [...spec.initContainers ?? [], ...spec.containers]
     .find((each) => each.name === name);
 }
 
-function needlessPull(run: Run, bound: Bound): Failure | undefined {
+function needlessPull(run: Run, bound: BoundPod): Failure | undefined {
   const steps = stepsOf(run, bound);
   const processes = processesOf(run, bound);
   for (const step of steps) {
@@ -184,7 +184,7 @@ function isPresent(run: Run, image: string, micros: number): boolean {
     && containerNamed(bound, step.container)?.image === image));
 }
 
-function missingPull(run: Run, bound: Bound): Failure | undefined {
+function missingPull(run: Run, bound: BoundPod): Failure | undefined {
   const steps = stepsOf(run, bound);
   for (const [i, step] of steps.entries()) {
     const { op, container, result, detail = '' } = step;
@@ -196,7 +196,7 @@ function missingPull(run: Run, bound: Bound): Failure | undefined {
       each.container === container);
     // Who was killed after it may have seen no answer.
     const isAsked = last?.op === 'pullImage'
-      || crashText(run, step.at / 1000) !== undefined;
+      || describeCrash(run, step.at / 1000) !== undefined;
     if (!isAbsent && (policy !== 'Always' || isAsked)) continue;
     return {
       expected: `the registry asked for ${image} first: its policy is ${
@@ -216,12 +216,12 @@ const reportsTheTruth: Check = {
   sentence: 'What you report is so: Running once all containers have started, '
     + 'Ready while all of them can serve.',
   run(run) {
-    const failure = firstOf(run, (bound) => untruth(run, bound));
+    const failure = firstOf(run, (bound) => falseReport(run, bound));
     return failure === undefined ? pass(hasReported(run)) : fail(failure);
   },
 };
 
-function untruth(run: Run, bound: Bound): Failure | undefined {
+function falseReport(run: Run, bound: BoundPod): Failure | undefined {
   const processes = processesOf(run, bound);
   const names = bound.pod.spec.containers.map(({ name }) => name);
   for (const entry of reportsOf(run, bound)) {
@@ -235,11 +235,12 @@ function untruth(run: Run, bound: Bound): Failure | undefined {
       === undefined);
     if (isNew(({ status }) => status.phase === 'Running')
       && idle !== undefined) {
-      return lie(bound, entry, 'phase Running', `${idle} was never started`);
+      return prematureReport(bound, entry, 'phase Running',
+        `${idle} was never started`);
     }
     const isBack = before?.status.phase === 'Running'
       && after.status.phase === 'Pending';
-    if (isBack && !isMadeAgain(run, bound, at)) {
+    if (isBack && !mayBeRecreated(run, bound, at)) {
       return {
         expected: `${bound.key} to stay Running: all its containers have `
           + 'started once',
@@ -251,14 +252,15 @@ function untruth(run: Run, bound: Bound): Failure | undefined {
     const isReady = (pod: v1.Pod): boolean =>
       conditionOf(pod, 'Ready')?.status === 'True';
     const down = names.find((name) =>
-      [at, at - NEWS_MS].every((time) =>
+      [at, at - EXIT_LAG_MS].every((time) =>
         lastOf(processes, name, time)?.what !== 'started'));
     if (isNew(isReady) && down !== undefined) {
       const until = processes.filter((each) => each.at <= entry.at);
       const isPart = names.some((name) =>
         lastOf(until, name, at)?.what === 'started');
       return {
-        ...lie(bound, entry, 'Ready=True', `${down} ${stateText(until, down)}`),
+        ...prematureReport(bound, entry, 'Ready=True',
+          `${down} ${describeState(until, down)}`),
         ...isPart
           ? { look: 'how many of its containers have to be ready' } : {},
       };
@@ -270,22 +272,22 @@ function untruth(run: Run, bound: Bound): Failure | undefined {
 /** Whether a look at the runtime may just have shown a container that was made
  *  and not started. Nothing says then that there was another before it; a
  *  kubelet that was killed may find one much later. */
-function isMadeAgain(run: Run, bound: Bound, at: Millis): boolean {
+function mayBeRecreated(run: Run, bound: BoundPod, at: Millis): boolean {
   const processes = processesOf(run, bound);
-  if (crashText(run, at) !== undefined) return true;
+  if (describeCrash(run, at) !== undefined) return true;
   return stepsOf(run, bound).some((step) => {
     const { op, container, result, index } = step;
     if (op !== 'createContainer' || result !== 'ok') return false;
     const start = processes.find((each) => each.what === 'started'
       && each.container === container && each.index > index);
     return step.at / 1000 <= at
-      && (start === undefined || start.at / 1000 > at - LOOK_MS);
+      && (start === undefined || start.at / 1000 > at - REPORT_MS);
   });
 }
 
 /** Ready stays so although a container has ended, and nobody says it. */
 function staleReady(
-  run: Run, bound: Bound, processes: readonly Process[],
+  run: Run, bound: BoundPod, processes: readonly Process[],
   names: readonly string[],
 ): Failure | undefined {
   const { key, to } = bound;
@@ -312,8 +314,8 @@ function staleReady(
   return undefined;
 }
 
-function lie(
-  { key }: Bound, entry: StoredEntry, said: string, truth: string,
+function prematureReport(
+  { key }: BoundPod, entry: StoredEntry, said: string, truth: string,
 ): Failure {
   return {
     expected: `no ${said} of ${key} yet`,
@@ -330,13 +332,13 @@ const resumes: Check = {
     + 'makes nothing twice.',
   run(run) {
     const again = stepsIn(run).find((step) =>
-      step.op === 'createContainer' && isTaken(step));
+      step.op === 'createContainer' && isDuplicate(step));
     if (again !== undefined) {
       return fail({
         expected: `${again.container} of ${again.pod} to be made once`,
         happened: 'a second one was asked for while it was there',
         at: again.sentAt / 1000,
-        look: crashText(run, again.at / 1000)
+        look: describeCrash(run, again.at / 1000)
           ?? 'what the runtime says before you make one',
         entries: [again],
       });
@@ -350,17 +352,17 @@ const restartsWhenDue: Check = {
   sentence: 'A container that has ended starts again when it is due, and not '
     + 'before.',
   run(run) {
-    const failure = firstOf(run, (bound) => early(run, bound));
+    const failure = firstOf(run, (bound) => earlyRestart(run, bound));
     return failure === undefined ? pass(hasRestarted(run)) : fail(failure);
   },
 };
 
 /** Of two ends in a row, the second is followed by a wait of 10 s. */
-function early(run: Run, bound: Bound): Failure | undefined {
+function earlyRestart(run: Run, bound: BoundPod): Failure | undefined {
   const processes = processesOf(run, bound);
   for (const entry of processes) {
     const { container, what, at } = entry;
-    const [before, last] = endsBefore(processes, entry);
+    const [before, last] = exitsBefore(processes, entry);
     if (what !== 'started' || before === undefined || last === undefined) {
       continue;
     }
@@ -368,9 +370,8 @@ function early(run: Run, bound: Bound): Failure | undefined {
     const isKnown = run.begins.every((begin) =>
       begin < before.at / 1000 || begin > at / 1000);
     const waited = (at - last.at) / 1000;
-    if (!isKnown || waited >= BACKOFF_MS || last.at - before.at > CALM_MICROS) {
-      continue;
-    }
+    const isReset = last.at - before.at > RESET_MICROS;
+    if (!isKnown || waited >= BACKOFF_MS || isReset) continue;
     return {
       expected: `${container} started again at ${
         seconds(last.at / 1000 + BACKOFF_MS)} or later`,

@@ -16,14 +16,14 @@ export function harness(learner: Learner): Component {
   })(ctx);
 }
 
-interface Given {
+interface KubeletExtras {
   readonly cri: Pick<PodSteps, 'list' | 'runPodSandbox' | 'hasImage'
     | 'pullImage' | 'createContainer' | 'startContainer'>;
   readonly report: KubeletContext['report'];
 }
 
 /** What a kubelet has beside all that other components have. */
-export function stepsFor(steps: PodSteps): Given {
+export function stepsFor(steps: PodSteps): KubeletExtras {
   return {
     cri: {
       list: () => steps.list(),

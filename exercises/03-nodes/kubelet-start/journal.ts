@@ -7,7 +7,7 @@ import { storedIn } from '#kit';
 import type { Run } from '#kit';
 
 /** A Pod from its binding to this node on. */
-export interface Bound {
+export interface BoundPod {
   readonly key: Key;
   readonly pod: v1.Pod;
   readonly at: Millis;
@@ -15,9 +15,9 @@ export interface Bound {
   readonly to: Millis;
 }
 
-export function podsIn(run: Run): readonly Bound[] {
+export function podsIn(run: Run): readonly BoundPod[] {
   const nodeName = run.actor.slice(run.actor.indexOf('/') + 1);
-  return storedIn(run, 'pods').flatMap((entry): Bound[] => {
+  return storedIn(run, 'pods').flatMap((entry): BoundPod[] => {
     const pod = entry.after as v1.Pod | undefined;
     const before = entry.before as v1.Pod | undefined;
     const isNew = pod?.spec.nodeName === nodeName
@@ -35,7 +35,7 @@ export function podsIn(run: Run): readonly Bound[] {
 }
 
 /** What the learner's kubelet wrote about a Pod, with what it said before. */
-export function reportsOf(run: Run, { key, at, to }: Bound) {
+export function reportsOf(run: Run, { key, at, to }: BoundPod) {
   return storedIn(run, 'pods').filter((entry) => entry.key === key
     && entry.by === run.actor && entry.at / 1000 >= at
     && entry.at / 1000 <= to);
@@ -48,7 +48,7 @@ export function stepsIn(run: Run) {
   return run.of('cri').filter(({ actor }) => actor === run.actor);
 }
 
-export function stepsOf(run: Run, { key, at, to }: Bound): readonly Step[] {
+export function stepsOf(run: Run, { key, at, to }: BoundPod): readonly Step[] {
   return stepsIn(run).filter((step) => step.pod === key
     && step.sentAt / 1000 >= at && step.sentAt / 1000 <= to);
 }
@@ -61,7 +61,7 @@ function processesIn(run: Run) {
 
 /** Starts and ends of a Pod's containers. */
 export function processesOf(
-  run: Run, { key, at, to }: Bound,
+  run: Run, { key, at, to }: BoundPod,
 ): readonly Process[] {
   return processesIn(run).filter((entry) => entry.pod === key
     && entry.at / 1000 >= at && entry.at / 1000 <= to);
@@ -78,7 +78,7 @@ export function lastOf(
 /** When the Pod was first said to be running and ready, or to be over. Whoever
  *  has a readiness probe need only run: probes are the work of a later stage,
  *  whose starter has none yet. */
-export function readyAt(run: Run, bound: Bound): Millis | undefined {
+export function readyAt(run: Run, bound: BoundPod): Millis | undefined {
   const isProbed = bound.pod.spec.containers.some(({ readinessProbe }) =>
     readinessProbe !== undefined);
   const entry = storedIn(run, 'pods').find(({ key, after, at }) => {
@@ -92,7 +92,7 @@ export function readyAt(run: Run, bound: Bound): Millis | undefined {
 }
 
 /** Whether the runtime refused it because there is one already. */
-export function isTaken({ result, detail = '' }: Step): boolean {
+export function isDuplicate({ result, detail = '' }: Step): boolean {
   return result === 'error' && detail.includes('failed to reserve');
 }
 
@@ -102,17 +102,17 @@ export function crashBefore(run: Run, at: Millis) {
     && fault.target === run.actor && fault.at / 1000 <= at);
 }
 
-const WORDS: Readonly<Record<string, string>> = {
+const STEP_DESCRIPTIONS: Readonly<Record<string, string>> = {
   runPodSandbox: 'the sandbox stood', pullImage: 'the image was there',
   createContainer: 'a container was made', startContainer: 'a container ran',
 };
 
 /** 'killed at 3.1s, after the image was there': which step was lost. */
-export function crashText(run: Run, at: Millis): string | undefined {
+export function describeCrash(run: Run, at: Millis): string | undefined {
   const crash = crashBefore(run, at);
   if (crash === undefined) return undefined;
   const [when = '', method = ''] = (crash.when ?? '').split(' ');
-  const step = WORDS[method.slice(method.indexOf('.') + 1)];
+  const step = STEP_DESCRIPTIONS[method.slice(method.indexOf('.') + 1)];
   const time = `${(crash.at / 1e6).toFixed(1)}s`;
   if (when === '') return `your kubelet was killed at ${time}`;
   return `your kubelet was killed at ${time}, ${when} ${
@@ -130,7 +130,7 @@ function isDone({ op, result }: Step, wanted: string): boolean {
 }
 
 /** An app's container has started after the last init container ended well. */
-export function hasInitsBehind(run: Run): boolean {
+export function hasRunInits(run: Run): boolean {
   return podsIn(run).some((bound) => {
     const { initContainers = [], containers } = bound.pod.spec;
     const processes = processesOf(run, bound);
@@ -172,7 +172,7 @@ export function hasResumed(run: Run): boolean {
 }
 
 /** The last two ends of a container before it started this time. */
-export function endsBefore(
+export function exitsBefore(
   processes: readonly Process[], start: Process,
 ): readonly Process[] {
   return processes.filter(({ index, container, what }) => index < start.index
@@ -184,6 +184,6 @@ export function hasRestarted(run: Run): boolean {
   return podsIn(run).some((bound) => {
     const processes = processesOf(run, bound);
     return processes.some((each) => each.what === 'started'
-      && endsBefore(processes, each).length > 0);
+      && exitsBefore(processes, each).length > 0);
   });
 }

@@ -5,38 +5,39 @@ import { dueBy, fail, pass, seconds } from '#kit';
 import type { Check, Failure, Run } from '#kit';
 import { hasSidecarsLast, sidecarsLast } from './checks/sidecars.ts';
 import {
-  aliveAt, askedOf, crashText, deletesOf, failuresOf, goneBy, lastDeadline,
-  lastWords, LEAST_MS, leavingIn, mistakeText, processesOf, STEP_MS,
+  aliveAt, deletesOf, describeCrash, describeError, failuresOf, finalStatus,
+  goneBy, lastDeadline, LEAST_MS, processesOf, STEP_MS, stopSignalOf,
+  terminationsIn,
 } from './journal.ts';
-import type { Leaving, Process } from './journal.ts';
+import type { Process, Termination } from './journal.ts';
 
 /** A stamp has whole seconds, and so has the clock that it is held against. */
 const ROUND_MS: Millis = 1_200;
 
-type Finding = (run: Run, leaving: Leaving) => Failure | undefined;
+type Finding = (run: Run, ending: Termination) => Failure | undefined;
 
 interface Property {
   readonly id: string;
   readonly sentence: string;
   readonly breaks: Finding;
   /** Whether the learner's kubelet has done what it is about. */
-  readonly proves: (run: Run, leaving: Leaving) => boolean;
+  readonly proves: (run: Run, ending: Termination) => boolean;
 }
 
 function check({ id, sentence, breaks, proves }: Property): Check {
   return {
     id, sentence,
     run(run) {
-      const all = leavingIn(run);
-      const [first] = all.flatMap((leaving) => breaks(run, leaving) ?? [])
+      const all = terminationsIn(run);
+      const [first] = all.flatMap((ending) => breaks(run, ending) ?? [])
         .sort((a, b) => a.at - b.at);
       return first === undefined
-        ? pass(all.some((leaving) => proves(run, leaving))) : fail(first);
+        ? pass(all.some((ending) => proves(run, ending))) : fail(first);
     },
   };
 }
 
-function killedOf(
+function sigkillOf(
   processes: readonly Process[], name: string,
 ): Process | undefined {
   return processes.find((each) => each.container === name
@@ -44,18 +45,18 @@ function killedOf(
 }
 
 /** The write that took the object away. */
-function endOf({ end }: Leaving): NonNullable<Failure['entries']> {
+function endOf({ end }: Termination): NonNullable<Failure['entries']> {
   return end === undefined ? [] : [end];
 }
 
-function keepsTheDeadline(run: Run, leaving: Leaving): Failure | undefined {
-  const { key, deadline, at } = leaving;
-  const processes = processesOf(run, leaving);
-  for (const name of aliveAt(run, leaving)) {
-    const asked = askedOf(processes, name);
-    const killed = killedOf(processes, name);
+function keepsTheDeadline(run: Run, ending: Termination): Failure | undefined {
+  const { key, deadline, at } = ending;
+  const processes = processesOf(run, ending);
+  for (const name of aliveAt(run, ending)) {
+    const asked = stopSignalOf(processes, name);
+    const killed = sigkillOf(processes, name);
     if (killed === undefined) {
-      const left = stillRuns(run, leaving, name);
+      const left = stillRuns(run, ending, name);
       if (left === undefined) continue;
       return left;
     }
@@ -64,15 +65,15 @@ function keepsTheDeadline(run: Run, leaving: Leaving): Failure | undefined {
     const time = killed.at / 1000;
     // Who was asked late has two seconds all the same.
     const due = Math.max(deadline, asked.at / 1000 + LEAST_MS);
-    const latest = Math.max(due, lastDeadline(run, leaving, time)) + ROUND_MS;
+    const latest = Math.max(due, lastDeadline(run, ending, time)) + ROUND_MS;
     if (time >= deadline - ROUND_MS && time <= latest) continue;
-    const hasFailed = failuresOf(run, leaving).some((each) => each < time);
+    const hasFailed = failuresOf(run, ending).some((each) => each < time);
     return {
       expected: `SIGKILL for ${name} of ${key} at ${seconds(due)}`,
       happened: `it came at ${seconds(time)}, ${
         seconds(time - at)} after the delete`,
       at: time,
-      look: crashText(run, leaving, time) ?? (hasFailed
+      look: describeCrash(run, ending, time) ?? (hasFailed
         ? 'what you do when stopContainer fails'
         : 'when the grace period began, and your clock'),
       entries: [killed],
@@ -83,43 +84,43 @@ function keepsTheDeadline(run: Run, leaving: Leaving): Failure | undefined {
 
 /** Nobody has killed it, and it does not end by itself. */
 function stillRuns(
-  run: Run, leaving: Leaving, name: string,
+  run: Run, ending: Termination, name: string,
 ): Failure | undefined {
-  const processes = processesOf(run, leaving);
+  const processes = processesOf(run, ending);
   const hasEnded = processes.some((each) => each.container === name
     && each.what === 'exited');
-  const asked = askedOf(processes, name);
-  const { initContainers = [], containers } = leaving.pod.spec;
+  const asked = stopSignalOf(processes, name);
+  const { initContainers = [], containers } = ending.pod.spec;
   const hasHook = [...initContainers, ...containers].some((each) =>
     each.name === name && each.lifecycle?.preStop !== undefined);
-  const last = Math.max(lastDeadline(run, leaving, run.endedAt),
+  const last = Math.max(lastDeadline(run, ending, run.endedAt),
     (asked?.at ?? 0) / 1000 + LEAST_MS);
   const latest = dueBy(run, last, 2 * STEP_MS);
   // What runs without an object is another check's.
-  const isOver = hasEnded || leaving.goneAt !== undefined;
+  const isOver = hasEnded || ending.goneAt !== undefined;
   if (isOver || latest > run.endedAt) return undefined;
   return {
-    expected: `${name} of ${leaving.key} to have ended by ${seconds(latest)}`,
+    expected: `${name} of ${ending.key} to have ended by ${seconds(latest)}`,
     happened: `it still runs${asked === undefined
       ? ', and nobody has asked it to end' : ', and nobody has killed it'}${
-      mistakeText(run, leaving, latest)}`,
+      describeError(run, ending, latest)}`,
     at: latest,
-    look: crashText(run, leaving, latest) ?? (asked === undefined && !hasHook
+    look: describeCrash(run, ending, latest) ?? (asked === undefined && !hasHook
       ? 'whom you leave out' : 'when the grace period began, and your clock'),
     ...asked === undefined ? {} : { entries: [asked] },
   };
 }
 
-function asksFirst(run: Run, leaving: Leaving): Failure | undefined {
-  const processes = processesOf(run, leaving);
-  for (const name of aliveAt(run, leaving)) {
-    const killed = killedOf(processes, name);
-    const asked = askedOf(processes, name);
-    const early = beforeItsHook(leaving, name, asked);
+function asksFirst(run: Run, ending: Termination): Failure | undefined {
+  const processes = processesOf(run, ending);
+  for (const name of aliveAt(run, ending)) {
+    const killed = sigkillOf(processes, name);
+    const asked = stopSignalOf(processes, name);
+    const early = beforeItsHook(ending, name, asked);
     if (early !== undefined) return early;
     if (killed === undefined || (asked?.at ?? Infinity) < killed.at) continue;
     return {
-      expected: `${name} of ${leaving.key} asked to end first`,
+      expected: `${name} of ${ending.key} asked to end first`,
       happened: 'killed without a word', at: killed.at / 1000,
       look: 'how much grace you give', entries: [killed],
     };
@@ -129,7 +130,7 @@ function asksFirst(run: Run, leaving: Leaving): Failure | undefined {
 
 /** The hooks of the scenarios are `sleep N`. */
 function beforeItsHook(
-  { pod, key, at, deadline }: Leaving, name: string, asked?: Process,
+  { pod, key, at, deadline }: Termination, name: string, asked?: Process,
 ): Failure | undefined {
   const { initContainers = [], containers } = pod.spec;
   const [, length] = [...initContainers, ...containers]
@@ -147,39 +148,39 @@ function beforeItsHook(
   };
 }
 
-function lastWordsFirst(run: Run, leaving: Leaving): Failure | undefined {
-  const { key, goneAt, pod } = leaving;
-  const words = lastWords(run, leaving);
+function finalStatusFirst(run: Run, ending: Termination): Failure | undefined {
+  const { key, goneAt, pod } = ending;
+  const words = finalStatus(run, ending);
   if (goneAt !== undefined && words === undefined) {
     return {
       expected: `${key} to say Succeeded or Failed before it goes`,
       happened: 'the object was deleted without last words', at: goneAt,
-      look: 'what others can still read', entries: endOf(leaving),
+      look: 'what others can still read', entries: endOf(ending),
     };
   }
   if (words === undefined) return undefined;
   const at = words.at / 1000;
-  const alive = aliveAt(run, leaving);
-  const processes = processesOf(run, leaving);
+  const alive = aliveAt(run, ending);
+  const processes = processesOf(run, ending);
   const running = alive.find((name) => !processes.some((each) =>
     each.container === name && each.what === 'exited' && each.at <= words.at));
   const phase = pod.spec.containers.every(({ name }) =>
-    lastCode(run, leaving, name) === 0) ? 'Succeeded' : 'Failed';
+    lastCode(run, ending, name) === 0) ? 'Succeeded' : 'Failed';
   const said = (words.after as v1.Pod).status.phase;
   if (running === undefined && said === phase) return undefined;
   return {
     expected: running === undefined ? `${key} to say ${phase}`
       : `no last words of ${key} while ${running} runs`,
     happened: `it says ${said}${running === undefined
-      ? `; ${endsText(run, leaving)}` : ''}`,
+      ? `; ${describeExits(run, ending)}` : ''}`,
     at, look: 'how its containers have ended', entries: [words],
   };
 }
 
 /** 'web was never started' */
-function endsText(run: Run, leaving: Leaving): string {
-  const ends = leaving.pod.spec.containers.map(({ name }) =>
-    ({ name, code: lastCode(run, leaving, name) }));
+function describeExits(run: Run, ending: Termination): string {
+  const ends = ending.pod.spec.containers.map(({ name }) =>
+    ({ name, code: lastCode(run, ending, name) }));
   const bad = ends.find(({ code }) => code !== 0);
   if (bad === undefined) return 'all its containers have exited with 0';
   return bad.code === undefined ? `${bad.name} was never started`
@@ -188,16 +189,16 @@ function endsText(run: Run, leaving: Leaving): string {
 
 /** What a container's last run has ended with, whenever that was. */
 function lastCode(
-  run: Run, { key, goneAt = run.endedAt }: Leaving, name: string,
+  run: Run, { key, goneAt = run.endedAt }: Termination, name: string,
 ): number | undefined {
   return run.of('process').findLast((entry) => entry.pod === key
     && entry.container === name && entry.what === 'exited'
     && entry.at / 1000 <= goneAt)?.exitCode;
 }
 
-function oneFinalDelete(run: Run, leaving: Leaving): Failure | undefined {
-  const { key, pod, at, goneAt, end } = leaving;
-  for (const entry of deletesOf(run, leaving)) {
+function oneFinalDelete(run: Run, ending: Termination): Failure | undefined {
+  const { key, pod, at, goneAt, end } = ending;
+  for (const entry of deletesOf(run, ending)) {
     const { gracePeriodSeconds, preconditions } = entry.request.options ?? {};
     const isMeant = gracePeriodSeconds === 0
       && preconditions?.uid === pod.metadata.uid;
@@ -211,56 +212,56 @@ function oneFinalDelete(run: Run, leaving: Leaving): Failure | undefined {
       entries: [entry],
     };
   }
-  const processes = processesOf(run, leaving);
+  const processes = processesOf(run, ending);
   // An object whose containers run has to stay.
-  const isBusy = aliveAt(run, leaving).some((name) => !processes.some((each) =>
+  const isBusy = aliveAt(run, ending).some((name) => !processes.some((each) =>
     each.container === name && each.what === 'exited'));
-  const latest = goneBy(run, leaving);
+  const latest = goneBy(run, ending);
   if (isBusy || (goneAt ?? Infinity) <= latest || latest > run.endedAt) {
     if (goneAt === undefined || end?.by === run.actor) return undefined;
   }
   return {
     expected: `${key} gone by ${seconds(latest)}`,
     happened: goneAt === undefined
-      ? `its object is still there${mistakeText(run, leaving, latest)}`
+      ? `its object is still there${describeError(run, ending, latest)}`
       : `it went at ${seconds(goneAt)}, ${
         seconds(goneAt - at)} after the delete`,
     at: latest,
-    look: crashText(run, leaving, latest) ?? 'who deletes it for good',
+    look: describeCrash(run, ending, latest) ?? 'who deletes it for good',
   };
 }
 
-function leavesNothing(run: Run, leaving: Leaving): Failure | undefined {
-  const { key, goneAt } = leaving;
+function leavesNothing(run: Run, ending: Termination): Failure | undefined {
+  const { key, goneAt } = ending;
   if (goneAt === undefined) return undefined;
-  const processes = processesOf(run, leaving);
-  const left = aliveAt(run, leaving).find((name) => !processes.some((each) =>
+  const processes = processesOf(run, ending);
+  const left = aliveAt(run, ending).find((name) => !processes.some((each) =>
     each.container === name && each.what === 'exited'
     && each.at / 1000 <= goneAt));
-  if (left === undefined) return sandboxLeft(run, leaving, goneAt);
+  if (left === undefined) return sandboxLeft(run, ending, goneAt);
   return {
     expected: `nothing of ${key} to run when its object goes`,
     happened: `${left} still ran, and nobody knows of it any more`, at: goneAt,
-    look: crashText(run, leaving, goneAt) ?? 'when you delete the object',
-    entries: endOf(leaving),
+    look: describeCrash(run, ending, goneAt) ?? 'when you delete the object',
+    entries: endOf(ending),
   };
 }
 
 /** The answer to a kubelet that was killed is in no journal. */
 function sandboxLeft(
-  run: Run, leaving: Leaving, goneAt: Millis,
+  run: Run, ending: Termination, goneAt: Millis,
 ): Failure | undefined {
-  const { key, at } = leaving;
+  const { key, at } = ending;
   const isStopped = run.of('cri').some((entry) => entry.pod === key
     && entry.op === 'stopPodSandbox' && entry.at / 1000 >= at
     && entry.at / 1000 <= goneAt);
-  if (isStopped || crashText(run, leaving, goneAt) !== undefined) {
+  if (isStopped || describeCrash(run, ending, goneAt) !== undefined) {
     return undefined;
   }
   return {
     expected: `the sandbox of ${key} stopped before its object goes`,
     happened: 'it still stood, with its address', at: goneAt,
-    look: 'stopPodSandbox', entries: endOf(leaving),
+    look: 'stopPodSandbox', entries: endOf(ending),
   };
 }
 
@@ -271,19 +272,19 @@ const PROPERTIES: readonly Property[] = [
     id: 'asks-first',
     sentence: 'A container is asked to end before it is killed.',
     breaks: asksFirst,
-    proves: (run, leaving) => processesOf(run, leaving).some((each) =>
-      askedOf([each], each.container) !== undefined),
+    proves: (run, ending) => processesOf(run, ending).some((each) =>
+      stopSignalOf([each], each.container) !== undefined),
   },
   {
     id: 'keeps-the-deadline',
     sentence: 'Whoever does not end by itself is killed when the time is over, '
       + 'and not before.',
     breaks: keepsTheDeadline,
-    proves: (run, leaving) => {
-      const processes = processesOf(run, leaving);
+    proves: (run, ending) => {
+      const processes = processesOf(run, ending);
       return processes.some(({ container }) =>
-        askedOf(processes, container) !== undefined
-        && killedOf(processes, container) !== undefined);
+        stopSignalOf(processes, container) !== undefined
+        && sigkillOf(processes, container) !== undefined);
     },
   },
   {
@@ -300,8 +301,8 @@ const PROPERTIES: readonly Property[] = [
   {
     id: 'last-words-first',
     sentence: 'How a Pod has ended is stored before its object goes.',
-    breaks: lastWordsFirst,
-    proves: (run, leaving) => lastWords(run, leaving)?.by === run.actor,
+    breaks: finalStatusFirst,
+    proves: (run, ending) => finalStatus(run, ending)?.by === run.actor,
   },
   {
     id: 'one-final-delete',

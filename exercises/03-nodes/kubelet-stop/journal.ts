@@ -7,7 +7,7 @@ import { dueBy, postponed, requestsIn, storedIn } from '#kit';
 import type { Run, StoredEntry } from '#kit';
 
 /** A Pod from its being asked to go on. */
-export interface Leaving {
+export interface Termination {
   readonly key: Key;
   /** With its deletionTimestamp. */
   readonly pod: v1.Pod;
@@ -20,10 +20,10 @@ export interface Leaving {
   readonly end: StoredEntry | undefined;
 }
 
-export function leavingIn(run: Run): readonly Leaving[] {
+export function terminationsIn(run: Run): readonly Termination[] {
   const nodeName = run.actor.slice(run.actor.indexOf('/') + 1);
   const stored = storedIn(run, 'pods');
-  return stored.flatMap((entry): Leaving[] => {
+  return stored.flatMap((entry): Termination[] => {
     const [before, pod] = [entry.before, entry.after] as
       (v1.Pod | undefined)[];
     const isAsked = pod?.metadata.deletionTimestamp !== undefined
@@ -43,13 +43,13 @@ export function leavingIn(run: Run): readonly Leaving[] {
 export type Process = ReturnType<typeof processesOf>[number];
 
 /** Signals and ends, from its being asked to go on. */
-export function processesOf(run: Run, { key, at, goneAt }: Leaving) {
+export function processesOf(run: Run, { key, at, goneAt }: Termination) {
   return run.of('process').filter((entry) => entry.pod === key
     && entry.at / 1000 >= at && entry.at / 1000 <= (goneAt ?? run.endedAt) + 1);
 }
 
 /** By SIGTERM, or by the signal that its image names. */
-export function askedOf(
+export function stopSignalOf(
   processes: readonly Process[], name: string,
 ): Process | undefined {
   return processes.find((each) => each.container === name
@@ -57,14 +57,14 @@ export function askedOf(
 }
 
 /** What the runtime was asked for since then, and has answered or not. */
-function stepsOf(run: Run, { key, at, goneAt }: Leaving) {
+function stepsOf(run: Run, { key, at, goneAt }: Termination) {
   return run.of('cri').filter((step) => step.actor === run.actor
     && step.pod === key && step.sentAt / 1000 >= at
     && step.sentAt / 1000 <= (goneAt ?? run.endedAt));
 }
 
 /** Containers that run when the Pod is asked to go. */
-export function aliveAt(run: Run, { key, at }: Leaving): readonly string[] {
+export function aliveAt(run: Run, { key, at }: Termination): readonly string[] {
   const alive = new Set<string>();
   for (const entry of run.of('process')) {
     if (entry.pod !== key || entry.at / 1000 > at) continue;
@@ -75,14 +75,14 @@ export function aliveAt(run: Run, { key, at }: Leaving): readonly string[] {
 }
 
 /** The first status that says that it is over. */
-export function lastWords(run: Run, { key, at }: Leaving) {
+export function finalStatus(run: Run, { key, at }: Termination) {
   return storedIn(run, 'pods').find((entry) =>
     entry.key === key && entry.at / 1000 >= at
     && entry.after !== undefined && isFinished(entry.after as v1.Pod));
 }
 
 /** What the learner's kubelet asked the API server to delete. */
-export function deletesOf(run: Run, { key, at, goneAt }: Leaving) {
+export function deletesOf(run: Run, { key, at, goneAt }: Termination) {
   return requestsIn(run, 'pods').filter(({ request, key: about, sentAt }) =>
     request.verb === 'delete' && about === key && sentAt / 1000 >= at
     // Another Pod may have its name after that.
@@ -97,8 +97,8 @@ const STEPS: Readonly<Record<string, string>> = {
 };
 
 /** Which step was lost, if the kubelet was killed since. */
-export function crashText(
-  run: Run, { at }: Leaving, until: Millis,
+export function describeCrash(
+  run: Run, { at }: Termination, until: Millis,
 ): string | undefined {
   const crash = run.of('fault').findLast((fault) => fault.what === 'crash'
     && fault.target === run.actor && fault.at / 1000 >= at
@@ -113,7 +113,9 @@ export function crashText(
 
 /** What the learner's function ended in when it was last called for the Pod, if
  *  that was a mistake of its own: only these have a line. */
-export function mistakeText(run: Run, { key }: Leaving, until: Millis): string {
+export function describeError(
+  run: Run, { key }: Termination, until: Millis,
+): string {
   const said = run.of('says').findLast(({ actor, at, text }) =>
     actor === run.actor && at / 1000 <= until
     && text.includes(`${key} requeued after error: `))?.text;
@@ -129,40 +131,40 @@ export const LEAST_MS: Millis = 2_000;
 /** From one step to the next. */
 export const STEP_MS: Millis = 4_000;
 /** Until a kubelet that was started again has looked around. */
-const BEGIN_MS: Millis = 4_000;
+const STARTUP_MS: Millis = 4_000;
 /** Until it is called again after an error. */
-const AGAIN_MS: Millis = 15_000;
+const RETRY_MS: Millis = 15_000;
 
 /** A kubelet that began anew before `until`, or whose step failed, may give the
  *  whole grace once more, as a real one does, or what is left of it. */
 export function lastDeadline(
-  run: Run, leaving: Leaving, until: Millis,
+  run: Run, ending: Termination, until: Millis,
 ): Millis {
-  const { at, deadline } = leaving;
+  const { at, deadline } = ending;
   const anew = [
-    ...run.begins.map((begin) => ({ begin, ms: BEGIN_MS })),
-    ...failuresOf(run, leaving).map((begin) => ({ begin, ms: AGAIN_MS })),
+    ...run.begins.map((begin) => ({ begin, ms: STARTUP_MS })),
+    ...failuresOf(run, ending).map((begin) => ({ begin, ms: RETRY_MS })),
   ].filter(({ begin }) => begin > at && begin < until);
   return Math.max(deadline, ...anew.map(({ begin, ms }) =>
     begin + ms + Math.max(deadline - at, LEAST_MS)));
 }
 
 /** When the runtime refused a step, or was gone before it answered. */
-export function failuresOf(run: Run, leaving: Leaving): readonly Millis[] {
-  return stepsOf(run, leaving).filter(({ result }) => result === 'error')
+export function failuresOf(run: Run, ending: Termination): readonly Millis[] {
+  return stepsOf(run, ending).filter(({ result }) => result === 'error')
     .map(({ at }) => at / 1000);
 }
 
 /** The object goes soon after the last container. */
-export function goneBy(run: Run, leaving: Leaving): Millis {
-  const { at } = leaving;
+export function goneBy(run: Run, ending: Termination): Millis {
+  const { at } = ending;
   const last = Math.max(at,
-    ...processesOf(run, leaving).map((each) => each.at / 1000),
-    ...failuresOf(run, leaving).map((each) => each + AGAIN_MS));
+    ...processesOf(run, ending).map((each) => each.at / 1000),
+    ...failuresOf(run, ending).map((each) => each + RETRY_MS));
   // Statuses are written one after the other, so one that is lost holds up
   // those of other Pods.
   const requests = requestsIn(run, 'pods');
   return postponed(run, dueBy(run, last, 2 * STEP_MS), {
-    since: at, ms: AGAIN_MS + 2 * STEP_MS, requests,
+    since: at, ms: RETRY_MS + 2 * STEP_MS, requests,
   }).latest;
 }

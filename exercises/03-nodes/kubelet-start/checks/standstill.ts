@@ -5,16 +5,15 @@ import { conditionOf } from '#engine';
 import type { Millis, v1 } from '#engine';
 import { dueBy, seconds } from '#kit';
 import type { Failure, Run } from '#kit';
-import {
-  crashText, lastOf, processesOf, readyAt, stepsIn, stepsOf,
-} from '../journal.ts';
-import type { Bound, Process, Step } from '../journal.ts';
+import { describeCrash, lastOf, processesOf, readyAt, stepsIn, stepsOf }
+  from '../journal.ts';
+import type { BoundPod, Process, Step } from '../journal.ts';
 
 /** From one step to the next, with a look at the runtime between them. */
 export const STEP_MS: Millis = 5_000;
 /** A registry may refuse an image for a while, and a container may fail. What
  *  else fails will do so again, so nobody has to wait for that. */
-const AGAIN_MS: Millis = 40_000;
+const RETRY_MS: Millis = 40_000;
 
 interface Busy {
   readonly from: Millis;
@@ -27,7 +26,7 @@ interface Busy {
 }
 
 /** When nothing happens for a Pod that is not ready yet. */
-export function standstill(run: Run, bound: Bound): Failure | undefined {
+export function standstill(run: Run, bound: BoundPod): Failure | undefined {
   const { key, at, to } = bound;
   const end = readyAt(run, bound) ?? to;
   let last: Busy = { from: at, to: at, ms: STEP_MS };
@@ -41,7 +40,7 @@ export function standstill(run: Run, bound: Bound): Failure | undefined {
       return {
         expected: `${key} one step further by ${seconds(due)}`,
         happened: `nothing since ${seconds(since)}: ${
-          whereOf(run, bound, due)}`,
+          describeProgress(run, bound, due)}`,
         at: due,
         ...blameFor(run, bound, last, due),
       };
@@ -54,9 +53,9 @@ export function standstill(run: Run, bound: Bound): Failure | undefined {
 /** An image that cannot be had is nobody's fault, but has to be asked for
  *  again: what is wrong then is no step, but a line that passes it over. */
 function blameFor(
-  run: Run, { pod: { spec } }: Bound, { entry, culprit }: Busy, due: Millis,
+  run: Run, { pod: { spec } }: BoundPod, { entry, culprit }: Busy, due: Millis,
 ): Pick<Failure, 'look' | 'about' | 'entries'> {
-  const crash = crashText(run, due);
+  const crash = describeCrash(run, due);
   const isPull = entry?.kind === 'cri' && entry.op === 'pullImage'
     && entry.result === 'error';
   if (isPull && culprit === undefined && crash === undefined) {
@@ -74,21 +73,21 @@ function blameFor(
 }
 
 /** One image is pulled at a time, for whomever it is. */
-function busyTimes(run: Run, bound: Bound): readonly Busy[] {
+function busyTimes(run: Run, bound: BoundPod): readonly Busy[] {
   const steps = stepsIn(run).filter(({ op, pod }) =>
     pod === bound.key || op === 'pullImage');
   const processes = processesOf(run, bound);
   const times = [
     ...steps.map((entry): Busy => ({
       from: entry.sentAt / 1000, to: entry.at / 1000, entry,
-      ...patienceAfter(run, bound, entry),
+      ...timeoutAfter(run, bound, entry),
     })),
     ...processes.filter(({ what }) => what === 'exited').map((entry): Busy => {
       const start = processes.findLast((each) => each.what === 'started'
         && each.container === entry.container && each.index < entry.index);
       return {
         from: (start ?? entry).at / 1000, to: entry.at / 1000, entry,
-        ms: entry.exitCode === 0 ? STEP_MS : AGAIN_MS,
+        ms: entry.exitCode === 0 ? STEP_MS : RETRY_MS,
       };
     }),
   ];
@@ -99,11 +98,11 @@ function busyTimes(run: Run, bound: Bound): readonly Busy[] {
 
 /** What has failed is tried again later. Containers that have not been tried
  *  yet need not wait for it. */
-function patienceAfter(
-  run: Run, bound: Bound, step: Step,
+function timeoutAfter(
+  run: Run, bound: BoundPod, step: Step,
 ): Pick<Busy, 'ms' | 'culprit'> {
   const { container, pod, index, result } = step;
-  const ms = patienceFor(step);
+  const ms = timeoutFor(step);
   const names = bound.pod.spec.containers.map(({ name }) => name);
   if (pod !== bound.key || !names.includes(container ?? '')) return { ms };
   const last = new Map(stepsOf(run, bound)
@@ -111,18 +110,18 @@ function patienceAfter(
     .map((each) => [each.container, each]));
   const tried = names.flatMap((name) => last.get(name) ?? []);
   if (tried.length === names.length) {
-    return { ms: Math.max(...tried.map(patienceFor)) };
+    return { ms: Math.max(...tried.map(timeoutFor)) };
   }
   return result === 'ok' ? { ms } : { ms: STEP_MS, culprit: container! };
 }
 
-function patienceFor({ op, result }: Step): Millis {
-  return op === 'pullImage' && result === 'error' ? AGAIN_MS : STEP_MS;
+function timeoutFor({ op, result }: Step): Millis {
+  return op === 'pullImage' && result === 'error' ? RETRY_MS : STEP_MS;
 }
 
 /** An init container that runs until the end keeps its Pod waiting. */
 function runningInit(
-  run: Run, { pod }: Bound, processes: readonly Process[],
+  run: Run, { pod }: BoundPod, processes: readonly Process[],
 ): Busy[] {
   return (pod.spec.initContainers ?? []).flatMap(({ name }): Busy[] => {
     const last = lastOf(processes, name, run.endedAt);
@@ -132,7 +131,7 @@ function runningInit(
 }
 
 /** How far a Pod has got. */
-function whereOf(run: Run, bound: Bound, at: Millis): string {
+function describeProgress(run: Run, bound: BoundPod, at: Millis): string {
   const steps = stepsOf(run, bound).filter((step) => step.at / 1000 <= at);
   const last = steps.at(-1);
   const object = run.objectAt<v1.Pod>('pods', bound.key, at);

@@ -4,15 +4,15 @@
 import { isSidecar } from '#engine';
 import { dueBy, seconds } from '#kit';
 import type { Failure, Run } from '#kit';
-import { aliveAt, askedOf, processesOf, STEP_MS } from '../journal.ts';
-import type { Leaving, Process } from '../journal.ts';
+import { aliveAt, processesOf, STEP_MS, stopSignalOf } from '../journal.ts';
+import type { Process, Termination } from '../journal.ts';
 
 /** An app needs its sidecars, and does not wait for their end. */
-function missingOne(
-  run: Run, leaving: Leaving, sidecars: readonly string[],
+function neverStarted(
+  run: Run, ending: Termination, sidecars: readonly string[],
 ): Failure | undefined {
-  const { pod: { spec }, key, at } = leaving;
-  const alive = aliveAt(run, leaving);
+  const { pod: { spec }, key, at } = ending;
+  const alive = aliveAt(run, ending);
   const isMissing = (name: string): boolean => !alive.includes(name);
   const app = spec.containers.map(({ name }) => name).find(isMissing);
   const missing = app ?? sidecars.find(isMissing);
@@ -30,14 +30,16 @@ function missingOne(
 }
 
 /** The apps end together, then one sidecar after the other, the last first. */
-export function sidecarsLast(run: Run, leaving: Leaving): Failure | undefined {
-  const { pod: { spec }, key } = leaving;
-  const processes = processesOf(run, leaving);
+export function sidecarsLast(
+  run: Run, ending: Termination,
+): Failure | undefined {
+  const { pod: { spec }, key } = ending;
+  const processes = processesOf(run, ending);
   const sidecars = (spec.initContainers ?? []).filter(isSidecar)
     .map(({ name }) => name).toReversed();
-  const missing = missingOne(run, leaving, sidecars);
+  const missing = neverStarted(run, ending, sidecars);
   if (missing !== undefined) return missing;
-  const alive = aliveAt(run, leaving);
+  const alive = aliveAt(run, ending);
   const order = [
     spec.containers.map(({ name }) => name), ...sidecars.map((name) => [name]),
   ].map((names) => names.filter((name) => alive.includes(name)));
@@ -57,32 +59,32 @@ export function sidecarsLast(run: Run, leaving: Leaving): Failure | undefined {
       };
     }
   }
-  return togetherness(run, leaving, order[0] ?? [], processes);
+  return lateSignal(run, ending, order[0] ?? [], processes);
 }
 
-function togetherness(
-  run: Run, leaving: Leaving, apps: readonly string[],
+function lateSignal(
+  run: Run, ending: Termination, apps: readonly string[],
   processes: readonly Process[],
 ): Failure | undefined {
-  const hooks = leaving.pod.spec.containers.some(({ lifecycle }) =>
+  const hooks = ending.pod.spec.containers.some(({ lifecycle }) =>
     lifecycle?.preStop !== undefined);
-  const asked = apps.map((name) => askedOf(processes, name));
+  const asked = apps.map((name) => stopSignalOf(processes, name));
   const late = asked.find((each) => each !== undefined
-    && each.at / 1000 > dueBy(run, leaving.at, STEP_MS));
+    && each.at / 1000 > dueBy(run, ending.at, STEP_MS));
   if (hooks || late === undefined) return undefined;
   return {
-    expected: `all containers of ${leaving.key} asked to end at once`,
+    expected: `all containers of ${ending.key} asked to end at once`,
     happened: `${late.container} heard of it ${
-      seconds(late.at / 1000 - leaving.at)} after the delete`,
+      seconds(late.at / 1000 - ending.at)} after the delete`,
     at: late.at / 1000, look: 'whom you wait for', entries: [late],
     isOrder: true,
   };
 }
 
 /** A sidecar was asked to end, after all that needed it. */
-export function hasSidecarsLast(run: Run, leaving: Leaving): boolean {
-  const processes = processesOf(run, leaving);
-  const sidecars = (leaving.pod.spec.initContainers ?? []).filter(isSidecar);
+export function hasSidecarsLast(run: Run, ending: Termination): boolean {
+  const processes = processesOf(run, ending);
+  const sidecars = (ending.pod.spec.initContainers ?? []).filter(isSidecar);
   return sidecars.length > 0 && sidecars.every(({ name }) =>
-    askedOf(processes, name) !== undefined);
+    stopSignalOf(processes, name) !== undefined);
 }

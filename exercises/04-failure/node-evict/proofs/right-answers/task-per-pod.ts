@@ -94,4 +94,4 @@ async function evict(
 
 // ---- stages one and two ----
 
-export * from '../../../node-taint/proofs/right-answers/one-log-of-answers.ts';
+export * from '../../../node-taint/proofs/right-answers/log-of-grants.ts';
