@@ -1,5 +1,5 @@
-// What kubelet.ts exports in this stage: those before, and the loop that probes
-// a container.
+// What kubelet.ts must export in this stage: the functions of the earlier
+// stages, and the loop that probes a container.
 
 import type { Call, ComponentContext, Millis, v1 } from '#engine';
 import type { Decision, Exit, KubeletContext, PodNow }
@@ -12,30 +12,30 @@ export * from '../kubelet-restart/contract.ts';
 export type ProbeKind = 'startup' | 'liveness' | 'readiness';
 export type ProbeResult = 'success' | 'failure';
 
-/** One container, as long as it runs. */
+/** The running container that a probe checks. */
 export interface Target {
-  /** Asks it once. */
+  /** Runs the probe once. */
   ask(): Call<ProbeResult>;
-  /** What others are to think of it from now on. By readiness it gets requests
-   *  or not. A 'failure' of liveness or startup ends it, and the restart policy
-   *  says whether it starts again. */
+  /** Reports the probe's result to the kubelet. Readiness decides whether the
+   *  container gets traffic. A liveness or startup 'failure' kills it, and the
+   *  restart policy decides whether it starts again. */
   tell(result: ProbeResult): void;
-  /** Whether its startup probe has passed. True if it has none. */
+  /** Whether the container's startup probe has passed. True if it has none. */
   readonly hasStarted: boolean;
-  /** It has ended, or there is no use in asking it any more. */
+  /** True once the container has exited or no longer needs this probe. */
   readonly isOver: boolean;
 }
 
-/** What the harness finds in your file. */
+/** The functions that your file must export. */
 export interface Learner {
   syncPod(pod: v1.Pod, ctx: KubeletContext): Promise<void>;
-  /** `exits` are all runs of the container, the oldest first. */
+  /** `exits` lists every run of the container, oldest first. */
   afterExit(
     policy: v1.RestartPolicy, exits: readonly Exit[], now: Millis,
   ): Decision;
   phaseOf(pod: v1.Pod, now: PodNow): v1.PodPhase;
-  /** Called once for each probe of each container that was started. The server
-   *  has filled in all fields of the probe. */
+  /** Called once for each probe of each started container. The API server has
+   *  filled in the defaults of all the probe's fields. */
   probeLoop(
     kind: ProbeKind, probe: v1.Probe, target: Target, ctx: ComponentContext,
   ): Promise<void>;

@@ -1,8 +1,8 @@
-// The kubelet around your parts, as in the stages before. For each probe of
-// each container it calls your probeLoop, and does what follows from what you
-// tell. In the scenario `scripts` your loop is also given containers that are
-// none: each answers after a script, and what you did is noted.
-// Real thing: pkg/kubelet/prober.
+// The kubelet that runs your code, as in the earlier stages. It calls your
+// probeLoop for each probe of each container and acts on the results that you
+// report. The scenario `scripts` also runs your loop against fake containers
+// (see cases.ts).
+// Upstream: pkg/kubelet/prober.
 
 import type { Component, ComponentContext } from '#engine';
 import { kubeletWith } from '#kit';

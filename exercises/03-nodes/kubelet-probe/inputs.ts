@@ -1,5 +1,6 @@
-// Containers that are none: what each answers, and when, so that a loop can be
-// watched without a cluster. All times are whole seconds.
+// Scripts for the fake containers that test a probe loop without a cluster.
+// Each says when its container's probe succeeds or fails. All times are whole
+// seconds.
 
 import type { v1 } from '#engine';
 import type { ProbeKind, ProbeResult } from './contract.ts';
@@ -7,21 +8,21 @@ import type { ProbeKind, ProbeResult } from './contract.ts';
 export interface Script {
   readonly kind: ProbeKind;
   readonly probe: v1.Probe;
-  /** From which second on it answers otherwise; it begins well. */
+  /** The times at which the probe's result flips. It succeeds at first. */
   readonly turns: readonly number[];
-  /** When its startup probe has passed. */
+  /** When the container's startup probe passes. */
   readonly startedAt: number;
-  /** When it ends. */
+  /** When the container exits. */
   readonly overAt: number;
-  /** When it starts; all its other times count from then. */
+  /** When the container starts. The script's other times count from here. */
   readonly bornAt: number;
-  /** How long it takes for an answer. */
+  /** How long each probe takes. */
   readonly answersIn: number;
-  /** 'a readiness probe each 5s of a container that fails from 20s to 40s' */
+  /** Describes the script in a failure message. */
   readonly description: string;
 }
 
-/** So long all of them are watched. */
+/** How long the scripts run. */
 export const RUN_SECONDS = 92;
 
 interface ScriptOptions
@@ -59,7 +60,7 @@ export function scripts(): readonly Script[] {
     script('liveness', { turns: [8], period: 10, overAt: 34 }),
     script('liveness', { turns: [0, 28], startedAt: 41 }),
     script('liveness', { turns: [0, 18], delay: 21 }),
-    // Its first good answer, at 40 s, is what starts it.
+    // The first successful probe, at 40 s, marks the container as started.
     script('startup', { turns: [0, 38], failures: 20, startedAt: 41 }),
     script('startup', { turns: [0], overAt: 18, startedAt: RUN_SECONDS }),
     successorOf(unwell),
@@ -67,8 +68,8 @@ export function scripts(): readonly Script[] {
   ];
 }
 
-/** A container that is made again has the same object for its probe, since its
- *  Pod is the same. */
+/** A restarted container. It shares its predecessor's probe object, because
+ *  both belong to the same Pod. */
 function successorOf({ probe }: Script): Script {
   const next = script('liveness', { turns: [0, 8], overAt: 40, bornAt: 36 });
   const description = `${next.description}, in the place of one that has `

@@ -1,5 +1,5 @@
-// Holds what a loop did with the containers of scripts.ts against the rules of
-// the real prober, and gives each deviation to the rule that it breaks.
+// Compares what a probe loop did in a script from inputs.ts with the behavior
+// of the real prober, and assigns each deviation to the rule that it breaks.
 
 import type { ProbeKind, ProbeResult } from './contract.ts';
 import { outcomeAt, RUN_SECONDS } from './inputs.ts';
@@ -8,17 +8,17 @@ import type { Script } from './inputs.ts';
 export type RuleId = 'startup-holds-back' | 'stops-in-time' | 'keeps-its-time'
   | 'ready-follows' | 'comes-back' | 'restarts-the-dead';
 
-/** Times are rounded, and a loop takes a moment itself. */
+/** The tolerance in seconds, because times are rounded and code takes time. */
 export const SLACK = 1;
-/** From one ask to the next, beyond the period. */
+/** The seconds by which the gap between two probes may exceed the period. */
 const LATE = 2;
 
 export interface Trace {
   readonly asked: readonly number[];
   readonly told: readonly Reported[];
-  /** When the loop last saw that the container is over. */
+  /** The last time that the loop read `isOver` as true. */
   readonly seenOver: number;
-  /** What the loop ended in. */
+  /** The failure message if the loop threw. */
   readonly error?: string;
 }
 
@@ -29,21 +29,22 @@ interface Reported {
 
 interface Deviation {
   readonly rule: RuleId;
-  /** Which call was wrong, or the last before one that is missing. */
+  /** The call that was wrong, or the last call before a missing one. */
   readonly call: 'ask' | 'tell';
-  /** In seconds from the loop's beginning. */
+  /** In seconds since the loop started. */
   readonly when: number;
   readonly expected: string;
   readonly happened: string;
   readonly look: string;
 }
 
-/** What shows that a loop has a property, and not only that it breaks none. */
+/** The evidence that a loop implements each rule, which is more than not
+ *  breaking it. */
 const PROOFS: Readonly<Record<RuleId,
   (script: Script, trace: Trace) => boolean>> = {
   'startup-holds-back': ({ kind, startedAt }, { asked }) =>
     kind !== 'startup' && startedAt > 0 && asked.length > 0,
-  // It would have asked once more.
+  // Without the exit, the loop would have probed once more.
   'stops-in-time': ({ overAt, probe }, { asked }) => asked.length > 1
     && overAt <= RUN_SECONDS
     && asked.at(-1)! >= overAt - (probe.periodSeconds ?? 10) - LATE,
@@ -57,7 +58,7 @@ const PROOFS: Readonly<Record<RuleId,
     && told.some(({ result }) => result === 'failure'),
 };
 
-/** A loop that has thrown tells nothing else. */
+/** Finds a loop that threw. Its trace holds nothing but the error. */
 function threw(
   _script: Script, { error }: Trace,
 ): Deviation | undefined {
@@ -96,12 +97,12 @@ function tooLong(
   };
 }
 
-/** A loop that has nobody left to ask, and goes on, is one more for each
- *  restart. */
+/** Finds a loop that keeps running after its container has exited, which leaks
+ *  one loop per restart. */
 function leftBehind(
   { overAt, probe }: Script, { asked, seenOver }: Trace,
 ): Deviation | undefined {
-  // How long its period is others ask.
+  // Use the loop's own period, because another rule tests its length.
   const gaps = asked.slice(1).map((at, i) => at - asked[i]!);
   const latest = overAt + Math.max(probe.periodSeconds ?? 10, ...gaps) + LATE;
   if (seenOver <= latest) return undefined;
@@ -119,7 +120,7 @@ function wrongTimes(
   const { kind, probe, startedAt, overAt, turns, answersIn: takes } = script;
   const { periodSeconds = 10, initialDelaySeconds = 0 } = probe;
   const [first] = asked;
-  // Who asks while it still starts is told so by another check.
+  // Probing before the container has started is reported by another rule.
   const begins = kind === 'startup' || (first ?? startedAt) < startedAt
     ? initialDelaySeconds : Math.max(initialDelaySeconds, startedAt);
   const ends = kind === 'startup' ? turns[1] ?? overAt : overAt;
@@ -134,7 +135,7 @@ function wrongTimes(
     || first > begins + periodSeconds + LATE) return deviation(-1, first);
   for (const [i, at] of asked.entries()) {
     const next = asked[i + 1];
-    // Nobody is asked again before the answer, and then soon or a period later.
+    // The next probe must wait for this result, and then comes within a period.
     const latest = at + takes + periodSeconds + LATE;
     if (next === undefined) {
       const isOver = latest >= Math.min(ends, RUN_SECONDS)
@@ -148,7 +149,8 @@ function wrongTimes(
   return undefined;
 }
 
-/** Whether the loop could end there: the container was given up. */
+/** Whether the loop may stop at this time, because enough liveness or startup
+ *  probes have failed to kill the container. */
 function mayEnd({ kind, probe, turns }: Script, at: number): boolean {
   const [from] = turns;
   const { failureThreshold = 3, periodSeconds = 10 } = probe;
@@ -156,13 +158,13 @@ function mayEnd({ kind, probe, turns }: Script, at: number): boolean {
     && at >= from + (failureThreshold - 1) * periodSeconds - periodSeconds;
 }
 
-/** What counts until something is told. A container has not started before its
- *  startup probe says so. */
+/** The result that applies until the loop reports one. A startup probe has no
+ *  default. */
 const BEFORE: Readonly<Record<ProbeKind, ProbeResult | undefined>> = {
   readiness: 'failure', liveness: 'success', startup: undefined,
 };
 
-/** What is told is held against the asks that the loop itself has made. */
+/** Compares the reported results with the probes that the loop actually ran. */
 function wrongResults(
   script: Script, { asked, told }: Trace,
 ): Deviation | undefined {
@@ -182,14 +184,14 @@ function wrongResults(
     const counted = wanted;
     if (isEnough) wanted = result;
     const answered = at + script.answersIn;
-    // Nobody looks any more when it comes.
+    // The result arrives after the script has ended.
     if (answered > RUN_SECONDS - script.bornAt) return undefined;
     const last = told.findLast((each) => each.at <= answered + SLACK)?.result;
     if ((last ?? initial) !== wanted) {
       return deviationFor(script, { at, last, wanted, wasLost });
     }
     wasLost ||= counted === 'success' && wanted === 'failure';
-    // A container that was given up is asked no more.
+    // After a liveness or startup probe changes its result, the loop may stop.
     if (kind !== 'readiness' && counted !== wanted) return undefined;
   }
   return undefined;

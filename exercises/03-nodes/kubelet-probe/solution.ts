@@ -1,6 +1,6 @@
-// The kubelet, stage three: is a container alive, and can it serve? The stages
-// before stand below, and stay as they are.
-// Real thing: pkg/kubelet/prober/worker.go, a worker for each probe.
+// The kubelet, stage three: probe whether a container is alive and ready. The
+// earlier stages are below and need no changes.
+// Upstream: pkg/kubelet/prober/worker.go, which runs one worker per probe.
 
 import type { ComponentContext, v1 } from '#engine';
 import type { ProbeKind, ProbeResult, Target } from './contract.ts';
@@ -19,7 +19,7 @@ export async function probeLoop(
   let inRow = 0;
   await clock.sleep(initialDelaySeconds * 1_000);
   while (!target.isOver) {
-    // A startup probe is for before, the others are for after.
+    // Liveness and readiness probes wait until the startup probe has passed.
     if (kind === 'startup' || target.hasStarted) {
       const result = await target.ask();
       inRow = result === last ? inRow + 1 : 1;

@@ -1,6 +1,6 @@
-// The kubelet, stage three: is a container alive, and can it serve? The stages
-// before stand below, and stay as they are.
-// Real thing: pkg/kubelet/prober/worker.go, a worker for each probe.
+// The kubelet, stage three: probe whether a container is alive and ready. The
+// earlier stages are below and need no changes.
+// Upstream: pkg/kubelet/prober/worker.go, which runs one worker per probe.
 
 import type { ComponentContext, v1 } from '#engine';
 import type { ProbeKind, ProbeResult, Target } from './contract.ts';
@@ -13,14 +13,14 @@ export async function probeLoop(
   target: Target,
   { clock }: ComponentContext,
 ): Promise<void> {
-  // TODO 1: when is the first time, and when the next?
+  // TODO 1: when does the first probe run, and when the next?
   void [probe, clock];
-  // TODO 2: who waits for whom?
+  // TODO 2: which kinds of probe wait for the startup probe?
   void kind;
   const result: ProbeResult = await target.ask();
-  // TODO 3: how many of one kind, one after the other, does it take?
+  // TODO 3: how many equal results in a row are needed before you report?
   void result;
-  // TODO 4: when is there nobody left to ask?
+  // TODO 4: when should the loop end?
 }
 
 export * from '../kubelet-restart/solution.ts';

@@ -1,5 +1,5 @@
-// What kubelet.ts exports in this stage: the one before, and what becomes of
-// containers that have ended.
+// What kubelet.ts must export in this stage: syncPod from stage one, and the
+// functions that decide what happens after a container exits.
 
 import type { Millis, v1 } from '#engine';
 import type { ContainerId, KubeletContext, SandboxId }
@@ -11,33 +11,33 @@ export * from '../kubelet-start/contract.ts';
 
 // ---- stage two ----
 
-/** A container of the Pod, as the runtime has it. */
+/** One of the Pod's containers, as the container runtime reports it. */
 export interface Container {
   readonly id: ContainerId;
   readonly name: string;
-  /** 'created': it exists, and was never started. */
+  /** 'created' means that the container exists but was never started. */
   readonly state: 'created' | 'running' | 'exited';
-  /** Of one that has ended: 0 if all went well. */
+  /** Set once the container has exited. 0 means success. */
   readonly exitCode?: number;
-  /** Of one that has ended: whether another is to take its place. That is what
-   *  your afterExit has decided. */
+  /** Set once the container has exited: whether and when to replace it, as
+   *  decided by your afterExit. */
   readonly restart?: 'now' | 'later' | 'never';
-  /** How many of its name there were before. */
+  /** How many earlier containers of this Pod had the same name. */
   readonly restartCount: number;
-  /** It runs, and can serve. */
+  /** Whether the container is running and can serve requests. */
   readonly isReady: boolean;
 }
 
 export interface PodNow {
-  /** The Pod's sandbox, once it stands. */
+  /** The Pod's sandbox, once it has been created. */
   readonly sandbox?: SandboxId;
-  /** The newest of each name. */
+  /** The newest container of each name. */
   readonly containers: readonly Container[];
 }
 
-/** One run of a container, by your own clock. */
+/** One finished run of a container. The times are by your kubelet's clock. */
 export interface Exit {
-  /** 0 if all went well. */
+  /** The exit code. 0 means success. */
   readonly code: number;
   readonly startedAt: Millis;
   readonly finishedAt: Millis;
@@ -48,10 +48,10 @@ export type Decision =
   | { readonly do: 'wait'; readonly until: Millis }
   | { readonly do: 'leave' };
 
-/** What the harness finds in your file. */
+/** The functions that your file must export. */
 export interface Learner {
   syncPod(pod: v1.Pod, ctx: KubeletContext): Promise<void>;
-  /** `exits` are all runs of the container, the oldest first. */
+  /** `exits` lists every run of the container, oldest first. */
   afterExit(
     policy: v1.RestartPolicy, exits: readonly Exit[], now: Millis,
   ): Decision;

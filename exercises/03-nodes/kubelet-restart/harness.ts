@@ -1,7 +1,7 @@
-// The kubelet around your syncPod, as in the stage before. What has ended it
-// asks you about: afterExit says when it runs again, and phaseOf what the Pod
-// says of itself, in the place of what syncPod reports.
-// Real thing: computePodActions and doBackOff in pkg/kubelet/kuberuntime, and
+// The kubelet that runs your syncPod, as in stage one. It calls afterExit to
+// decide when an exited container restarts, and takes the Pod's phase from
+// phaseOf instead of from syncPod's report.
+// Upstream: computePodActions and doBackOff in pkg/kubelet/kuberuntime, and
 // getPhase in pkg/kubelet.
 
 import type { Component, ComponentContext } from '#engine';
@@ -15,8 +15,8 @@ export function harness(learner: Learner): Component {
   return (ctx) => kubeletWith(partsOf(ctx, learner))(ctx);
 }
 
-/** What becomes of a Pod's containers while it is to run. Later stages have
- *  these parts too, and are asked the same questions. */
+/** The kubelet hooks that start and restart containers. Later stages use them
+ *  too, and so run the same test cases. */
 export function partsOf(
   ctx: ComponentContext, learner: Learner,
 ): Pick<GivenParts, 'afterExit' | 'syncPod'> {
@@ -36,7 +36,7 @@ export function partsOf(
   };
 }
 
-/** Throws where a kubelet could not go on with what it was given. */
+/** Throws if a learner's function returned nothing or a promise. */
 function needed<T>(name: string, given: T): T {
   const odd = describeMissing(given);
   if (odd === undefined) return given;

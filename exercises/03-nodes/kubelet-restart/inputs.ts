@@ -1,6 +1,6 @@
-// What afterExit and phaseOf are asked without a cluster: how a container has
-// fared so far, under each policy, at some moments after its last end; and Pods
-// with containers in every state.
+// Inputs for the test cases. afterExit gets histories of exits under each
+// restart policy, at several times after the last exit. phaseOf gets Pods with
+// containers in every state.
 
 import type { Millis, v1 } from '#engine';
 import { deepFreeze } from '#kit';
@@ -35,7 +35,7 @@ export function inputs(): readonly Input[] {
 const POLICIES: readonly v1.RestartPolicy[] = ['Always', 'OnFailure', 'Never'];
 const SHORT: Millis = 5_000;
 const LONG: Millis = 660_000;
-/** After the last end. */
+/** The times after the last exit at which afterExit is called. */
 const OFFSETS: readonly Millis[] = [0, 5_000, 15_000, 400_000];
 
 type History = readonly (readonly [code: number, ms: Millis])[];
@@ -52,7 +52,7 @@ const HISTORIES: readonly History[] = [
   ...[3, 4, 5, 6, 7, 8, 12, 20, 30].map(times),
   [[1, LONG]], [...times(3), [1, LONG]], [...times(3), [1, LONG], FAILED],
   [...times(2), [1, 300_000]], [[0, LONG], DONE, DONE],
-  // With the wait between them, two ends are more than ten minutes apart.
+  // The exits are over ten minutes apart, although no run lasts that long.
   [[1, 360_000], [1, 360_000], [1, 360_000]],
 ];
 
@@ -72,7 +72,8 @@ function* restartInputs(): Generator<Input> {
   }
 }
 
-/** Each run begins some time after the last; how long is no help. */
+/** The gaps between runs are arbitrary, so they reveal nothing about the
+ *  backoff. */
 function exitsOf(history: History): readonly Exit[] {
   let at: Millis = 1_000_000;
   return history.map(([code, ms]) => {

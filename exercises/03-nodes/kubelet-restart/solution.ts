@@ -1,7 +1,7 @@
-// The kubelet, stage two: what has ended may run again, and the Pod says what
-// phase it is in. The stage before stands below, and stays as it is.
-// Real thing: doBackOff in pkg/kubelet/kuberuntime, which remembers how far it
-// has got; here the list of runs says it.
+// The kubelet, stage two: restart containers that exit, and compute the Pod's
+// phase. Stage one is below and needs no changes.
+// Upstream: doBackOff in pkg/kubelet/kuberuntime, which stores the current
+// backoff. Here you compute it from the list of runs.
 
 import type { Millis, v1 } from '#engine';
 import type { Container, Decision, Exit, PodNow } from './contract.ts';
@@ -27,7 +27,7 @@ export function afterExit(
   return until <= now ? { do: 'start' } : { do: 'wait', until };
 }
 
-/** Nothing after the first end in a row, then 10, 20, 40 … 300 s. */
+/** No delay after the first exit, then 10 s, doubling up to 300 s. */
 function waitAfter(exits: readonly Exit[]): Millis {
   let waitMs: Millis | undefined;
   for (const { startedAt, finishedAt } of exits) {

@@ -1,7 +1,7 @@
-// The kubelet, stage two: what has ended may run again, and the Pod says what
-// phase it is in. The stage before stands below, and stays as it is.
-// Real thing: doBackOff in pkg/kubelet/kuberuntime, which remembers how far it
-// has got; here the list of runs says it.
+// The kubelet, stage two: restart containers that exit, and compute the Pod's
+// phase. Stage one is below and needs no changes.
+// Upstream: doBackOff in pkg/kubelet/kuberuntime, which stores the current
+// backoff. Here you compute it from the list of runs.
 
 import type { Millis, v1 } from '#engine';
 import type { Decision, Exit, PodNow } from './contract.ts';
@@ -14,9 +14,9 @@ export function afterExit(
   exits: readonly Exit[],
   now: Millis,
 ): Decision {
-  // TODO 1: does the policy want another run after the last one?
-  // TODO 2: the first restart comes at once, each later one twice as late.
-  // TODO 3: a long calm run makes up for all that was before.
+  // TODO 1: does the restart policy call for another run?
+  // TODO 2: the first restart is immediate, and then the delay doubles.
+  // TODO 3: a long enough run resets the delay.
   void policy;
   const until = (exits.at(-1)?.finishedAt ?? 0) + 10_000;
   return until <= now ? { do: 'start' } : { do: 'wait', until };
@@ -24,7 +24,7 @@ export function afterExit(
 
 export function phaseOf({ spec }: v1.Pod, now: PodNow): v1.PodPhase {
   const apps = spec.containers.map((each) => named(now, each));
-  // TODO 4: it may have begun before, and it may be over.
+  // TODO 4: a container may have run before, and the Pod may have finished.
   const hasBegun = apps.every((app) =>
     app !== undefined && app.state !== 'created');
   return hasBegun ? 'Running' : 'Pending';

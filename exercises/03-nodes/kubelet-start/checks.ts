@@ -1,4 +1,5 @@
-// The properties of stage one, in the order in which they are told.
+// The checks of stage one. `checks` lists them in the order in which they are
+// reported.
 
 import { conditionOf, isFinished } from '#engine';
 import type { Millis, v1 } from '#engine';
@@ -12,13 +13,13 @@ import {
 } from './journal.ts';
 import type { BoundPod, Process } from './journal.ts';
 
-/** A container's end is seen a second later, and told. */
+/** Time for the kubelet to notice a container's exit and report it. */
 const EXIT_LAG_MS: Millis = 3_000;
-/** From a look at the runtime until what it showed is stored. */
+/** Time from listing the containers until the resulting status is stored. */
 const REPORT_MS: Millis = 1_000;
-/** Before the second restart. */
+/** The backoff before the second restart. */
 const BACKOFF_MS: Millis = 10_000;
-/** Ends so far apart are not in a row. */
+/** Exits that are further apart than this do not count as consecutive. */
 const RESET_MICROS = 600_000_000;
 
 function firstOf(run: Run, find: (bound: BoundPod) => Failure | undefined) {
@@ -95,7 +96,8 @@ function outOfOrder(run: Run, bound: BoundPod): Failure | undefined {
   return undefined;
 }
 
-/** A container starts after those above it, unless one of them cannot. */
+/** Finds a container that started before one above it in the spec, although
+ *  that one had no error. */
 function overtaking(run: Run, bound: BoundPod): Failure | undefined {
   const processes = processesOf(run, bound);
   const names = bound.pod.spec.containers.map(({ name }) => name);
@@ -161,8 +163,8 @@ function needlessPull(run: Run, bound: BoundPod): Failure | undefined {
     const { image = '', imagePullPolicy: policy }
       = containerNamed(bound, container) ?? {};
     if (op !== 'pullImage' || policy === 'Always') continue;
-    // What was pulled for another while this one waited its turn could not
-    // be known.
+    // The kubelet cannot know of an image that was pulled for another container
+    // while this pull was queued.
     const known = steps.findLast((each) => each.at < sentAt)?.at
       ?? bound.at * 1000;
     if (policy !== 'Never' && !isPresent(run, image, known)) continue;
@@ -177,7 +179,7 @@ function needlessPull(run: Run, bound: BoundPod): Failure | undefined {
   return undefined;
 }
 
-/** Whether it was pulled for anybody before. */
+/** Whether the image was pulled for any container before this time. */
 function isPresent(run: Run, image: string, micros: number): boolean {
   return podsIn(run).some((bound) => stepsOf(run, bound).some((step) =>
     step.op === 'pullImage' && step.result === 'ok' && step.at < micros
@@ -194,7 +196,7 @@ function missingPull(run: Run, bound: BoundPod): Failure | undefined {
     const isAbsent = result === 'error' && detail.includes('failed to get');
     const last = steps.slice(0, i).findLast((each) =>
       each.container === container);
-    // Who was killed after it may have seen no answer.
+    // A kubelet that crashed after the pull may have missed its response.
     const isAsked = last?.op === 'pullImage'
       || describeCrash(run, step.at / 1000) !== undefined;
     if (!isAbsent && (policy !== 'Always' || isAsked)) continue;
@@ -269,9 +271,9 @@ function falseReport(run: Run, bound: BoundPod): Failure | undefined {
   return staleReady(run, bound, processes, names);
 }
 
-/** Whether a look at the runtime may just have shown a container that was made
- *  and not started. Nothing says then that there was another before it; a
- *  kubelet that was killed may find one much later. */
+/** Whether the kubelet may have just seen a container that was created but not
+ *  yet started. It cannot tell that from a first start, and after a crash it
+ *  may find such a container much later. */
 function mayBeRecreated(run: Run, bound: BoundPod, at: Millis): boolean {
   const processes = processesOf(run, bound);
   if (describeCrash(run, at) !== undefined) return true;
@@ -285,7 +287,7 @@ function mayBeRecreated(run: Run, bound: BoundPod, at: Millis): boolean {
   });
 }
 
-/** Ready stays so although a container has ended, and nobody says it. */
+/** Finds a Pod that stays Ready although one of its containers has exited. */
 function staleReady(
   run: Run, bound: BoundPod, processes: readonly Process[],
   names: readonly string[],
@@ -306,7 +308,7 @@ function staleReady(
         seconds(micros / 1000)}, and traffic goes there`,
       at: due,
       look: 'which containers you ask, and in which of your calls you report',
-      // The last status since then did not say it.
+      // Blame the last status write since the exit, if there is one.
       entries: [reportsOf(run, bound).findLast((each) =>
         each.index > entry.index && each.at / 1000 <= due) ?? entry],
     };
@@ -357,7 +359,7 @@ const restartsWhenDue: Check = {
   },
 };
 
-/** Of two ends in a row, the second is followed by a wait of 10 s. */
+/** Finds a restart less than 10 s after the second of two consecutive exits. */
 function earlyRestart(run: Run, bound: BoundPod): Failure | undefined {
   const processes = processesOf(run, bound);
   for (const entry of processes) {
@@ -366,7 +368,7 @@ function earlyRestart(run: Run, bound: BoundPod): Failure | undefined {
     if (what !== 'started' || before === undefined || last === undefined) {
       continue;
     }
-    // Whoever was killed meanwhile has forgotten the first of them.
+    // A kubelet that restarted in between has forgotten the first exit.
     const isKnown = run.begins.every((begin) =>
       begin < before.at / 1000 || begin > at / 1000);
     const waited = (at - last.at) / 1000;

@@ -1,46 +1,47 @@
-// What kubelet.ts exports in this stage, and what it is given.
+// What kubelet.ts must export in this stage, and the types that it receives.
 
 import type { Call, ComponentContext, v1 } from '#engine';
 
 export type SandboxId = string;
 export type ContainerId = string;
 
-/** A container of the Pod, as the runtime has it. */
+/** One of the Pod's containers, as the container runtime reports it. */
 export interface Container {
   readonly id: ContainerId;
   readonly name: string;
-  /** 'created': it exists, and was never started. */
+  /** 'created' means that the container exists but was never started. */
   readonly state: 'created' | 'running' | 'exited';
-  /** Of one that has ended: 0 if all went well. */
+  /** Set once the container has exited. 0 means success. */
   readonly exitCode?: number;
-  /** Of one that has ended: whether another is to take its place. The harness
-   *  says so, by the Pod's restart policy; you are called when it is time. */
+  /** Set once the container has exited: whether and when to replace it. The
+   *  harness decides this from the restart policy, and calls you when it is
+   *  time. */
   readonly restart?: 'now' | 'later' | 'never';
-  /** It runs, and can serve. */
+  /** Whether the container is running and can serve requests. */
   readonly isReady: boolean;
 }
 
 export interface PodNow {
-  /** The Pod's sandbox, once it stands. */
+  /** The Pod's sandbox, once it has been created. */
   readonly sandbox?: SandboxId;
-  /** The newest of each name. */
+  /** The newest container of each name. */
   readonly containers: readonly Container[];
 }
 
-/** The container runtime of your node, about the Pod that you were called for.
- *  It remembers what was done, whoever did it. What it refuses ends in an
- *  error, and 10 to 15 s later you are called again, also if you have caught
- *  it. */
+/** Your node's container runtime, limited to the Pod that you were called for.
+ *  Its state survives a restart of your kubelet. A failed call throws, and you
+ *  are called again 10 to 15 s later, even if you catch the error. */
 export interface Cri {
-  /** What there is now. */
+  /** Returns the Pod's current sandbox and containers. */
   list(): Call<PodNow>;
-  /** The Pod's own namespaces and address, in which its containers run. */
+  /** Creates the sandbox: the namespaces and IP address that the Pod's
+   *  containers share. */
   runPodSandbox(): Call<SandboxId>;
   /** Whether the image is on your node. */
   hasImage(image: string): Call<boolean>;
-  /** Asks the registry for the container's image. */
+  /** Pulls the container's image from the registry. */
   pullImage(container: v1.Container): Call<void>;
-  /** Afterwards it exists, and does not run. Its image has to be there. */
+  /** Creates a container without starting it. Its image must be on the node. */
   createContainer(
     sandbox: SandboxId, container: v1.Container,
   ): Call<ContainerId>;
@@ -49,18 +50,19 @@ export interface Cri {
 
 export interface Report {
   readonly phase: v1.PodPhase;
-  /** Whether it can serve: then Services send it requests. */
+  /** Whether the Pod can serve requests. Services only send traffic to ready
+   *  Pods. */
   readonly ready: boolean;
 }
 
 export interface KubeletContext extends ComponentContext {
   readonly cri: Cri;
-  /** Writes the Pod's status, if it has changed. What each container does the
-   *  harness adds. */
+  /** Writes the Pod's status if it has changed. The harness adds the status of
+   *  each container. */
   report(report: Report): void;
 }
 
-/** What the harness finds in your file. */
+/** The function that your file must export. */
 export interface Learner {
   syncPod(pod: v1.Pod, ctx: KubeletContext): Promise<void>;
 }

@@ -1,8 +1,8 @@
-// The kubelet around your syncPod: it registers the node, renews its Lease,
-// watches for Pods that are bound to it, looks at the runtime every second, and
-// calls you. What has ended it lets start again in its time, which is the next
-// stage's task.
-// Real thing: pkg/kubelet, of which SyncPod is the part that you write.
+// The kubelet that runs your syncPod. It registers the node, renews its Lease,
+// watches the Pods bound to it, polls the runtime every second, and calls you.
+// It also decides when exited containers restart, which is the next stage's
+// task.
+// Upstream: pkg/kubelet. You write the equivalent of SyncPod.
 
 import type { Component } from '#engine';
 import { describeMissing, kubeletWith } from '#kit';
@@ -22,7 +22,7 @@ interface KubeletExtras {
   readonly report: KubeletContext['report'];
 }
 
-/** What a kubelet has beside all that other components have. */
+/** What a kubelet's context adds to that of other components. */
 export function stepsFor(steps: PodSteps): KubeletExtras {
   return {
     cri: {
@@ -39,8 +39,8 @@ export function stepsFor(steps: PodSteps): KubeletExtras {
   };
 }
 
-/** Throws where the runtime would be asked about nobody. Here the learner's
- *  line is known. */
+/** Throws if the id is not a string. Failing here, instead of in the runtime,
+ *  lets the error point at the learner's line. */
 export function idFor(method: string, id: string): string {
   if (typeof id === 'string') return id;
   throw new Error(`${method} wants an id, and was given ${

@@ -1,17 +1,17 @@
-// What the checks read out of a run: the Pods of the learner's node, what the
-// runtime was asked for, and which processes ran.
+// Journal queries for the checks: the Pods on the learner's node, the calls to
+// the container runtime, and the processes that ran.
 
 import { conditionOf, isFinished } from '#engine';
 import type { Key, Millis, v1 } from '#engine';
 import { storedIn } from '#kit';
 import type { Run } from '#kit';
 
-/** A Pod from its binding to this node on. */
+/** A Pod that was bound to the learner's node at the time `at`. */
 export interface BoundPod {
   readonly key: Key;
   readonly pod: v1.Pod;
   readonly at: Millis;
-  /** When it was asked to go; the run's end if it was not. */
+  /** When the Pod's deletion began, or else the end of the run. */
   readonly to: Millis;
 }
 
@@ -34,7 +34,7 @@ export function podsIn(run: Run): readonly BoundPod[] {
   });
 }
 
-/** What the learner's kubelet wrote about a Pod, with what it said before. */
+/** The learner's writes to the Pod, each with the previous state. */
 export function reportsOf(run: Run, { key, at, to }: BoundPod) {
   return storedIn(run, 'pods').filter((entry) => entry.key === key
     && entry.by === run.actor && entry.at / 1000 >= at
@@ -43,7 +43,7 @@ export function reportsOf(run: Run, { key, at, to }: BoundPod) {
 
 export type Step = ReturnType<typeof stepsIn>[number];
 
-/** What the runtime was asked for and has answered. */
+/** The completed calls from the learner's kubelet to the container runtime. */
 export function stepsIn(run: Run) {
   return run.of('cri').filter(({ actor }) => actor === run.actor);
 }
@@ -59,7 +59,7 @@ function processesIn(run: Run) {
   return run.of('process').filter(({ what }) => what !== 'signalled');
 }
 
-/** Starts and ends of a Pod's containers. */
+/** The starts and exits of a Pod's containers. */
 export function processesOf(
   run: Run, { key, at, to }: BoundPod,
 ): readonly Process[] {
@@ -67,7 +67,8 @@ export function processesOf(
     && entry.at / 1000 >= at && entry.at / 1000 <= to);
 }
 
-/** What a container last did by then; undefined: it was never started. */
+/** A container's last start or exit up to `at`. Undefined if it never
+ *  started. */
 export function lastOf(
   processes: readonly Process[], container: string, at: Millis,
 ): Process | undefined {
@@ -75,9 +76,9 @@ export function lastOf(
     each.container === container && each.at / 1000 <= at);
 }
 
-/** When the Pod was first said to be running and ready, or to be over. Whoever
- *  has a readiness probe need only run: probes are the work of a later stage,
- *  whose starter has none yet. */
+/** When the Pod was first reported as Running and Ready, or as finished. A Pod
+ *  with a readiness probe only has to be Running, because probes are a later
+ *  stage's task and its starter does not run them yet. */
 export function readyAt(run: Run, bound: BoundPod): Millis | undefined {
   const isProbed = bound.pod.spec.containers.some(({ readinessProbe }) =>
     readinessProbe !== undefined);
@@ -91,12 +92,13 @@ export function readyAt(run: Run, bound: BoundPod): Millis | undefined {
   return entry === undefined ? undefined : entry.at / 1000;
 }
 
-/** Whether the runtime refused it because there is one already. */
+/** Whether the runtime refused the call because the sandbox or container
+ *  already exists. */
 export function isDuplicate({ result, detail = '' }: Step): boolean {
   return result === 'error' && detail.includes('failed to reserve');
 }
 
-/** The crashes of the learner's kubelet, with the step that each one hit. */
+/** The last crash of the learner's kubelet up to `at`. */
 export function crashBefore(run: Run, at: Millis) {
   return run.of('fault').findLast((fault) => fault.what === 'crash'
     && fault.target === run.actor && fault.at / 1000 <= at);
@@ -107,7 +109,8 @@ const STEP_DESCRIPTIONS: Readonly<Record<string, string>> = {
   createContainer: 'a container was made', startContainer: 'a container ran',
 };
 
-/** 'killed at 3.1s, after the image was there': which step was lost. */
+/** Describes that crash and the step that it interrupted, for a failure
+ *  message. */
 export function describeCrash(run: Run, at: Millis): string | undefined {
   const crash = crashBefore(run, at);
   if (crash === undefined) return undefined;
@@ -129,7 +132,7 @@ function isDone({ op, result }: Step, wanted: string): boolean {
   return op === wanted && result === 'ok';
 }
 
-/** An app's container has started after the last init container ended well. */
+/** Whether an app container started in a Pod that has init containers. */
 export function hasRunInits(run: Run): boolean {
   return podsIn(run).some((bound) => {
     const { initContainers = [], containers } = bound.pod.spec;
@@ -140,7 +143,7 @@ export function hasRunInits(run: Run): boolean {
   });
 }
 
-/** A container was made of an image that was asked for. */
+/** Whether a container was created after its image was pulled. */
 export function hasPulled(run: Run): boolean {
   return podsIn(run).some((bound) => {
     const steps = stepsOf(run, bound);
@@ -150,7 +153,7 @@ export function hasPulled(run: Run): boolean {
   });
 }
 
-/** The Pod was said to be running and ready. */
+/** Whether a Pod was reported as Running and Ready. */
 export function hasReported(run: Run): boolean {
   return podsIn(run).some((bound) => reportsOf(run, bound).some(({ after }) => {
     const pod = after as v1.Pod | undefined;
@@ -159,7 +162,8 @@ export function hasReported(run: Run): boolean {
   }));
 }
 
-/** A Pod that was begun before a crash had a container started after it. */
+/** Whether the kubelet began work on a Pod, crashed, and then started one of
+ *  its containers. */
 export function hasResumed(run: Run): boolean {
   return podsIn(run).some((bound) => {
     const steps = stepsOf(run, bound);
@@ -171,7 +175,7 @@ export function hasResumed(run: Run): boolean {
   });
 }
 
-/** The last two ends of a container before it started this time. */
+/** The container's last two exits before this start. */
 export function exitsBefore(
   processes: readonly Process[], start: Process,
 ): readonly Process[] {
@@ -179,7 +183,7 @@ export function exitsBefore(
     && container === start.container && what === 'exited').slice(-2);
 }
 
-/** A container has started again. */
+/** Whether a container was restarted. */
 export function hasRestarted(run: Run): boolean {
   return podsIn(run).some((bound) => {
     const processes = processesOf(run, bound);

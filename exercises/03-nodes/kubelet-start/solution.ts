@@ -1,8 +1,8 @@
-// The kubelet, stage one: from a Pod that is bound to your node to one that
-// serves. You are called after every change, and nobody says which: look at
-// what there is, and do what is missing.
-// Real thing: SyncPod in pkg/kubelet/kuberuntime. It decides all steps at once,
-// then takes them; here each look leads to the next step.
+// The kubelet, stage one: start a Pod that is bound to your node. syncPod is
+// called after every change, but is not told what changed. Check the current
+// state and do whatever is missing.
+// Upstream: SyncPod in pkg/kubelet/kuberuntime. It plans all steps first and
+// then runs them. Here, each call works out the next step.
 
 import type { v1 } from '#engine';
 import type { Container, KubeletContext, PodNow, SandboxId }
@@ -19,7 +19,7 @@ export async function syncPod(
   for (const container of initContainers) {
     const now = named(before, container);
     if (now?.state === 'exited' && now.exitCode === 0) continue;
-    // Its end will lead to another call.
+    // syncPod is called again when this container exits.
     return await start(container, now, sandbox, ctx);
   }
   let problem: unknown;
@@ -27,16 +27,16 @@ export async function syncPod(
     try {
       await start(container, named(before, container), sandbox, ctx);
     } catch (error) {
-      // The others need not wait for it.
+      // One failed container must not block the others.
       problem ??= error;
     }
   }
   tell(pod, await ctx.cri.list(), ctx);
-  // An error leads to another call, some seconds later.
+  // After an error, syncPod is called again a few seconds later.
   if (problem !== undefined) throw problem;
 }
 
-/** Takes the steps that are left: none for a container that runs. */
+/** Takes the remaining steps to start a container, if it needs any. */
 export async function start(
   container: v1.Container,
   now: Container | undefined,

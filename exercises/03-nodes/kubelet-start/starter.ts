@@ -1,8 +1,8 @@
-// The kubelet, stage one: from a Pod that is bound to your node to one that
-// serves. You are called after every change, and nobody says which: look at
-// what there is, and do what is missing.
-// Real thing: SyncPod in pkg/kubelet/kuberuntime. It decides all steps at once,
-// then takes them; here each look leads to the next step.
+// The kubelet, stage one: start a Pod that is bound to your node. syncPod is
+// called after every change, but is not told what changed. Check the current
+// state and do whatever is missing.
+// Upstream: SyncPod in pkg/kubelet/kuberuntime. It plans all steps first and
+// then runs them. Here, each call works out the next step.
 
 import type { v1 } from '#engine';
 import type { Container, KubeletContext, PodNow, SandboxId }
@@ -17,28 +17,28 @@ export async function syncPod(
   const { sandbox } = before;
   if (sandbox === undefined) return;
   const { initContainers = [], containers } = pod.spec;
-  // TODO 2: init containers come first, one by one.
+  // TODO 2: run the init containers first, one at a time.
   void initContainers;
-  // One that fails is no reason for the others to wait.
+  // One failed container must not block the others.
   for (const container of containers) {
     await start(container, named(before, container), sandbox, ctx);
   }
   tell(pod, await ctx.cri.list(), ctx);
 }
 
-/** Takes the steps that are left: none for a container that runs. */
+/** Takes the remaining steps to start a container, if it needs any. */
 async function start(
   container: v1.Container,
   now: Container | undefined,
   sandbox: SandboxId,
   ctx: KubeletContext,
 ): Promise<void> {
-  // TODO 3: the image, the container, and its start.
+  // TODO 3: get the image, create the container, and start it.
   void [container, now, sandbox, ctx];
 }
 
 function tell(pod: v1.Pod, now: PodNow, ctx: KubeletContext): void {
-  // TODO 4: how far is the Pod, and can it serve?
+  // TODO 4: report the Pod's phase and whether it is ready.
   void [pod, now, ctx];
 }
 

@@ -1,4 +1,5 @@
-// The properties of stage four, in the order in which they are told.
+// The checks of stage four. `PROPERTIES` lists them in the order in which they
+// are reported.
 
 import type { Millis, v1 } from '#engine';
 import { dueBy, fail, pass, seconds } from '#kit';
@@ -11,7 +12,7 @@ import {
 } from './journal.ts';
 import type { Process, Termination } from './journal.ts';
 
-/** A stamp has whole seconds, and so has the clock that it is held against. */
+/** The tolerance for deadlines, because timestamps are in whole seconds. */
 const ROUND_MS: Millis = 1_200;
 
 type Finding = (run: Run, ending: Termination) => Failure | undefined;
@@ -20,7 +21,7 @@ interface Property {
   readonly id: string;
   readonly sentence: string;
   readonly breaks: Finding;
-  /** Whether the learner's kubelet has done what it is about. */
+  /** Whether the learner's kubelet showed this behavior for the Pod. */
   readonly proves: (run: Run, ending: Termination) => boolean;
 }
 
@@ -44,7 +45,7 @@ function sigkillOf(
     && each.signal === 'SIGKILL');
 }
 
-/** The write that took the object away. */
+/** The journal entry of the write that removed the Pod object, if any. */
 function endOf({ end }: Termination): NonNullable<Failure['entries']> {
   return end === undefined ? [] : [end];
 }
@@ -60,10 +61,10 @@ function keepsTheDeadline(run: Run, ending: Termination): Failure | undefined {
       if (left === undefined) continue;
       return left;
     }
-    // That it was not asked is another check's.
+    // Another check reports a SIGKILL without a stop signal before it.
     if (asked === undefined) continue;
     const time = killed.at / 1000;
-    // Who was asked late has two seconds all the same.
+    // A container that gets its stop signal late still has two seconds.
     const due = Math.max(deadline, asked.at / 1000 + LEAST_MS);
     const latest = Math.max(due, lastDeadline(run, ending, time)) + ROUND_MS;
     if (time >= deadline - ROUND_MS && time <= latest) continue;
@@ -82,7 +83,7 @@ function keepsTheDeadline(run: Run, ending: Termination): Failure | undefined {
   return undefined;
 }
 
-/** Nobody has killed it, and it does not end by itself. */
+/** Finds a container that is still running long after its deadline. */
 function stillRuns(
   run: Run, ending: Termination, name: string,
 ): Failure | undefined {
@@ -96,7 +97,7 @@ function stillRuns(
   const last = Math.max(lastDeadline(run, ending, run.endedAt),
     (asked?.at ?? 0) / 1000 + LEAST_MS);
   const latest = dueBy(run, last, 2 * STEP_MS);
-  // What runs without an object is another check's.
+  // Another check reports a container that outlives its Pod object.
   const isOver = hasEnded || ending.goneAt !== undefined;
   if (isOver || latest > run.endedAt) return undefined;
   return {
@@ -128,7 +129,8 @@ function asksFirst(run: Run, ending: Termination): Failure | undefined {
   return undefined;
 }
 
-/** The hooks of the scenarios are `sleep N`. */
+/** Finds a stop signal that came before the preStop hook had finished. Every
+ *  hook in the scenarios is `sleep N`. */
 function beforeItsHook(
   { pod, key, at, deadline }: Termination, name: string, asked?: Process,
 ): Failure | undefined {
@@ -177,7 +179,7 @@ function finalStatusFirst(run: Run, ending: Termination): Failure | undefined {
   };
 }
 
-/** 'web was never started' */
+/** Explains the Pod's phase, for example 'web was never started'. */
 function describeExits(run: Run, ending: Termination): string {
   const ends = ending.pod.spec.containers.map(({ name }) =>
     ({ name, code: lastCode(run, ending, name) }));
@@ -187,7 +189,8 @@ function describeExits(run: Run, ending: Termination): string {
     : `${bad.name} exited with ${bad.code}`;
 }
 
-/** What a container's last run has ended with, whenever that was. */
+/** The exit code of the container's last run, even if it ended before the
+ *  delete. */
 function lastCode(
   run: Run, { key, goneAt = run.endedAt }: Termination, name: string,
 ): number | undefined {
@@ -213,7 +216,7 @@ function oneFinalDelete(run: Run, ending: Termination): Failure | undefined {
     };
   }
   const processes = processesOf(run, ending);
-  // An object whose containers run has to stay.
+  // The Pod object must stay while its containers are running.
   const isBusy = aliveAt(run, ending).some((name) => !processes.some((each) =>
     each.container === name && each.what === 'exited'));
   const latest = goneBy(run, ending);
@@ -247,7 +250,8 @@ function leavesNothing(run: Run, ending: Termination): Failure | undefined {
   };
 }
 
-/** The answer to a kubelet that was killed is in no journal. */
+/** Finds a sandbox that outlived its Pod object. Skipped after a crash, because
+ *  the journal does not record a response that the kubelet never received. */
 function sandboxLeft(
   run: Run, ending: Termination, goneAt: Millis,
 ): Failure | undefined {

@@ -18,9 +18,9 @@ export async function syncPod(
   for (const container of initContainers) {
     const now = named(before, container);
     if (now?.state === 'exited' && now.exitCode === 0) continue;
-    // A sidecar runs beside all that follow.
+    // A sidecar keeps running alongside the containers that follow it.
     if (isSidecar(container) && now?.state === 'running') continue;
-    // Its end will lead to another call.
+    // syncPod is called again when this container exits.
     return await start(container, now, sandbox, ctx);
   }
   let problem: unknown;
@@ -28,12 +28,12 @@ export async function syncPod(
     try {
       await start(container, named(before, container), sandbox, ctx);
     } catch (error) {
-      // The others need not wait for it.
+      // One failed container must not block the others.
       problem ??= error;
     }
   }
   tell(pod, await ctx.cri.list(), ctx);
-  // An error leads to another call, some seconds later.
+  // After an error, syncPod is called again a few seconds later.
   if (problem !== undefined) throw problem;
 }
 

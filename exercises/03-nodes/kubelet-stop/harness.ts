@@ -1,6 +1,6 @@
-// The kubelet around your parts, as in the stages before. When a Pod is to go
-// it calls your terminatePod, and does nothing of that by itself.
-// Real thing: SyncTerminatingPod in pkg/kubelet.
+// The kubelet that runs your code, as in the earlier stages. When a Pod is
+// deleted, it calls your terminatePod and does none of that work itself.
+// Upstream: SyncTerminatingPod in pkg/kubelet.
 
 import type { Component } from '#engine';
 import { kubeletWith } from '#kit';

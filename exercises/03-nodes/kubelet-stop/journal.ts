@@ -1,22 +1,23 @@
-// What the checks read out of a run: Pods of the learner's node that were asked
-// to go, their processes, and what was written about them in the end.
+// Journal queries for the checks: the deleted Pods on the learner's node, their
+// processes, and the final writes to them.
 
 import { isFinished } from '#engine';
 import type { Key, Millis, v1 } from '#engine';
 import { dueBy, postponed, requestsIn, storedIn } from '#kit';
 import type { Run, StoredEntry } from '#kit';
 
-/** A Pod from its being asked to go on. */
+/** A Pod whose deletion began at the time `at`. */
 export interface Termination {
   readonly key: Key;
-  /** With its deletionTimestamp. */
+  /** The Pod as stored with its deletionTimestamp. */
   readonly pod: v1.Pod;
   readonly at: Millis;
-  /** By the kubelet's clock this is the deletionTimestamp. */
+  /** The end of the grace period, which is the deletionTimestamp in virtual
+   *  time. */
   readonly deadline: Millis;
-  /** When its object was gone; undefined if it stayed. */
+  /** When the Pod object was removed. Undefined if it never was. */
   readonly goneAt: Millis | undefined;
-  /** By which write, of whomever. */
+  /** The write that removed the Pod object, by any component. */
   readonly end: StoredEntry | undefined;
 }
 
@@ -42,13 +43,15 @@ export function terminationsIn(run: Run): readonly Termination[] {
 
 export type Process = ReturnType<typeof processesOf>[number];
 
-/** Signals and ends, from its being asked to go on. */
+/** The Pod's process events, such as signals and exits, during its
+ *  termination. */
 export function processesOf(run: Run, { key, at, goneAt }: Termination) {
   return run.of('process').filter((entry) => entry.pod === key
     && entry.at / 1000 >= at && entry.at / 1000 <= (goneAt ?? run.endedAt) + 1);
 }
 
-/** By SIGTERM, or by the signal that its image names. */
+/** The first SIGTERM, or other stop signal of its image, that a container
+ *  got. */
 export function stopSignalOf(
   processes: readonly Process[], name: string,
 ): Process | undefined {
@@ -56,14 +59,14 @@ export function stopSignalOf(
     && each.what === 'signalled' && each.signal !== 'SIGKILL');
 }
 
-/** What the runtime was asked for since then, and has answered or not. */
+/** The kubelet's calls to the container runtime during the termination. */
 function stepsOf(run: Run, { key, at, goneAt }: Termination) {
   return run.of('cri').filter((step) => step.actor === run.actor
     && step.pod === key && step.sentAt / 1000 >= at
     && step.sentAt / 1000 <= (goneAt ?? run.endedAt));
 }
 
-/** Containers that run when the Pod is asked to go. */
+/** The containers that were running when the Pod was deleted. */
 export function aliveAt(run: Run, { key, at }: Termination): readonly string[] {
   const alive = new Set<string>();
   for (const entry of run.of('process')) {
@@ -74,18 +77,18 @@ export function aliveAt(run: Run, { key, at }: Termination): readonly string[] {
   return [...alive];
 }
 
-/** The first status that says that it is over. */
+/** The first write that reports the Pod as Succeeded or Failed. */
 export function finalStatus(run: Run, { key, at }: Termination) {
   return storedIn(run, 'pods').find((entry) =>
     entry.key === key && entry.at / 1000 >= at
     && entry.after !== undefined && isFinished(entry.after as v1.Pod));
 }
 
-/** What the learner's kubelet asked the API server to delete. */
+/** The learner's delete requests for the Pod. */
 export function deletesOf(run: Run, { key, at, goneAt }: Termination) {
   return requestsIn(run, 'pods').filter(({ request, key: about, sentAt }) =>
     request.verb === 'delete' && about === key && sentAt / 1000 >= at
-    // Another Pod may have its name after that.
+    // After that, the name may belong to another Pod.
     && sentAt / 1000 <= (goneAt ?? run.endedAt));
 }
 
@@ -96,7 +99,8 @@ const STEPS: Readonly<Record<string, string>> = {
   patch: 'the status was written', delete: 'the object was deleted',
 };
 
-/** Which step was lost, if the kubelet was killed since. */
+/** Describes the kubelet's last crash during the termination, if there was one,
+ *  and the step that it interrupted. */
 export function describeCrash(
   run: Run, { at }: Termination, until: Millis,
 ): string | undefined {
@@ -111,8 +115,8 @@ export function describeCrash(
     : `your kubelet was killed at ${time}, ${when} ${step}`;
 }
 
-/** What the learner's function ended in when it was last called for the Pod, if
- *  that was a mistake of its own: only these have a line. */
+/** Describes the last error that terminatePod threw for the Pod, if it came
+ *  from the learner's own code. Only those errors have a line number. */
 export function describeError(
   run: Run, { key }: Termination, until: Millis,
 ): string {
@@ -126,17 +130,18 @@ export function describeError(
 
 // ---- deadlines, extended after a kubelet restart or a runtime error ----
 
-/** What every container is given, even at the last moment. */
+/** The minimum grace period, which applies even after the deadline. */
 export const LEAST_MS: Millis = 2_000;
-/** From one step to the next. */
+/** The time allowed between two steps. */
 export const STEP_MS: Millis = 4_000;
-/** Until a kubelet that was started again has looked around. */
+/** The time that a restarted kubelet needs to find its Pods. */
 const STARTUP_MS: Millis = 4_000;
-/** Until it is called again after an error. */
+/** The longest delay before terminatePod is called again after an error. */
 const RETRY_MS: Millis = 15_000;
 
-/** A kubelet that began anew before `until`, or whose step failed, may give the
- *  whole grace once more, as a real one does, or what is left of it. */
+/** The latest acceptable deadline. After a restart or a failed runtime call
+ *  before `until`, a kubelet may grant the whole grace period again, as the
+ *  real one does. */
 export function lastDeadline(
   run: Run, ending: Termination, until: Millis,
 ): Millis {
@@ -149,20 +154,21 @@ export function lastDeadline(
     begin + ms + Math.max(deadline - at, LEAST_MS)));
 }
 
-/** When the runtime refused a step, or was gone before it answered. */
+/** The times at which a runtime call failed or lost its connection. */
 export function failuresOf(run: Run, ending: Termination): readonly Millis[] {
   return stepsOf(run, ending).filter(({ result }) => result === 'error')
     .map(({ at }) => at / 1000);
 }
 
-/** The object goes soon after the last container. */
+/** The deadline for removing the Pod object, soon after its last container
+ *  exits. */
 export function goneBy(run: Run, ending: Termination): Millis {
   const { at } = ending;
   const last = Math.max(at,
     ...processesOf(run, ending).map((each) => each.at / 1000),
     ...failuresOf(run, ending).map((each) => each + RETRY_MS));
-  // Statuses are written one after the other, so one that is lost holds up
-  // those of other Pods.
+  // Statuses are written one at a time, so a lost write also delays those of
+  // other Pods.
   const requests = requestsIn(run, 'pods');
   return postponed(run, dueBy(run, last, 2 * STEP_MS), {
     since: at, ms: RETRY_MS + 2 * STEP_MS, requests,

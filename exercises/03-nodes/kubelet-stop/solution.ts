@@ -1,6 +1,6 @@
-// The kubelet, stage four: a Pod is to go, and it ends well. The stages before
-// stand below; syncPod has learnt to start sidecars.
-// Real thing: killPodWithSyncResult in pkg/kubelet, and its status manager.
+// The kubelet, stage four: terminate a deleted Pod gracefully. The earlier
+// stages are below, and syncPod now starts sidecars too.
+// Upstream: killPodWithSyncResult in pkg/kubelet, and its status manager.
 
 import { isSidecar, keyOf } from '#engine';
 import type { Millis, v1 } from '#engine';
@@ -10,7 +10,7 @@ import { named } from './given.ts';
 
 // ---- stage four: the end ----
 
-/** Even after a hook that took too long. */
+/** The minimum grace period, even after a hook that used up all the time. */
 const LEAST_MS: Millis = 2_000;
 
 export async function terminatePod(
@@ -27,7 +27,8 @@ export async function terminatePod(
   const ends: Promise<unknown>[] = [
     Promise.all(others.map((each) => stop(each, before, until, ctx))),
   ];
-  // Others may need them to the end. Only their hooks run at once.
+  // Sidecars stop last, because the others need them. Their hooks run right
+  // away.
   for (const sidecar of sidecars.toReversed()) {
     ends.push(stop(sidecar, before, until, ctx, ends.at(-1)));
   }
@@ -43,7 +44,8 @@ export async function terminatePod(
   });
 }
 
-/** Ends one container. It hears of it when its `turn` has come. */
+/** Runs a container's preStop hook, waits for `turn`, and stops the
+ *  container. */
 async function stop(
   container: v1.Container,
   now: PodNow,

@@ -1,6 +1,6 @@
-// The kubelet, stage four: a Pod is to go, and it ends well. The stages before
-// stand below; syncPod has learnt to start sidecars.
-// Real thing: killPodWithSyncResult in pkg/kubelet, and its status manager.
+// The kubelet, stage four: terminate a deleted Pod gracefully. The earlier
+// stages are below, and syncPod now starts sidecars too.
+// Upstream: killPodWithSyncResult in pkg/kubelet, and its status manager.
 
 import { keyOf } from '#engine';
 import type { v1 } from '#engine';
@@ -18,11 +18,11 @@ export async function terminatePod(
     const found = named(now, container);
     if (found?.state !== 'running') continue;
     // TODO 1: how much time is left, and which containers have a preStop hook?
-    // TODO 2: who goes first, and who last?
+    // TODO 2: which containers stop first, and which last?
     await ctx.cri.stopContainer(found.id, container, 0);
   }
-  // TODO 3: the sandbox, and the final status.
-  // TODO 4: the object.
+  // TODO 3: stop the sandbox and report the final status.
+  // TODO 4: delete the Pod object.
   void keyOf;
 }
 

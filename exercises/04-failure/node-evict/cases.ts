@@ -1,9 +1,8 @@
-// Holds the deadlines that a learner's function gave without a cluster against
-// the real controller's, and gives each wrong one to the check that it breaks.
-// For each taint upstream takes the first toleration that matches, and looks no
-// further (GetMatchingTolerations in pkg/apis/core/v1/helper); of these it
-// takes the shortest time (getMinTolerationTime in
-// pkg/controller/tainteviction). So the shortest of all that match is wrong.
+// Test cases that compare `deadline` with the real controller. For each taint,
+// upstream uses only the first matching toleration (GetMatchingTolerations in
+// pkg/apis/core/v1/helper), and then takes the shortest of those times
+// (getMinTolerationTime in pkg/controller/tainteviction). Taking the shortest
+// of all matching tolerations is therefore wrong.
 
 import { toleratedSeconds } from '#engine';
 import type { v1 } from '#engine';
@@ -28,8 +27,8 @@ export const suite = cases<Learner, Input>({
   },
 });
 
-/** The check that a wrong deadline fails. A Pod with several tolerations tests
- *  above all whether the learner's code picks the right one of them. */
+/** The check that a wrong deadline fails. A Pod with several tolerations mainly
+ *  tests whether the learner's code picks the right one. */
 function ruleFor(seconds: number, isChoice: boolean): string {
   if (seconds === 0) return 'untolerated-at-once';
   return seconds === Infinity && !isChoice ? 'forever-stays' : 'waits-its-time';
@@ -56,7 +55,7 @@ function lookFor(
 function isRight(output: string, seconds: number): boolean {
   const time = output === 'never' ? Infinity : output === 'now' ? SINCE
     : Number(output);
-  // What was due before is due now.
+  // A deadline in the past is as good as 'now'.
   return seconds === 0 ? time <= SINCE : time === SINCE + seconds * 1_000;
 }
 

@@ -1,5 +1,5 @@
-// The Pods and taints about which deadline is asked without a cluster: up to
-// two tolerations, in either order, under one taint or two.
+// Inputs for the test cases of `deadline`: Pods with up to two tolerations, in
+// either order, on a node with one or two taints.
 
 import type { Millis, v1 } from '#engine';
 import { deepFreeze } from '#kit';
@@ -7,11 +7,11 @@ import { deepFreeze } from '#kit';
 export interface Input {
   readonly pod: v1.Pod;
   readonly taints: readonly v1.Taint[];
-  /** 'maintenance for 20s, flood for ever' */
+  /** Describes the input in a failure message. */
   readonly description: string;
 }
 
-/** When the taints were seen. */
+/** The time at which the controller first saw the taints. */
 export const SINCE: Millis = 1_000_000;
 
 const EFFECT = 'NoExecute';
@@ -54,7 +54,7 @@ const TOLERATIONS: readonly Described[] = [
   described('maintenance:NoSchedule', { ...maintenance, effect: 'NoSchedule' }),
 ];
 
-/** In the same order each time, the fewest tolerations first. */
+/** The Pods with the fewest tolerations come first. */
 export function* inputs(): Generator<Input> {
   const lists = [
     [], ...TOLERATIONS.map((one) => [one]),

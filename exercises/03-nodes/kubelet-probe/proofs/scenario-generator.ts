@@ -1,4 +1,4 @@
-// Worlds for probes: containers that fail theirs for a while.
+// Generates scenarios in which a container fails its probes for a while.
 
 import { scenarioOf } from '#kit';
 import type { GeneratedScenario } from '#kit';

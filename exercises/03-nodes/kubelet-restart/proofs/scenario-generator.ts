@@ -1,4 +1,5 @@
-// Worlds for restarts: containers that end again and again, with every policy.
+// Generates scenarios with containers that keep exiting, under every restart
+// policy.
 
 import { scenarioOf } from '#kit';
 import type { GeneratedScenario } from '#kit';

@@ -1,4 +1,4 @@
-// What people do on the machine whose kubelet has the learner's part.
+// The setting for generated user actions on the learner's node.
 
 import type { UserActions } from '#kit';
 

@@ -1,5 +1,5 @@
-// Finds when nothing happens for a Pod that is not ready yet, and who keeps it
-// waiting.
+// Finds a Pod that is not ready and makes no progress, and works out what it is
+// waiting for.
 
 import { conditionOf } from '#engine';
 import type { Millis, v1 } from '#engine';
@@ -9,23 +9,24 @@ import { describeCrash, lastOf, processesOf, readyAt, stepsIn, stepsOf }
   from '../journal.ts';
 import type { BoundPod, Process, Step } from '../journal.ts';
 
-/** From one step to the next, with a look at the runtime between them. */
+/** The time allowed between two steps, including a listing of the
+ *  containers. */
 export const STEP_MS: Millis = 5_000;
-/** A registry may refuse an image for a while, and a container may fail. What
- *  else fails will do so again, so nobody has to wait for that. */
+/** The time allowed for a retry after a failed pull or a failed container.
+ *  Other errors would only repeat, so they get no extra time. */
 const RETRY_MS: Millis = 40_000;
 
 interface Busy {
   readonly from: Millis;
   readonly to: Millis;
-  /** How soon something has to follow. */
+  /** How soon the next step must follow. */
   readonly ms: Millis;
   readonly entry?: Step | Process;
   /** A container whose failure keeps another from being started. */
   readonly culprit?: string;
 }
 
-/** When nothing happens for a Pod that is not ready yet. */
+/** Finds the first gap in the Pod's progress before it becomes ready. */
 export function standstill(run: Run, bound: BoundPod): Failure | undefined {
   const { key, at, to } = bound;
   const end = readyAt(run, bound) ?? to;
@@ -50,8 +51,8 @@ export function standstill(run: Run, bound: BoundPod): Failure | undefined {
   return undefined;
 }
 
-/** An image that cannot be had is nobody's fault, but has to be asked for
- *  again: what is wrong then is no step, but a line that passes it over. */
+/** A failed pull is not the learner's fault, but must be retried. In that case
+ *  the verdict blames the line that skips the container, not a runtime call. */
 function blameFor(
   run: Run, { pod: { spec } }: BoundPod, { entry, culprit }: Busy, due: Millis,
 ): Pick<Failure, 'look' | 'about' | 'entries'> {
@@ -72,7 +73,8 @@ function blameFor(
   };
 }
 
-/** One image is pulled at a time, for whomever it is. */
+/** The periods in which the Pod made progress. Pulls for other Pods count too,
+ *  because the node pulls one image at a time. */
 function busyTimes(run: Run, bound: BoundPod): readonly Busy[] {
   const steps = stepsIn(run).filter(({ op, pod }) =>
     pod === bound.key || op === 'pullImage');
@@ -96,8 +98,8 @@ function busyTimes(run: Run, bound: BoundPod): readonly Busy[] {
     .sort((a, b) => a.from - b.from);
 }
 
-/** What has failed is tried again later. Containers that have not been tried
- *  yet need not wait for it. */
+/** How soon the next step must follow this one. A retry may wait, but
+ *  containers that have not been tried yet must not wait for it. */
 function timeoutAfter(
   run: Run, bound: BoundPod, step: Step,
 ): Pick<Busy, 'ms' | 'culprit'> {
@@ -119,7 +121,8 @@ function timeoutFor({ op, result }: Step): Millis {
   return op === 'pullImage' && result === 'error' ? RETRY_MS : STEP_MS;
 }
 
-/** An init container that runs until the end keeps its Pod waiting. */
+/** An init container that is still running when the run ends explains why its
+ *  Pod is waiting. */
 function runningInit(
   run: Run, { pod }: BoundPod, processes: readonly Process[],
 ): Busy[] {
@@ -130,7 +133,7 @@ function runningInit(
   });
 }
 
-/** How far a Pod has got. */
+/** Describes how far the Pod has gotten at this time. */
 function describeProgress(run: Run, bound: BoundPod, at: Millis): string {
   const steps = stepsOf(run, bound).filter((step) => step.at / 1000 <= at);
   const last = steps.at(-1);

@@ -1,6 +1,6 @@
-// Worlds for the kubelet's first stage: Pods with and without init containers,
-// images by every policy, containers that fail, and a kubelet that is killed
-// in the middle of its steps.
+// Generates scenarios with Pods with and without init containers, different
+// pull policies, containers that fail, and a kubelet that crashes between its
+// steps.
 
 import { scenarioOf } from '#kit';
 import type { GeneratedScenario, TimedStep } from '#kit';
@@ -8,7 +8,7 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'kubelet/node-1';
-/** What failed twice is tried again after 30 s. */
+/** Seconds to run after the last step. A second retry can take 30 s. */
 const REST = 60;
 
 const image = fc.constantFrom('nginx:1.27', 'busybox:1.36', 'redis:7');
@@ -34,7 +34,7 @@ const METHODS = [
   'cri.startContainer', 'pods/status.patch',
 ];
 
-/** Killed, and back once whatever was under way is over. */
+/** Crashes the kubelet, and restarts it after any pending call has finished. */
 const killed: Arbitrary<TimedStep[]> = fc.record({
   at: fc.integer({ min: 1, max: 50 }),
   when: fc.constantFrom('before', 'after'),
@@ -43,7 +43,7 @@ const killed: Arbitrary<TimedStep[]> = fc.record({
   { at, step: `crash ${SLOT} ${when} ${method}` },
   { at: at + 20, step: `start ${SLOT}` },
 ]);
-/** Refused for a while. */
+/** Makes the pulls of one image fail for a while. */
 const refused: Arbitrary<TimedStep[]> = fc.record({
   at: fc.integer({ min: 1, max: 40 }),
   name: image,
@@ -72,7 +72,8 @@ export const worlds: Arbitrary<GeneratedScenario> = fc.record({
         })),
         containers: apps.map((app, k) => ({
           name: `app-${k}`, ...app,
-          // Servers as they come would want the same port of their Pod.
+          // With their default configuration, the servers would compete for one
+          // port.
           ...app.image.startsWith('busybox')
             ? { command: ['sleep', '3600'] } : { args: [`/etc/${k}.conf`] },
         })),

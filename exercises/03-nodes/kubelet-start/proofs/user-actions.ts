@@ -1,4 +1,4 @@
-// What people do on the machine whose kubelet has the learner's part.
+// The setting for generated user actions on the learner's node.
 
 import type { UserActions } from '#kit';
 
@@ -18,7 +18,7 @@ const POD = JSON.stringify({
 export const people: UserActions = {
   fixture: 'solo epoch=2026-12-01T08:00:00Z', namespace: 'default',
   name: 'web', until: 50, rest: 45,
-  // The stage that ends Pods teaches them.
+  // Sidecars are introduced in kubelet-stop.
   hasSidecars: false,
   usual: {
     run: '30s',

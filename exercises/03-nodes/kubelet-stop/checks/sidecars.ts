@@ -1,5 +1,5 @@
-// Who hears first that the Pod is to go: its apps at once, then one sidecar
-// after the other.
+// Checks the order of termination: all app containers at once, then the
+// sidecars one at a time.
 
 import { isSidecar } from '#engine';
 import { dueBy, seconds } from '#kit';
@@ -7,7 +7,8 @@ import type { Failure, Run } from '#kit';
 import { aliveAt, processesOf, STEP_MS, stopSignalOf } from '../journal.ts';
 import type { Process, Termination } from '../journal.ts';
 
-/** An app needs its sidecars, and does not wait for their end. */
+/** Finds a container that never started in a Pod with sidecars. The app needs
+ *  its sidecars to be running, and must not wait for them to exit. */
 function neverStarted(
   run: Run, ending: Termination, sidecars: readonly string[],
 ): Failure | undefined {
@@ -29,7 +30,7 @@ function neverStarted(
   };
 }
 
-/** The apps end together, then one sidecar after the other, the last first. */
+/** App containers stop together, and then the sidecars in reverse order. */
 export function sidecarsLast(
   run: Run, ending: Termination,
 ): Failure | undefined {
@@ -81,7 +82,7 @@ function lateSignal(
   };
 }
 
-/** A sidecar was asked to end, after all that needed it. */
+/** Whether the Pod has sidecars and each of them got a stop signal. */
 export function hasSidecarsLast(run: Run, ending: Termination): boolean {
   const processes = processesOf(run, ending);
   const sidecars = (ending.pod.spec.initContainers ?? []).filter(isSidecar);

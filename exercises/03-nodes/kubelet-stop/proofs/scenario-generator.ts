@@ -1,5 +1,5 @@
-// Worlds for the end of Pods: deleted with all kinds of grace, while the
-// kubelet is well or killed in the middle.
+// Generates scenarios that delete Pods with different grace periods, and may
+// crash the kubelet during the termination.
 
 import { scenarioOf } from '#kit';
 import type { GeneratedScenario, TimedStep } from '#kit';

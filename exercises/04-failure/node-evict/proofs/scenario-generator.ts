@@ -1,5 +1,5 @@
-// Worlds for the eviction controller: Pods that bear taints in every way, nodes
-// that get taints and lose them, and requests that get lost.
+// Generates scenarios with all kinds of tolerations, taints that are added and
+// removed, and requests that get lost.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario, TimedStep } from '#kit';
@@ -7,8 +7,8 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'taint-eviction-controller';
-/** A Pod's time runs out, and both of the requests that end it may get lost:
- *  each is missed after 30 s. */
+/** Seconds to run after the last step: enough for a toleration to expire, and
+ *  for both eviction requests to get lost and time out after 30 s each. */
 const REST = 85;
 
 const at = fc.integer({ min: 1, max: 60 });
@@ -23,14 +23,14 @@ const toleration = fc.record({
 }).map(({ key, effect, tolerationSeconds }) => ({
   ...key === undefined ? {} : { key }, operator: 'Exists',
   ...effect === undefined ? {} : { effect },
-  // Only with this effect the server takes a time.
+  // The API server accepts tolerationSeconds only with this effect.
   ...tolerationSeconds === undefined || effect !== 'NoExecute' ? {}
     : { tolerationSeconds },
 }));
 
 const pod = fc.record({
   name, node, tolerations: fc.array(toleration, { maxLength: 3 }),
-  /** Or by the scheduler. */
+  /** Whether the Pod sets nodeName instead of going through the scheduler. */
   isBound: fc.boolean(),
 });
 
@@ -50,7 +50,7 @@ spec:
 }
 type PodOf<T> = T extends Arbitrary<infer U> ? U : never;
 
-/** What a node has from then on. */
+/** A step that replaces a node's taints. */
 const taints = fc.record({
   at, node,
   taints: fc.subarray([

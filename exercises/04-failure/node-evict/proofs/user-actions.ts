@@ -1,4 +1,4 @@
-// What people do in a cluster in which the learner evicts Pods.
+// The setting for generated user actions while the learner's code evicts Pods.
 
 import type { UserActions } from '#kit';
 

@@ -1,5 +1,5 @@
-// Worlds for the watchkeeper: machines that are gone, for a while or for ever,
-// Leases that come late, clocks that are off, and a controller that misses it.
+// Generates scenarios with nodes that go down temporarily or for good, late
+// Lease renewals, clock skew, and a controller that is paused or restarted.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario, TimedStep } from '#kit';
@@ -7,8 +7,8 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'node-lifecycle-controller';
-/** A silence is over its grace, however new the node, and a write that got lost
- *  is given up. */
+/** Seconds to run after the last step: enough for even a new node's grace
+ *  period to expire, and for a lost write to time out. */
 const REST = 105;
 
 const at = fc.integer({ min: 1, max: 120 });
@@ -36,7 +36,7 @@ const loss = fc.tuple(
   fc.constantFrom('nodes/status.*', 'pods/status.*'),
 ).map(([what, method]) => `lose ${what} of ${method} of ${SLOT} once`);
 
-/** From the beginning on. */
+/** A step that applies from the start of the scenario. */
 const condition: Arbitrary<string> = fc.oneof(
   fc.tuple(node, fc.constantFrom('-10m', '+10m')).map(([name, by]) =>
     `skew ${name} by ${by}`),

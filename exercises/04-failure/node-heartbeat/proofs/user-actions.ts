@@ -1,4 +1,5 @@
-// What people do in a cluster in which the learner looks after the nodes.
+// The setting for generated user actions while the learner's code monitors
+// nodes.
 
 import type { UserActions } from '#kit';
 

@@ -1,5 +1,5 @@
-// Worlds for taints: nodes of one or two zones that fall silent and come back,
-// alone or many at once, beside taints of others.
+// Generates scenarios in which nodes in one or two zones go down and come back,
+// alone or many at once, and users add taints of their own.
 
 import { outageSteps, scenarioOf } from '#kit';
 import type { GeneratedScenario, TimedStep } from '#kit';
@@ -7,8 +7,8 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'node-lifecycle-controller';
-/** From a node's silence to its taint, and to the next one in its zone, where a
- *  write gets lost between. */
+/** Seconds to run after the last step: enough to taint a silent node and the
+ *  next one in its zone, even if a write is lost. */
 const REST = 100;
 
 const at = fc.integer({ min: 1, max: 90 });
@@ -19,7 +19,7 @@ const trouble = (nodes: readonly string[]): Arbitrary<TimedStep[]> => {
     step: Arbitrary<string>,
   ): Arbitrary<TimedStep[]> => fc.record({ at, step }).map((one) => [one]);
   return fc.oneof(
-    // Some that are silent for a while, or for ever.
+    // Some nodes go down, temporarily or for good.
     fc.record({
       at, names: fc.subarray([...nodes], { minLength: 1 }),
       time: fc.option(fc.integer({ min: 5, max: 80 })),

@@ -1,4 +1,4 @@
-// What people do in a cluster in which the learner taints the nodes.
+// The setting for generated user actions while the learner's code taints nodes.
 
 import type { UserActions } from '#kit';
 

@@ -1,4 +1,5 @@
-// Counts its asks from the first, so that what an ask takes does not add up.
+// Schedules every probe relative to the first, so that the time that probes
+// take does not cause drift.
 
 import type { ComponentContext, v1 } from '#engine';
 import type { ProbeKind, Target } from '../../contract.ts';

@@ -1,4 +1,4 @@
-// Waits for the start in steps of a second, and asks as soon as it may.
+// Polls `hasStarted` every second, and probes as soon as it is true.
 
 import type { ComponentContext, v1 } from '#engine';
 import type { ProbeKind, ProbeResult, Target } from '../../contract.ts';

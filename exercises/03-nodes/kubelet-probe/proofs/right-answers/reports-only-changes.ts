@@ -1,5 +1,5 @@
-// Tells a result only when it differs from what counts, and leaves a container
-// that it has given up.
+// Reports a result only when it changes, and returns after reporting a liveness
+// or startup failure.
 
 import type { ComponentContext, v1 } from '#engine';
 import type { ProbeKind, ProbeResult, Target } from '../../contract.ts';

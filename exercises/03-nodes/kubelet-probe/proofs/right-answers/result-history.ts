@@ -1,4 +1,4 @@
-// Keeps what it was answered, and looks at the end of the list.
+// Keeps a list of all probe results, and checks the most recent ones.
 
 import type { ComponentContext, v1 } from '#engine';
 import type { ProbeKind, ProbeResult, Target } from '../../contract.ts';

@@ -1,4 +1,5 @@
-// Never says start: it gives the moment, even one that has passed.
+// Never returns 'start' after an exit. It returns a wait, even if the time has
+// already passed.
 
 import type { Millis, v1 } from '#engine';
 import type { Container, Decision, Exit, PodNow } from '../../contract.ts';

@@ -1,4 +1,4 @@
-// Keeps the rules in a class, one method a question.
+// Tracks the backoff in a class that is given one exit after another.
 
 import type { Millis, v1 } from '#engine';
 import type { Decision, Exit, PodNow } from '../../contract.ts';

@@ -1,4 +1,4 @@
-// Looks the wait up in a table, by how many ends there were in a row.
+// Looks up the backoff in a table, by the number of consecutive exits.
 
 import type { Millis, v1 } from '#engine';
 import type { Decision, Exit, PodNow } from '../../contract.ts';

@@ -1,4 +1,4 @@
-// Waits a tenth longer, so that many containers do not start at once.
+// Waits 10% longer than the nominal backoff.
 
 import type { Millis, v1 } from '#engine';
 import type { Container, Decision, Exit, PodNow } from '../../contract.ts';

@@ -1,4 +1,5 @@
-// Takes one step and returns: each step is a change, and leads to another call.
+// Takes one step and returns. Each step changes the Pod, which triggers the
+// next call.
 
 import type { v1 } from '#engine';
 import type { KubeletContext } from '../../contract.ts';
@@ -40,7 +41,7 @@ export async function syncPod(
         await cri.createContainer(sandbox, container);
       }
     } catch {
-      // Its turn comes again.
+      // A later call retries this container.
       continue;
     }
     return;

@@ -1,5 +1,5 @@
-// Makes a plan of steps from one look, as the real kubelet does, and carries it
-// out.
+// Plans all steps from one listing of the containers, as the real kubelet does,
+// and then runs them.
 
 import type { v1 } from '#engine';
 import type { Container, KubeletContext, PodNow, SandboxId }

@@ -1,5 +1,5 @@
-// Trusts no answer longer than a moment: asks the runtime again before each
-// container, and reports after each.
+// Lists the containers again and reports the status before it handles each
+// container, and once more at the end.
 
 import type { v1 } from '#engine';
 import type { KubeletContext, PodNow } from '../../contract.ts';
@@ -14,7 +14,7 @@ const progressOf = (pod: v1.Pod, now: PodNow) => {
   };
 };
 
-/** Pulls if it must, creates, starts. */
+/** Pulls the image if necessary, then creates and starts the container. */
 async function make(
   sandbox: string, container: v1.Container, { cri }: KubeletContext,
 ): Promise<void> {

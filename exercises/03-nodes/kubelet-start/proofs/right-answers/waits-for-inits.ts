@@ -1,5 +1,5 @@
-// Stays in one call until the init containers have ended, and looks at them
-// twice a second.
+// Stays in one call until the init containers have exited, polling them twice a
+// second.
 
 import type { v1 } from '#engine';
 import type { KubeletContext } from '../../contract.ts';

@@ -1,4 +1,5 @@
-// Does not mind whether somebody else was quicker with the object.
+// Ignores NotFound and Conflict from the final delete, which mean that the Pod
+// is already gone.
 
 import { isSidecar, keyOf, parseTime } from '#engine';
 import type { Millis, v1 } from '#engine';

@@ -1,4 +1,4 @@
-// Looks at what there is, does what comes next, and looks again.
+// Lists the running containers, stops the next group, and repeats.
 
 import { isSidecar, parseTime } from '#engine';
 import type { v1 } from '#engine';
@@ -30,7 +30,8 @@ export async function terminatePod(
   });
 }
 
-/** All are first, but the sidecars: the last of them is second. */
+/** Ranks the sidecars in reverse order, from 1. Other containers have rank
+ *  0. */
 function orderOf({ spec }: v1.Pod): ReadonlyMap<string, number> {
   const sidecars = (spec.initContainers ?? []).filter(isSidecar);
   return new Map(sidecars.map(({ name }, i) => [name, sidecars.length - i]));

@@ -1,4 +1,4 @@
-// Says how it ended as soon as that is clear, then gives the address back.
+// Reports the final status before it stops the sandbox.
 
 import { isSidecar, keyOf, parseTime } from '#engine';
 import type { Millis, v1 } from '#engine';

@@ -1,4 +1,5 @@
-// Makes a list of layers: all that may go at once, then each sidecar.
+// Stops the containers in groups: everything but the sidecars, then each
+// sidecar.
 
 import { isSidecar, keyOf, parseTime } from '#engine';
 import type { Millis, v1 } from '#engine';

@@ -1,5 +1,5 @@
-// Uses no informer and no queue: two watches fill two maps, and one loop goes
-// through them. It writes the Event itself.
+// Uses no informer and no work queue. Two watches fill two maps, and a timer
+// scans them.
 
 import type { ComponentContext, Millis, ResourceClient, v1 } from '#engine';
 import { isTerminating, keyOf, toleratedSeconds } from '#engine';
@@ -48,7 +48,7 @@ export async function runEviction(ctx: ComponentContext): Promise<void> {
   });
 }
 
-/** Without a resourceVersion a watch begins with all that is there. */
+/** A watch without a resourceVersion starts with all existing objects. */
 function follow<T extends v1.Node | v1.Pod>(
   client: ResourceClient<T>,
   into: Map<string, T>,

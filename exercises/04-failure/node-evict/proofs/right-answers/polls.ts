@@ -1,5 +1,5 @@
-// Looks at all Pods twice a second, and starts no clock at all. It reads a Pod
-// again before it writes, and means one state of it by its resourceVersion.
+// Scans all Pods twice a second instead of setting timers. It reads a Pod again
+// before writing, and uses the resourceVersion as a precondition.
 
 import type { ComponentContext, Key, Millis, v1 } from '#engine';
 import { isNotFound, isTerminating, keyOf, nodes, pods, tolerates }
@@ -51,7 +51,7 @@ export async function runEviction(ctx: ComponentContext): Promise<void> {
   }
 }
 
-/** False if it has to be tried again. */
+/** Returns false if the eviction must be retried. */
 async function evict(
   { client, clock }: ComponentContext,
   key: Key,
@@ -65,7 +65,8 @@ async function evict(
       type: 'DisruptionTarget', status: 'True',
       lastTransitionTime: clock.date(), ...WHY,
     };
-    // It may have been written before, and the delete have failed.
+    // An earlier attempt may have written the condition and then failed to
+    // delete.
     const others = (pod.status.conditions ?? [])
       .filter(({ type }) => type !== condition.type);
     const conditions = [...others, condition];

@@ -1,5 +1,5 @@
-// Wakes every Pod on any news of a node, looks at the Pod itself before it
-// acts, and writes the condition by server-side apply.
+// Queues every Pod when any node changes, reads the Pod from the API server
+// before evicting it, and writes the condition with server-side apply.
 
 import type { ComponentContext, Key, Millis, v1 } from '#engine';
 import { isConflict, isNotFound, isTerminating, keyOf, nodes, pods, tolerates }
@@ -32,7 +32,7 @@ export async function runEviction(ctx: ComponentContext): Promise<void> {
   allNodes.onAdd(wakeAll);
   allNodes.onUpdate(wakeAll);
 
-  /** By uid: since when a Pod's time runs. */
+  /** When each Pod's toleration period began, by uid. */
   const begun = new Map<string, Millis>();
   ctx.reconcile(queue, 4, async (key) => {
     const pod = allPods.get(key);

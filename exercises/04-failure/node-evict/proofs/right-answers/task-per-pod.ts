@@ -1,5 +1,5 @@
-// Starts a task for each Pod on a tainted node. It sleeps a second at a time,
-// looks whether the taints are still there, and ends with the Pod or the taint.
+// Starts a task for each Pod on a tainted node. The task checks the taints
+// every second, and ends when the Pod or the taints are gone.
 
 import type { ComponentContext, Millis, v1 } from '#engine';
 import { isNotFound, isTerminating, keyOf, nodes, pods, tolerates }
@@ -66,7 +66,7 @@ export async function runEviction(ctx: ComponentContext): Promise<void> {
 async function isEvicted(ctx: ComponentContext, pod: v1.Pod): Promise<boolean> {
   try {
     await evict(ctx, pod);
-    // Until the informer has heard of it.
+    // Wait for the informer to see the deletion.
     await ctx.clock.sleep(1_000);
     return true;
   } catch (error) {

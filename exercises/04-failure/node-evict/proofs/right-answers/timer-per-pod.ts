@@ -1,5 +1,5 @@
-// Starts a timer for each Pod when its node is tainted, and cancels it when
-// the taint goes, as upstream does.
+// Starts a timer for each Pod when its node is tainted, and cancels it when the
+// taint is removed, as upstream does.
 
 import type { ComponentContext, Millis, Timer, v1 } from '#engine';
 import {
@@ -84,7 +84,7 @@ class Evictions {
         await evict(this.#ctx, pod);
         return;
       } catch (error) {
-        // Invalid: another Pod has its name, and that has another uid.
+        // Invalid means that a Pod with another uid now has this name.
         if (isNotFound(error) || isInvalid(error)) return;
         this.#ctx.log(String(error));
       }

@@ -1,5 +1,5 @@
-// Counts down what is left of each node's patience, pass by pass. A renewal
-// gives a node all of it back.
+// Counts down each node's remaining grace period on every pass. A Lease renewal
+// resets it.
 
 import type { Millis, NodeName } from '#engine';
 import { keyOf, readyStatus } from '#engine';

@@ -1,5 +1,5 @@
-// Changes nothing in place: each pass makes a new table from the last one and
-// the view, and what is told is the difference between two tables.
+// Mutates nothing in place: each pass builds a new table from the previous one
+// and the view, and reports the silent nodes in it.
 
 import type { Key, Millis, NodeName, v1 } from '#engine';
 import { keyOf, readyStatus } from '#engine';

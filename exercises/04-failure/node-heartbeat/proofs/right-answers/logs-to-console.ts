@@ -1,5 +1,5 @@
-// Remembers an object per node, and says with console.log what it decides.
-// Until a node has been ready once, it has the longer grace.
+// Keeps an object per node and logs its decisions with console.log. A node has
+// the longer grace period until it has been ready once.
 
 import type { Key, Millis, NodeName, v1 } from '#engine';
 import type { Silence, View, Watchkeeper } from '../../contract.ts';

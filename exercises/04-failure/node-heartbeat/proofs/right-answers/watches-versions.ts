@@ -1,6 +1,6 @@
-// A class that does not read a Lease at all: each renewal is a write, and so
-// gives the Lease another resourceVersion. It keeps the time at which a node's
-// patience ends, and sorts the Pods by node before it looks at any node.
+// Ignores a Lease's spec and watches its resourceVersion, which every renewal
+// changes. It stores when each node's grace period ends, and groups the Pods by
+// node up front.
 
 import type { Key, Millis, NodeName, v1 } from '#engine';
 import { keyOf, readyStatus } from '#engine';

@@ -1,5 +1,5 @@
-// When a zone's rate changes, its limiter is thrown away and a new one begins
-// with nothing in hand, as if it had just said yes.
+// Replaces a zone's limiter when its rate changes. The new one starts empty, as
+// if it had just allowed a taint.
 
 import type { Key, Millis, NodeName, v1 } from '#engine';
 import { keyOf, readyStatus } from '#engine';

@@ -1,6 +1,5 @@
-// One list of every yes that was ever given, for all zones, and a table of
-// rates. Taints are changed one after the other: first what has to go, then
-// what is missing.
+// Keeps one log of the taints allowed in all zones, and a table of rates. It
+// adds or removes one taint at a time.
 
 import type { Key, Millis, NodeName, v1 } from '#engine';
 import { keyOf, readyStatus } from '#engine';

@@ -1,5 +1,5 @@
-// A class per zone that knows when it may say yes again, and taints as a map
-// by key and effect, in which the node keeps what it had.
+// Uses an object per zone that stores when the next taint is allowed. Taints
+// are merged in a map by key and effect, which keeps the existing ones.
 
 import type { Key, Millis, NodeName, v1 } from '#engine';
 import { keyOf, readyStatus } from '#engine';

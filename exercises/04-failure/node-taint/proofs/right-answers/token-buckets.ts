@@ -1,6 +1,5 @@
-// Limits as upstream does: a bucket for each zone, with room for one token,
-// that fills at the zone's rate. Stage one counts down what is left of each
-// node's patience.
+// Uses a token bucket per zone, as upstream does. It holds one token and
+// refills at the zone's rate. Stage one counts down each node's grace period.
 
 import type { Millis, v1 } from '#engine';
 import { isOurs, NOT_READY, UNREACHABLE } from '../../contract.ts';
@@ -34,7 +33,7 @@ export function createLimiter(rateOf: (zone: ZoneKey) => PerSecond): Limiter {
       const rate = rateOf(zone);
       const { tokens, at } = buckets.get(zone) ?? { tokens: 1, at: now };
       const filled = Math.min(1, tokens + (now - at) / 1_000 * rate);
-      // Fractions add up to a little less than one.
+      // Floating-point sums may fall just short of 1.
       const isFull = rate > 0 && filled > 0.999_999;
       buckets.set(zone, { tokens: isFull ? 0 : filled, at: now });
       return isFull;
