@@ -73,8 +73,11 @@ export function exitsSinceReset(exits: readonly Exit[]): number {
 
 /** No delay after the first exit, then 10 s, doubling up to 300 s. */
 function backoffAfter(exits: readonly Exit[]): Millis {
-  const count = exitsSinceReset(exits);
-  return count < 2 ? 0 : Math.min(BASE_MS * 2 ** (count - 2), MAX_MS);
+  let waitMs = 0;
+  for (let i = exitsSinceReset(exits); i > 1; i -= 1) {
+    waitMs = waitMs === 0 ? BASE_MS : Math.min(2 * waitMs, MAX_MS);
+  }
+  return waitMs;
 }
 
 /** Upstream: getPhase. */
