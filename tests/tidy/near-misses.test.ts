@@ -9,9 +9,14 @@ import { compile } from './compile.ts';
 test('near-misses have no type error', async () => {
   const folders = exerciseFolders();
   const all = await Promise.all(folders.map(async (folder) => {
-    const { nearMisses } = await loadExercise(folder.split('/').at(-1)!);
-    return [...nearMisses.values()].map(({ name, text }) => (
-      { path: `${folder}/near-miss-${name}.ts`, text }));
+    const { contract, nearMisses } =
+      await loadExercise(folder.split('/').at(-1)!);
+    // The editor has the contract with its earlier stages joined in.
+    return [
+      { path: `${folder}/contract.ts`, text: contract },
+      ...[...nearMisses.values()].map(({ name, text }) => (
+        { path: `${folder}/near-miss-${name}.ts`, text })),
+    ];
   }));
   const program = compile(all.flat());
   // The type checker covers the files that these import.
