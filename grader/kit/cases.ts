@@ -93,8 +93,8 @@ export interface CaseSuite<Learner, Rule extends string> {
   serve(
     learner: Learner, ctx: ComponentContext, informer?: Informer<v1.Node>,
   ): void;
-  /** For the harness. Runs the cases right away. */
-  start(learner: Learner, ctx: ComponentContext): void;
+  /** For the harness. Runs the cases right away, in a process of that name. */
+  start(learner: Learner, ctx: ComponentContext, processName?: string): void;
   /** Whether this is the run in which the cases were run. */
   ranIn(run: Run): boolean;
   /** The first failure of each rule in that run, and the rules it proved. */
@@ -125,7 +125,7 @@ export function cases<Learner, Input, Fault extends CaseFault = CaseFault>(
         }
       });
     },
-    start: (learner, ctx) => start(spec, learner, ctx),
+    start: (...args) => start(spec, ...args),
     ranIn, results, grade,
     extend: (check) => ({
       ...check,
@@ -139,10 +139,11 @@ function start<Learner, Input, Fault extends CaseFault>(
   spec: CaseSpec<Learner, Input, Fault>,
   learner: Learner,
   ctx: ComponentContext,
+  processName = 'questions',
 ): void {
   const store = (outputs: Outputs): Process =>
     storeAnswers(ctx, outputs, String, spec.outputLimit);
-  ctx.spawn('questions', () => {
+  ctx.spawn(processName, () => {
     if ('run' in spec) {
       return storeAnswers(ctx, spec.inputs(),
         (input) => runOne(spec, learner, input, ctx), spec.outputLimit);

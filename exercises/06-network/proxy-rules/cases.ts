@@ -40,7 +40,7 @@ export const suite = cases<Learner, Case, CaseFault<RuleId>>({
         rule, expected: `${fault.expected} (${describeCase(input)})`,
         happened: fault.happened, look: look ?? LOOKS[rule],
         // An exception names its own line, so no other line is marked.
-        ...output.startsWith('throws ') && { asked: undefined as never },
+        ...output.startsWith('throws ') && { asked: undefined },
       };
     });
   },

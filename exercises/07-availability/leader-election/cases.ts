@@ -50,7 +50,7 @@ export const suite = cases<Learner, Script, TimedFault>({
       expected: `${expected} (${describeScript(script, when)})`,
       happened: `at ${formatSeconds(when)} of that story you ${happened}`,
       // If the candidate failed to act, there is no line to blame.
-      ...call ? placeOf(call, index) : { asked: undefined as never },
+      ...call ? placeOf(call, index) : { asked: undefined },
     };
   },
   review(failed, { proven }) {

@@ -81,7 +81,7 @@ function faultOf(found: Found): CaseFault<RuleId> {
   const cause = moves[first]?.faults[0];
   const isEarlier = cause !== undefined && first < moves.length - 1;
   return {
-    rule, expected, world: { steps: traceOf(found) }, asked: undefined as never,
+    rule, expected, world: { steps: traceOf(found) }, asked: undefined,
     happened: `${moves.length === 0 ? 'at its start'
       : `in step ${moves.length}`}, ${happened}`,
     look: isEarlier

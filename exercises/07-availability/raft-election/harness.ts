@@ -22,8 +22,7 @@ export function harness(learner: Learner): Component {
       if (name === ELECTION) holdElection(new Recorder(learner).ask, ctx);
       if (name !== ORDERINGS) return;
       // If the search fails, the journal names this process.
-      suiteOf(setupsIn(object)).start(learner,
-        { ...ctx, spawn: (_name, run) => ctx.spawn(ORDERINGS, run) });
+      suiteOf(setupsIn(object)).start(learner, ctx, ORDERINGS);
     });
   };
 }
