@@ -51,8 +51,8 @@ export { outageSteps as away, scenarioOf as worldOf }
 export type { TimedStep as Happening, UserActions as People }
   from './kit/generated-scenarios.ts';
 export { parseYaml } from './base/yaml.ts';
-export { censusOf, toldOf } from './scenario/census.ts';
-export type { Census, CountedPod } from './scenario/census.ts';
+export { censusOf, toldOf } from './scenario/cluster-summary.ts';
+export type { Census, CountedPod } from './scenario/cluster-summary.ts';
 export { FIXTURES } from './scenario/fixtures.ts';
 export { parseDuration } from './scenario/duration.ts';
 export { readScenario, readStep, ScenarioError } from './scenario/read.ts';

@@ -6,15 +6,15 @@ import type { Verdict } from '@clusterwright/grader';
 import type { LoadedExercise } from '../course/exercises.ts';
 import type { TextJudge } from '../judging/judging.ts';
 import { counted } from '../terminal/wrap.ts';
-import { sampleProof } from './mutant-runs.ts';
-import type { Extra } from './packages.ts';
+import { sampleProof } from './mutation-testing.ts';
+import type { Extra } from './optional-packages.ts';
 import { holds } from './proof.ts';
 import type { Proof } from './proof.ts';
 import { otherAnswerProofs, starterAndSolutionProofs } from './runs.ts';
 import type { Extent, RunTools } from './runs.ts';
-import { shopProofs } from './shop.ts';
+import { shopProofs } from './shop-demo.ts';
 import { textProofs } from './texts.ts';
-import { worldProofs } from './worlds.ts';
+import { worldProofs } from './property-testing.ts';
 
 export const SHORT: Extent =
   { seeds: 10, nearMisses: 'first', mutants: 5, worlds: 8 };

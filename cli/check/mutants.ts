@@ -22,8 +22,8 @@ const SILENT: Logger = {
   isWarnEnabled: no, isErrorEnabled: no, isFatalEnabled: no,
 };
 
-/** Imports the optional Stryker packages. packages.ts checks that they are
- *  installed. */
+/** Imports the optional Stryker packages. optional-packages.ts checks that they
+ *  are installed. */
 async function tools() {
   const [{ createInstrumenter }, { commonTokens }, { createInjector }]
     = await Promise.all([

@@ -5,8 +5,8 @@
 import { firstFailed } from '@clusterwright/grader';
 import type { Lens, Verdict } from '@clusterwright/grader';
 import type { NearMiss } from '../course/near-misses.ts';
-import { changedParts } from './changed-parts.ts';
-import type { Part } from './changed-parts.ts';
+import { changedParts } from './changed-functions.ts';
+import type { Part } from './changed-functions.ts';
 import { broken, holds } from './proof.ts';
 import type { Proof } from './proof.ts';
 

@@ -4,10 +4,10 @@
 import fc from 'fast-check';
 import type { Component } from '@clusterwright/engine';
 import type { LoadedExercise } from '../course/exercises.ts';
-import { withoutEndless } from './endless.ts';
-import { answersIn } from './folder-answers.ts';
+import { withoutEndless } from './loop-guard.ts';
+import { answersIn } from './answer-folder.ts';
 import { mutantsOf } from './mutants.ts';
-import { ownComponent } from './own-component.ts';
+import { ownComponent } from './load-unsandboxed.ts';
 
 export interface Answer {
   readonly name: string;

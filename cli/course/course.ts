@@ -5,9 +5,9 @@ import { parseYaml, readExerciseSpec, specFrom } from '@clusterwright/grader';
 import type { ExerciseSpec } from '@clusterwright/grader';
 import { UsageError } from '../terminal/arguments.ts';
 import { didYouMean } from '../terminal/suggest.ts';
-import { exerciseFolders } from './exercise-parts.ts';
+import { exerciseFolders } from './load-exercise.ts';
 import { namesIn, readText, readTextIfThere, ROOT } from './files.ts';
-import { topOf } from './own-exercises.ts';
+import { topOf } from './custom-exercises.ts';
 
 /** An exercise's place in the course. */
 export interface Place {

@@ -2,9 +2,9 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import { joinStages } from '../../grader/base/stages.ts';
+import { joinStages } from '../../grader/base/join-stages.ts';
 import { ROOT } from './files.ts';
-import { courseFileFor, topOf, tops } from './own-exercises.ts';
+import { courseFileFor, topOf, tops } from './custom-exercises.ts';
 
 /** Where each file in proofs/ was before that folder existed. Teachers'
  *  exercises may still keep them there. */

@@ -7,11 +7,11 @@ import type { Exercise } from '../../grader/exercise/exercise.ts';
 import { groundOf } from '../../grader/sandbox/index.ts';
 import type { Ground } from '../../grader/sandbox/index.ts';
 import { learnerText, proofFile, readSource } from './exercise-files.ts';
-import { folderNamed, readExercise, referenceOf } from './exercise-parts.ts';
+import { folderNamed, readExercise, referenceOf } from './load-exercise.ts';
 import { namesIn, readTextIfThere } from './files.ts';
 import { readNearMisses, readVariants } from './near-misses.ts';
 import type { NearMiss } from './near-misses.ts';
-import { topOf } from './own-exercises.ts';
+import { topOf } from './custom-exercises.ts';
 
 export interface LoadedExercise {
   /** From the project's top: 'exercises/01-state/first-loop'. */

@@ -6,9 +6,9 @@ import { LocalTrialHost } from '../../grader/judge/trial-host.ts';
 import { serveTrials } from '../../grader/judge/remote-host.ts';
 import {
   earlierOf, folderNamed, readExercise, referenceOf,
-} from '../course/exercise-parts.ts';
+} from '../course/load-exercise.ts';
 import { hop } from '../hop.ts';
-import { topOf } from '../course/own-exercises.ts';
+import { topOf } from '../course/custom-exercises.ts';
 import { ChildSandboxes } from '../sandbox/child-sandbox.ts';
 
 const sandboxes = new ChildSandboxes();

@@ -8,7 +8,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import type { Verdict } from '@clusterwright/grader';
-import { tops } from '../course/own-exercises.ts';
+import { tops } from '../course/custom-exercises.ts';
 import { parsedJson } from '../json.ts';
 import { writeWhole } from './atomic-write.ts';
 

@@ -6,8 +6,8 @@ import {
 } from '@clusterwright/grader';
 import type { Graded, Verdict } from '@clusterwright/grader';
 import { revealed } from '../../grader/writers/index.ts';
-import { readExercise } from '../course/exercise-parts.ts';
-import { topOf } from '../course/own-exercises.ts';
+import { readExercise } from '../course/load-exercise.ts';
+import { topOf } from '../course/custom-exercises.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { counted } from '../terminal/wrap.ts';
 import { InOrder } from './in-order.ts';

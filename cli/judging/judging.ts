@@ -7,7 +7,7 @@ import type {
 import { judgeFile, submissionOf } from '../../grader/judge/judge-file.ts';
 import { LocalTrialHost } from '../../grader/judge/trial-host.ts';
 import type { TrialHost } from '../../grader/judge/trial-host.ts';
-import { earlierOf } from '../course/exercise-parts.ts';
+import { earlierOf } from '../course/load-exercise.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
 import { Engines } from '../engines/worker-pool.ts';
 import { hop } from '../hop.ts';

@@ -3,7 +3,7 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { exerciseFolders } from '../course/exercise-parts.ts';
+import { exerciseFolders } from '../course/load-exercise.ts';
 import { ROOT } from '../course/files.ts';
 
 export const WORK = 'work';

@@ -4,7 +4,7 @@
 import {
   copyFileSync, existsSync, mkdirSync, writeFileSync,
 } from 'node:fs';
-import { includedBy } from '../../grader/base/stages.ts';
+import { includedBy } from '../../grader/base/join-stages.ts';
 import type { Place } from '../course/course.ts';
 import { learnerTextAt } from '../course/exercise-files.ts';
 import { refreshEditorFiles } from './editor-files.ts';

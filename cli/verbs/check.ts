@@ -3,14 +3,14 @@
 import {
   expensiveProofs, LONG, noteMutants, noteWorlds, quickProofs, SHORT,
 } from '../check/all-proofs.ts';
-import { mutantProofs } from '../check/mutant-runs.ts';
-import { outcomeProofs } from '../check/outcomes.ts';
-import { leftOutText, unprovable } from '../check/packages.ts';
-import type { Extra } from '../check/packages.ts';
+import { mutantProofs } from '../check/mutation-testing.ts';
+import { outcomeProofs } from '../check/compare-outcomes.ts';
+import { leftOutText, unprovable } from '../check/optional-packages.ts';
+import type { Extra } from '../check/optional-packages.ts';
 import { broken } from '../check/proof.ts';
 import type { Proof } from '../check/proof.ts';
 import type { Extent } from '../check/runs.ts';
-import { worldProofs } from '../check/worlds.ts';
+import { worldProofs } from '../check/property-testing.ts';
 import { places } from '../course/course.ts';
 import { loadExercise } from '../course/exercises.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
@@ -191,7 +191,7 @@ async function* partProofs(
   };
   if (isKept) {
     // It loads fast-check, which learners do without.
-    const { keepProofs } = await import('../check/keep.ts');
+    const { keepProofs } = await import('../check/save-scenarios.ts');
     yield* keepProofs(loaded, runs);
   } else yield* outcomeProofs(loaded, runs);
 }

@@ -5,9 +5,9 @@ import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { harmless, jsonText, SubmissionError } from '@clusterwright/grader';
 import { ABILITIES, compareTables, comparisonWords, isSame, unfitText }
-  from '../../grader/parity/decisions/index.ts';
+  from '../../grader/parity/scheduler/index.ts';
 import type { RecordedTable, TableResult, TableWords }
-  from '../../grader/parity/decisions/index.ts';
+  from '../../grader/parity/scheduler/index.ts';
 import { submissionOf } from '../../grader/judge/judge-file.ts';
 import { placeNamed } from '../course/course.ts';
 import type { Place } from '../course/course.ts';

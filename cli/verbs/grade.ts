@@ -3,7 +3,7 @@
 
 import { places } from '../course/course.ts';
 import { ROOT } from '../course/files.ts';
-import { topOf } from '../course/own-exercises.ts';
+import { topOf } from '../course/custom-exercises.ts';
 import { judgeInBrowser } from '../grade/browser.ts';
 import { Grading, notJudged } from '../grade/grading.ts';
 import { judgeAll } from '../grade/worker-pool.ts';

@@ -6,10 +6,10 @@ import {
 } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { placeNamed, places } from '../course/course.ts';
-import { exerciseFolders } from '../course/exercise-parts.ts';
+import { exerciseFolders } from '../course/load-exercise.ts';
 import { ROOT } from '../course/files.ts';
 import { ENTRY_POINTS, OWN_EXERCISES, topOf }
-  from '../course/own-exercises.ts';
+  from '../course/custom-exercises.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 

@@ -5,7 +5,7 @@ import type { EntryOf, JournalEntry } from '@clusterwright/engine';
 import type { Failure, Run } from '../kit/check.ts';
 import type { Lens, OtherLine } from '../verdict/verdict.ts';
 
-/** A source line and its values, as logged by grader/sandbox/probe.ts. */
+/** A source line and its values, as logged by grader/sandbox/trace-runtime.ts. */
 interface ProbedLine {
   readonly line: number;
   /** The first line of the enclosing function. */

@@ -100,7 +100,7 @@ export const exerciseSchema = z.strictObject({
 export type ExerciseSpec = z.output<typeof exerciseSchema>;
 export type ScenarioSpec = ExerciseSpec['scenarios'][number];
 export type CheckSpec = ExerciseSpec['checks'][number];
-/** What happens in a scenario. An exercise's worlds.ts makes up thousands. */
+/** What happens in a scenario. A scenario generator makes thousands. */
 export type World = Pick<ScenarioSpec,
   'fixture' | 'run' | 'steps' | 'files' | 'outcome'>;
 

@@ -2,7 +2,7 @@
 // stage before. A starter holds the new stage first and, from its second
 // heading on, our solution of the stages before; theirs takes its place.
 
-import { importOf } from '../base/stages.ts';
+import { importOf } from '../base/join-stages.ts';
 
 export interface GrownFile {
   readonly text: string;

@@ -3,7 +3,7 @@
 // but code that reads a field of undefined must not pass even if it recovers.
 
 import type { Trouble } from './finding.ts';
-import { MISTAKE_WORDS } from '../sandbox/mistake-words.ts';
+import { MISTAKE_WORDS } from '../sandbox/error-messages.ts';
 import type { Thrown } from '../verdict/verdict.ts';
 
 /** Matches 'TypeError (keep-one.ts:2)', the part of an error message that is

@@ -8,8 +8,8 @@ import type {
   ComponentContext, Informer, Millis, Process, v1,
 } from '../../engine/realm.ts';
 import type { Run } from './check.ts';
-import { caught } from '../sandbox/errors.ts';
-import { beginQuestion } from '../sandbox/probe.ts';
+import { caught } from '../sandbox/normalize-errors.ts';
+import { beginQuestion } from '../sandbox/trace-runtime.ts';
 
 /** Yields every combination of up to `most` values, at most one from each list.
  *  Smaller combinations come first, so the first failing case is minimal. */

@@ -4,8 +4,8 @@
 
 import type { EntryOf, JournalEntry } from '@clusterwright/engine';
 import { MOMENT } from './compare.ts';
-import { PodGroups } from './crews.ts';
-import { textOf } from './text.ts';
+import { PodGroups } from './pod-groups.ts';
+import { textOf } from './normalize-object.ts';
 
 export interface Version {
   /** When this version appeared, in seconds. */

@@ -2,9 +2,9 @@
 // the site and the CLI. The newer code wins and the older goes into the
 // history, so that clock skew cannot lose work.
 
-import { keptOf, newestFirst } from './earlier.ts';
+import { keptOf, newestFirst } from './file-history.ts';
 import type { ExerciseProgress, Progress, Written } from './schema.ts';
-import { without } from './without.ts';
+import { without } from './omit.ts';
 
 /** The default for a missing timestamp, which sorts before all real ones. */
 const LONG_AGO = '1970-01-01T00:00:00.000Z';

@@ -6,7 +6,7 @@ import * as z from 'zod/mini';
 import { en } from 'zod/locales';
 import { cleanLine } from '../writers/clean.ts';
 import { TEXT_MAX } from './limits.ts';
-import { modernised } from './version-1.ts';
+import { modernised } from './migrate-v1.ts';
 
 // The site's Content Security Policy forbids the eval that zod's JIT needs.
 z.config({ ...en(), jitless: true });

@@ -1,7 +1,7 @@
 // Compiles one source file of the engine, the grader or an exercise for the
 // sandbox. The result does not depend on the exercise, so it is cached.
 
-import type { ModuleTemplate } from './link-ground.ts';
+import type { ModuleTemplate } from './link-modules.ts';
 import { partText } from './merge.ts';
 import { exportsOf, splitModule } from './split.ts';
 import { stripTypes } from './strip.ts';

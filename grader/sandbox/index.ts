@@ -2,7 +2,7 @@
 
 export { CONSOLE_TYPES, globalTypes } from './global-types.ts';
 export { INSTEAD, METHODS_INSTEAD } from './globals.ts';
-export { newerSyntax } from './newer-syntax.ts';
+export { newerSyntax } from './unsupported-syntax.ts';
 export { ProgramSandbox } from './program-sandbox.ts';
 export type {
   Deadlines, RealmHost, RealmThread, WallClock,
@@ -10,5 +10,5 @@ export type {
 export { compileGround, groundOf, programOf } from './program.ts';
 export type { CompiledGround, Ground, LearnerFile } from './program.ts';
 export { stripTypes } from './strip.ts';
-export { edited } from './edits.ts';
-export type { Edit } from './edits.ts';
+export { edited } from './text-edits.ts';
+export type { Edit } from './text-edits.ts';

@@ -3,8 +3,8 @@
 // a function that runs once, in dependency order, and gives what it exports.
 
 import ts from 'typescript';
-import { edited } from './edits.ts';
-import type { Edit } from './edits.ts';
+import { edited } from './text-edits.ts';
+import type { Edit } from './text-edits.ts';
 import type { Script } from './strip.ts';
 
 /** A module with its exports as one object, `name`. */

@@ -2,23 +2,23 @@
 // component's context needs, the exercise's harness, and the learner's file.
 // What is ours is the ground, made once; the learner's file is added to it.
 
-import { joinStages } from '../base/stages.ts';
-import { linkGround, moduleVariable } from './link-ground.ts';
+import { joinStages } from '../base/join-stages.ts';
+import { linkGround, moduleVariable } from './link-modules.ts';
 import type {
   ModuleTemplate, ModuleTemplates, Section, UnlinkedGround,
-} from './link-ground.ts';
+} from './link-modules.ts';
 import type { ModuleText, Program } from './sandbox.ts';
 import { ONLY, PROBE, SubmissionError, VALUE_PROBE } from './sandbox.ts';
 import { compileModule, ENGINE_ENTRY } from './compile-module.ts';
-import { calledIn, lineOf } from './entries.ts';
-import { HOOKS, withHooks } from './hooks.ts';
+import { calledIn, lineOf } from './required-exports.ts';
+import { HOOKS, withHooks } from './insert-error-hooks.ts';
 import { checkedImports } from './imports.ts';
 import { withKitResolved } from './kit-imports.ts';
 import { refuseSyntax } from './refusals.ts';
 import { exportsOf, splitModule } from './split.ts';
 import { stripTypes } from './strip.ts';
-import { traced } from './trace.ts';
-import { valued } from './valued.ts';
+import { traced } from './instrument-trace.ts';
+import { valued } from './instrument-line-values.ts';
 
 /** The text of one of the project's files, by its path from the top:
  *  'engine/realm.ts'. Throws if there is none. */
@@ -55,14 +55,14 @@ export interface CompiledGround {
   readonly templates: ModuleTemplates;
 }
 
-const MEMBERS = 'grader/sandbox/members.ts';
-const WEAK_KEYS = 'grader/sandbox/weak-keys.ts';
-const EVEN = 'grader/sandbox/errors.ts';
+const MEMBERS = 'grader/sandbox/builtin-allowlist.ts';
+const WEAK_KEYS = 'grader/sandbox/weakmap-polyfill.ts';
+const EVEN = 'grader/sandbox/normalize-errors.ts';
 const GLOBALS = 'grader/sandbox/globals.ts';
-const FAILURES = 'grader/sandbox/failures.ts';
+const FAILURES = 'grader/sandbox/describe-error.ts';
 const CONSOLE = 'grader/sandbox/console.ts';
-const PROBES = 'grader/sandbox/probe.ts';
-const VALUE_PROBES = 'grader/sandbox/value-probe.ts';
+const PROBES = 'grader/sandbox/trace-runtime.ts';
+const VALUE_PROBES = 'grader/sandbox/line-values-runtime.ts';
 const REALM = 'engine/cluster/component-realm.ts';
 const ERRORS = 'engine/machinery/client/realm-errors.ts';
 const CALL = 'engine/kernel/call.ts';

@@ -5,10 +5,10 @@
 import { blankSourceFile } from 'ts-blank-space';
 import ts from 'typescript';
 import { SubmissionError } from './sandbox.ts';
-import { invisibleAt } from './invisible.ts';
-import { newerSyntax } from './newer-syntax.ts';
-import { otherText } from './other-text.ts';
-import { invisibleWords, misplacedIn } from './typographic.ts';
+import { invisibleAt } from './invisible-characters.ts';
+import { newerSyntax } from './unsupported-syntax.ts';
+import { otherText } from './wrong-file-format.ts';
+import { invisibleWords, misplacedIn } from './lookalike-characters.ts';
 
 export interface Script {
   /** As learners know it: 'scheduler.ts'. */

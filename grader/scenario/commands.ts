@@ -19,7 +19,7 @@ import { ENABLE, kubectl, withoutAlone } from './kubectl.ts';
 import { readNodes } from './nodes.ts';
 import type { Directive } from './read.ts';
 import { ScenarioError } from './read.ts';
-import { rules } from './rules.ts';
+import { rules } from './proxy-rules.ts';
 import type { Session } from './session.ts';
 import { trace, traffic } from './traffic.ts';
 import { duration, excerpt, range } from './values.ts';

@@ -1,7 +1,7 @@
 // Parses scenarios and runs their commands in a session.
 
-export { censusOf, toldOf } from './census.ts';
-export type { Census, CountedPod } from './census.ts';
+export { censusOf, toldOf } from './cluster-summary.ts';
+export type { Census, CountedPod } from './cluster-summary.ts';
 export { COMMAND_FORMS } from './commands.ts';
 export { parseDuration } from './duration.ts';
 export { CONTROL_PLANES, FIXTURES } from './fixtures.ts';
@@ -11,11 +11,11 @@ export {
   isShellLine, KUBECTL_COMMANDS, ScenarioError, readScenario, readStep,
 } from './read.ts';
 export type { Directive } from './read.ts';
-export { lateRemark, nameRemarks } from './remarks.ts';
-export type { Remark } from './remarks.ts';
+export { lateRemark, nameRemarks } from './warnings.ts';
+export type { Remark } from './warnings.ts';
 export { Session } from './session.ts';
 export type { SessionHost } from './session.ts';
 export { PIPED_PROGRAMS } from './shell-line.ts';
 export { traceOne } from './traffic.ts';
 export { duration } from './values.ts';
-export { allVerbs, verbsLoaded } from './verbs.ts';
+export { allVerbs, verbsLoaded } from './load-kubectl-verbs.ts';

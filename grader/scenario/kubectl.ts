@@ -5,14 +5,14 @@ import { ADDONS } from '@clusterwright/engine';
 import type { KubectlRun } from '@clusterwright/engine';
 import type { Call } from './commands.ts';
 import { readForm } from './form.ts';
-import { inputFor, inputForLine } from './input.ts';
-import { limitOf } from './patience.ts';
+import { inputFor, inputForLine } from './kubectl-input.ts';
+import { limitOf } from './command-timeout.ts';
 import { KUBECTL_COMMANDS } from './read.ts';
 import type { Directive } from './read.ts';
 import type { Session } from './session.ts';
 import { leavesSomething, shellLineOf } from './shell-line.ts';
 import type { ShellLine } from './shell-line.ts';
-import { allVerbs, loadVerbsFor } from './verbs.ts';
+import { allVerbs, loadVerbsFor } from './load-kubectl-verbs.ts';
 
 /** As in a shell, a trailing `&` runs the command in the background. */
 const ALONE = '&';

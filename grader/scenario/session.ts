@@ -9,7 +9,7 @@ import type { Check } from '../kit/check.ts';
 import { runCommand } from './commands.ts';
 import type { Directive } from './read.ts';
 import { ScenarioError } from './read.ts';
-import { verbsLoaded } from './verbs.ts';
+import { verbsLoaded } from './load-kubectl-verbs.ts';
 
 /** What a host gives a scenario beside its text. */
 export interface SessionHost {

@@ -1,9 +1,9 @@
 // The ferry shop demo, which shows a learner's component at work after it
 // passes its exercise.
 
-export { DEEDS } from './deeds.ts';
+export { DEEDS } from './detect-actions.ts';
 export type { Deed } from '../exercise/shop-actions.ts';
-export { playShop, ShopError, spanOf } from './play.ts';
-export type { Done, ShopPlayed } from './play.ts';
+export { playShop, ShopError, spanOf } from './run-demo.ts';
+export type { Done, ShopPlayed } from './run-demo.ts';
 export { shopSchema, shopText } from '../exercise/shop-spec.ts';
 export type { Blank, ShopSpec } from '../exercise/shop-spec.ts';

@@ -3,7 +3,7 @@
 
 import { jsonText } from './clean.ts';
 import type { Graded } from './graded.ts';
-import { testsOf, totalOf } from './tests.ts';
+import { testsOf, totalOf } from './test-results.ts';
 
 const TYPES = ['individual', 'group', 'team'] as const;
 

@@ -3,7 +3,7 @@
 
 import { cleanLine, unsteering } from './clean.ts';
 import { mayBeConverted } from './spreadsheet-text.ts';
-import { tableOf } from './table.ts';
+import { tableOf } from './class-table.ts';
 
 /** A byte order mark. Without it, Excel assumes a legacy code page. */
 const MARK = '\ufeff';

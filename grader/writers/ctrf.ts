@@ -3,8 +3,8 @@
 
 import { jsonText } from './clean.ts';
 import type { Graded } from './graded.ts';
-import { testsOf } from './tests.ts';
-import type { Test } from './tests.ts';
+import { testsOf } from './test-results.ts';
+import type { Test } from './test-results.ts';
 
 const STATES = {
   passed: 'passed', failure: 'failed', error: 'failed', skipped: 'skipped',

@@ -4,7 +4,7 @@
 import { ERROR_WORDS } from '../verdict/messages.ts';
 import { clean, jsonText } from './clean.ts';
 import type { Graded } from './graded.ts';
-import { testsOf } from './tests.ts';
+import { testsOf } from './test-results.ts';
 
 const OUTPUT_MAX = 500;
 const CUT = 'Output was truncated. Please limit to 500 chars';

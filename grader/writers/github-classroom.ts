@@ -5,7 +5,7 @@
 
 import { cleanLine } from './clean.ts';
 import type { Graded } from './graded.ts';
-import { testsOf, totalOf } from './tests.ts';
+import { testsOf, totalOf } from './test-results.ts';
 
 const STATES = {
   passed: 'pass', failure: 'fail', error: 'error', skipped: 'fail',

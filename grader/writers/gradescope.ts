@@ -3,7 +3,7 @@
 
 import { jsonText } from './clean.ts';
 import type { Graded } from './graded.ts';
-import { testsOf } from './tests.ts';
+import { testsOf } from './test-results.ts';
 
 export function gradescope(all: readonly Graded[]): string {
   const tests = testsOf(all).map((test, i) => ({

@@ -6,10 +6,10 @@ import { firstTrouble } from '../verdict/verdict.ts';
 import { ERROR_WORDS, GATE_WORDS } from '../verdict/messages.ts';
 import { cleanLine, unsteering } from './clean.ts';
 import type { Graded } from './graded.ts';
-import { keySentence } from './key.ts';
+import { keySentence } from './seed-key.ts';
 import { firstReason } from './list.ts';
-import { grouped, tableOf } from './table.ts';
-import { totalOf } from './tests.ts';
+import { grouped, tableOf } from './class-table.ts';
+import { totalOf } from './test-results.ts';
 
 export function markdown(all: readonly Graded[]): string {
   const { exercises, rows } = tableOf(all);

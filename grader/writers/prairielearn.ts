@@ -4,7 +4,7 @@
 
 import { clean, jsonText } from './clean.ts';
 import type { Graded } from './graded.ts';
-import { testsOf, totalOf } from './tests.ts';
+import { testsOf, totalOf } from './test-results.ts';
 
 export function prairielearn(all: readonly Graded[]): string {
   const broken = all.map(({ verdict }) => verdict.error)

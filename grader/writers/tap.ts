@@ -3,8 +3,8 @@
 
 import type { Graded } from './graded.ts';
 import { cleanLine, unsteering } from './clean.ts';
-import { testsOf } from './tests.ts';
-import type { Test } from './tests.ts';
+import { testsOf } from './test-results.ts';
+import type { Test } from './test-results.ts';
 
 export function tap(all: readonly Graded[]): string {
   const tests = testsOf(all);

@@ -6,7 +6,7 @@ import {
 import type { ProofTools } from '../../cli/check/all-proofs.ts';
 import type { Proof } from '../../cli/check/proof.ts';
 import type { Extent } from '../../cli/check/runs.ts';
-import { folderNamed } from '../../cli/course/exercise-parts.ts';
+import { folderNamed } from '../../cli/course/load-exercise.ts';
 import type { LoadedExercise } from '../../cli/course/exercises.ts';
 import { GRADING } from './course.ts';
 import { filesAt, References } from './files.ts';

@@ -1,7 +1,7 @@
 // What a workbench needs of an exercise, read from its folder.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { joinStages } from '../../grader/base/stages.ts';
+import { joinStages } from '../../grader/base/join-stages.ts';
 import { checkSpecs, hintsOf } from '../../grader/checks/check-specs.ts';
 import { SAME_OUTCOME } from '../../grader/exercise/exercise.ts';
 import { OUTCOME_SENTENCE } from '../../grader/checks/outcome-check.ts';

@@ -1,7 +1,7 @@
 // Compiles the learner's exercise code to run as components on the cluster
 // page. Session scripts only name the exercise, so shared links never contain
 // code. Users who have no code of their own get the reference solution.
-import { includedBy, joinStages } from '../../grader/base/stages.ts';
+import { includedBy, joinStages } from '../../grader/base/join-stages.ts';
 import { readStep } from '../../grader/scenario/index.ts';
 import { fetchJson } from '../client/versioned-files.ts';
 import { loadGround } from '../sandbox-programs/load.ts';

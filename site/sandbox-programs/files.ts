@@ -2,7 +2,7 @@
 // exercise has a small file of its own. The modules from outside its folder
 // are in two shared files, so a new exercise adds only its own code.
 import type { ModuleTemplates, UnlinkedGround }
-  from '../../grader/sandbox/link-ground.ts';
+  from '../../grader/sandbox/link-modules.ts';
 
 /** Modules that every exercise needs. */
 export const BASE_FILE = 'shared/base';

@@ -1,5 +1,5 @@
 // Fetches an exercise's sandbox program in pieces and links it.
-import { linkGround, modulePaths } from '../../grader/sandbox/link-ground.ts';
+import { linkGround, modulePaths } from '../../grader/sandbox/link-modules.ts';
 import type { Ground } from '../../grader/sandbox/index.ts';
 import { BASE_FILE, EXTRA_FILE } from './files.ts';
 import type { ExerciseFile, ModulesFile } from './files.ts';

@@ -1,5 +1,5 @@
 // Divides the compiled modules of all exercises among the files in grounds/.
-import type { ModuleTemplate } from '../../grader/sandbox/link-ground.ts';
+import type { ModuleTemplate } from '../../grader/sandbox/link-modules.ts';
 import type { CompiledGround } from '../../grader/sandbox/index.ts';
 import { BASE_FILE, EXTRA_FILE } from './files.ts';
 import type { ExerciseFile, ModulesFile } from './files.ts';

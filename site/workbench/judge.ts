@@ -1,6 +1,6 @@
 // The page's view of whoever judges: files in, progress and a verdict out.
 import type { ComparisonWords, TableProgress }
-  from '../../grader/parity/decisions/index.ts';
+  from '../../grader/parity/scheduler/index.ts';
 import type { Ground, LearnerFile } from '../../grader/sandbox/index.ts';
 import type { SideBySide } from '../../grader/judge/side-by-side.ts';
 import type { CheckResult, Progress, Verdict }

@@ -3,7 +3,7 @@
 // are always escaped.
 import type {
   ComparisonWords, SumWords, TableProgress, TableWords,
-} from '../../grader/parity/decisions/index.ts';
+} from '../../grader/parity/scheduler/index.ts';
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { capital } from '../client/capitalize.ts';

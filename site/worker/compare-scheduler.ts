@@ -2,10 +2,10 @@
 // file bundles the recordings, so the worker loads it only on demand.
 import {
   ABILITIES, compareTables, comparisonWords, unfitText,
-} from '../../grader/parity/decisions/index.ts';
+} from '../../grader/parity/scheduler/index.ts';
 import type {
   ComparisonWords, RecordedTable, TableProgress,
-} from '../../grader/parity/decisions/index.ts';
+} from '../../grader/parity/scheduler/index.ts';
 import { SubmissionError } from '../../grader/sandbox/sandbox.ts';
 import type { SandboxMaker } from '../../grader/sandbox/sandbox.ts';
 import type { Made } from '../workbench/language.ts';

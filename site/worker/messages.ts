@@ -1,6 +1,6 @@
 // What the page and its workers say to each other.
 import type { ComparisonWords, TableProgress }
-  from '../../grader/parity/decisions/index.ts';
+  from '../../grader/parity/scheduler/index.ts';
 import type { SideBySide } from '../../grader/judge/side-by-side.ts';
 import type { CheckResult, Progress, Verdict }
   from '../../grader/verdict/verdict.ts';

@@ -1,7 +1,7 @@
 // Judges for the workbench: the grader in a worker of the page, the
 // learner's code in a frame.
 import type { ComparisonWords, TableProgress }
-  from '../../grader/parity/decisions/index.ts';
+  from '../../grader/parity/scheduler/index.ts';
 import type { SideBySide } from '../../grader/judge/side-by-side.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 import { fetchJson } from '../client/versioned-files.ts';

@@ -2,7 +2,7 @@
 // in a frame, and only text comes from there. One such worker judges; others
 // play trials for it.
 import { digestOf } from '../../engine/index.ts';
-import type { ComparisonWords } from '../../grader/parity/decisions/index.ts';
+import type { ComparisonWords } from '../../grader/parity/scheduler/index.ts';
 import { Abandoned, judge, rejected } from '../../grader/judge/judge.ts';
 import { RemoteEngine, serveTrials } from '../../grader/judge/remote-host.ts';
 import type { Link } from '../../grader/judge/remote-host.ts';

@@ -1,6 +1,6 @@
 // A near-miss as a learner would have it, for tests that hand one in.
 import { learnerText } from '../../cli/course/exercise-files.ts';
-import { folderNamed } from '../../cli/course/exercise-parts.ts';
+import { folderNamed } from '../../cli/course/load-exercise.ts';
 import { readText, ROOT } from '../../cli/course/files.ts';
 import { readNearMisses } from '../../cli/course/near-misses.ts';
 

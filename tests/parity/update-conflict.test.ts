@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { ownComponent } from '../../cli/check/own-component.ts';
+import { ownComponent } from '../../cli/check/load-unsandboxed.ts';
 import { loadExercise } from '../../cli/course/exercises.ts';
 import { hop } from '../../cli/hop.ts';
 import { versionIn } from '../../exercises/01-state/safe-update/messages.ts';

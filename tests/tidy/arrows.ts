@@ -47,7 +47,7 @@ const HOSTS_SEE = [
   ...DOORS, LATER, 'engine/entry/',
   /^grader\/(.+\/)?index\.ts$/,
   /^grader\/(base|checks|debug|exercise|judge|kit|verdict)\//,
-  'grader/sandbox/link-ground.ts', 'grader/sandbox/sandbox.ts',
+  'grader/sandbox/link-modules.ts', 'grader/sandbox/sandbox.ts',
 ];
 
 /** In FLOORS, stands for the files of a folder that are not listed by name. */

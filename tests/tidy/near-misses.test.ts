@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import ts from 'typescript';
-import { exerciseFolders } from '../../cli/course/exercise-parts.ts';
+import { exerciseFolders } from '../../cli/course/load-exercise.ts';
 import { loadExercise } from '../../cli/course/exercises.ts';
 import { compile } from './compile.ts';
 

@@ -3,4 +3,4 @@
 export { proxyParity } from './parity.ts';
 export type { ProxyRow } from './parity.ts';
 export { readProxyRecording, RECORDED_MODES } from './recording.ts';
-export { proxyTable } from './table.ts';
+export { proxyTable } from './report.ts';

@@ -3,12 +3,13 @@
 
 import { createCluster, kubeProxy, NodeRules } from '@clusterwright/engine';
 import type { Cluster, Component, Millis, v1 } from '@clusterwright/engine';
-import { comparable } from './comparable.ts';
-import { fateByTable, fateByText, probesOf, UNTOUCHED } from './fates.ts';
+import { comparable } from './normalize-rules.ts';
+import { fateByTable, fateByText, probesOf, UNTOUCHED }
+  from './trace-connection.ts';
 import { isWithin } from './netfilter.ts';
 import { readIptables } from './read-iptables.ts';
 import { readNftables } from './read-nftables.ts';
-import { recorder, STEP_MS } from './recorder.ts';
+import { recorder, STEP_MS } from './replay-writes.ts';
 import type { ProxyRecording, ProxyStep, RecordedMode } from './recording.ts';
 
 export interface ProxyRow {

@@ -4,12 +4,13 @@
 import { createCluster } from '@clusterwright/engine';
 import type { Cluster, NodeSpec } from '@clusterwright/engine';
 import { align } from './heartbeats.ts';
-import { NEIGHBOURHOOD, type Neighbour } from './neighbours.ts';
+import { NEIGHBOURHOOD, type Neighbour } from './leftover-pods.ts';
 import {
   filled, type Placeholder, type Play, type PlayNode, type PlayStep,
   type Untaken,
 } from './play.ts';
-import { arrange, TOPOLOGIES, type Topology } from './topologies.ts';
+import { arrange, TOPOLOGIES, type Topology }
+  from './control-plane-topologies.ts';
 
 export interface Driven {
   readonly cluster: Cluster;

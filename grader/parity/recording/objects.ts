@@ -9,7 +9,7 @@ import { factsOf, type Facts } from './facts.ts';
 import type {
   RecordedEntry, RecordedWrite, Recording,
 } from './recording.ts';
-import { siblingPods } from './siblings.ts';
+import { siblingPods } from './interchangeable-objects.ts';
 
 /** An entry that counts, ready to be compared. */
 export interface Counted {

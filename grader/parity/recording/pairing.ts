@@ -6,7 +6,7 @@ import { align, type Alignment } from './align.ts';
 import { assign } from './assign.ts';
 import { gapsOf } from './gaps.ts';
 import type { RecordedObject, RecordedObjects } from './objects.ts';
-import { siblingNodes, siblingPods } from './siblings.ts';
+import { siblingNodes, siblingPods } from './interchangeable-objects.ts';
 
 export interface ObjectPair {
   readonly real: RecordedObject;

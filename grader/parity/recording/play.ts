@@ -2,7 +2,7 @@
 // images, and the steps in order. Plain data; parity.ts drives a cluster by it.
 
 import { imagesAtStart, imagesOf, type PlayImage } from './images.ts';
-import { NEIGHBOURS, type Neighbour } from './neighbours.ts';
+import { NEIGHBOURS, type Neighbour } from './leftover-pods.ts';
 import type { RecordedRenewal } from './read.ts';
 import type { RecordedEntry, Recording, Step } from './recording.ts';
 import { wordsOf } from './words.ts';

@@ -1,5 +1,5 @@
 // Tracks the cloud provider's name and load balancers while a journal is read.
-// The state of its VMs is tracked in machines.ts.
+// The state of its VMs is tracked in machine-state.ts.
 import { PROVIDERS } from '../../../engine/index.ts';
 import type { EntryOf, JournalEntry, v1 } from '../../../engine/index.ts';
 import { shortKey } from './object-cards.ts';

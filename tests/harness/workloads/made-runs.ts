@@ -7,8 +7,8 @@ import { parseYaml, readScenario, Session, worldOf }
   from '@clusterwright/grader';
 import type { Happening, World } from '@clusterwright/grader';
 import type { Arbitrary } from 'fast-check';
-import { secondsOf } from '../../../cli/check/smaller-world.ts';
-import { smallestWorld } from '../../../cli/check/smallest-world.ts';
+import { secondsOf } from '../../../cli/check/shrink-scenario.ts';
+import { smallestWorld } from '../../../cli/check/find-failing-scenario.ts';
 import { hop } from '../../../cli/hop.ts';
 import { fewest } from '../../../grader/outcomes/index.ts';
 

@@ -1,7 +1,7 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { registerHooks } from 'node:module';
-import { changedParts } from '../../../cli/check/changed-parts.ts';
+import { changedParts } from '../../../cli/check/changed-functions.ts';
 import { isWordedAs, nearMissProof } from '../../../cli/check/near-miss.ts';
 import { readArguments } from '../../../cli/terminal/arguments.ts';
 import { extentFrom, runCheck } from '../../../cli/verbs/check.ts';

@@ -4,9 +4,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { JournalEntry, v1 } from '@clusterwright/engine';
-import { withoutEndless } from '../../../cli/check/endless.ts';
-import { callsOf, mishapWorlds } from '../../../cli/check/mishaps.ts';
-import { smallerWorld } from '../../../cli/check/smaller-world.ts';
+import { withoutEndless } from '../../../cli/check/loop-guard.ts';
+import { callsOf, mishapWorlds } from '../../../cli/check/fault-injection.ts';
+import { smallerWorld } from '../../../cli/check/shrink-scenario.ts';
 
 test('the first call of a kind goes wrong, and the last one', () => {
   const people = {

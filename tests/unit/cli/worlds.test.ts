@@ -6,9 +6,10 @@ import { test } from 'node:test';
 import {
   parseYaml, playTrial, readExerciseSpec, scenarioOf,
 } from '@clusterwright/grader';
-import { ownComponent } from '../../../cli/check/own-component.ts';
+import { ownComponent } from '../../../cli/check/load-unsandboxed.ts';
 import type { Proof } from '../../../cli/check/proof.ts';
-import { scenarioText, worldProofs } from '../../../cli/check/worlds.ts';
+import { scenarioText, worldProofs }
+  from '../../../cli/check/property-testing.ts';
 import { loadExercise } from '../../../cli/course/exercises.ts';
 import type { LoadedExercise } from '../../../cli/course/exercises.ts';
 import { hop } from '../../../cli/hop.ts';

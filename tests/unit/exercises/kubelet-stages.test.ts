@@ -2,7 +2,7 @@
 // that does nothing proves nothing, and one wrong number costs its own check.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ownComponent } from '../../../cli/check/own-component.ts';
+import { ownComponent } from '../../../cli/check/load-unsandboxed.ts';
 import { loadExercise } from '../../../cli/course/exercises.ts';
 import type { LoadedExercise } from '../../../cli/course/exercises.ts';
 import { hop } from '../../../cli/hop.ts';

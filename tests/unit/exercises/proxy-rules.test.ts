@@ -2,7 +2,7 @@
 // and tests how the harness handles invalid results.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ownComponent } from '../../../cli/check/own-component.ts';
+import { ownComponent } from '../../../cli/check/load-unsandboxed.ts';
 import { loadExercise } from '../../../cli/course/exercises.ts';
 import { hop } from '../../../cli/hop.ts';
 import { compileRules } from '../../../engine/seams.ts';

@@ -1,7 +1,7 @@
 // Plays a text of ours in an exercise's scenarios, as a learner's file, and
 // tells what it would be paid for.
 
-import { ownComponent } from '../../../cli/check/own-component.ts';
+import { ownComponent } from '../../../cli/check/load-unsandboxed.ts';
 import { hop } from '../../../cli/hop.ts';
 import { isOn } from '../../../grader/exercise/exercise.ts';
 import type { Exercise } from '../../../grader/exercise/exercise.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { playsOf } from '../../../grader/judge/plan.ts';
+import { playsOf } from '../../../grader/judge/trial-plan.ts';
 
 function exercise(slug: string, ...scenarios: object[]) {
   const whole = scenarios.map((each) => ({ run: '9s', seeds: [1], ...each }));

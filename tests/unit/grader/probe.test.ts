@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { shown } from '../../../grader/sandbox/console.ts';
-import { probe, probeIn, textOf } from '../../../grader/sandbox/probe.ts';
-import { traced } from '../../../grader/sandbox/trace.ts';
+import { probe, probeIn, textOf }
+  from '../../../grader/sandbox/trace-runtime.ts';
+import { traced } from '../../../grader/sandbox/instrument-trace.ts';
 
 const CODE = `
 async function first(wait) {

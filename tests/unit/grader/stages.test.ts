@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { joinStages } from '../../../grader/base/stages.ts';
+import { joinStages } from '../../../grader/base/join-stages.ts';
 
 const ONE = `// Stage one.
 

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ownComponent } from '../../../cli/check/own-component.ts';
+import { ownComponent } from '../../../cli/check/load-unsandboxed.ts';
 import { loadExercise } from '../../../cli/course/exercises.ts';
 import { hop } from '../../../cli/hop.ts';
 import type { ScenarioSpec } from '../../../grader/exercise/exercise.ts';

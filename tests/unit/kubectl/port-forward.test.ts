@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allVerbs } from '../../../grader/scenario/verbs.ts';
+import { allVerbs } from '../../../grader/scenario/load-kubectl-verbs.ts';
 import { NGINX, typedTo } from '../../harness/typed.ts';
 import type { Typed } from '../../harness/typed.ts';
 

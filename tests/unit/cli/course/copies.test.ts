@@ -5,7 +5,7 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { after, test } from 'node:test';
-import { exerciseFolders } from '../../../../cli/course/exercise-parts.ts';
+import { exerciseFolders } from '../../../../cli/course/load-exercise.ts';
 import { loadExercise } from '../../../../cli/course/exercises.ts';
 import { ROOT } from '../../../../cli/course/files.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { places } from '../../../../cli/course/course.ts';
-import { exerciseFolders } from '../../../../cli/course/exercise-parts.ts';
+import { exerciseFolders } from '../../../../cli/course/load-exercise.ts';
 import { loadExercise } from '../../../../cli/course/exercises.ts';
 
 test('exercises are found part by part', () => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { places } from '../../../../cli/course/course.ts';
-import { readingsIn } from '../../../../cli/course/ideas.ts';
+import { readingsIn } from '../../../../cli/course/lesson-links.ts';
 import { hintsOf } from '../../../../grader/index.ts';
 
 test('each idea that a hint names has its line in a lesson', () => {

@@ -10,8 +10,8 @@ import { harness }
 import * as solution
   from '../../../../exercises/02-scheduling/scheduler-score/solution.ts';
 import { ABILITIES, compareTable, isSame }
-  from '../../../../grader/parity/decisions/index.ts';
-import type { TableResult } from '../../../../grader/parity/decisions/index.ts';
+  from '../../../../grader/parity/scheduler/index.ts';
+import type { TableResult } from '../../../../grader/parity/scheduler/index.ts';
 
 const FOLDER = new URL('../../../../recordings/scheduler/', import.meta.url);
 

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { EARLIER_MAX, keptOf } from '../../../../grader/progress/earlier.ts';
+import { EARLIER_MAX, keptOf }
+  from '../../../../grader/progress/file-history.ts';
 import {
   mergedExercise, mergedProgress, withText,
 } from '../../../../grader/progress/merge.ts';

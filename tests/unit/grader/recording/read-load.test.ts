@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readLoad } from '../../../../grader/parity/recording/read-load.ts';
+import { readLoad } from '../../../../grader/parity/recording/read-cpu-load.ts';
 
 test('adds up what the Pods of the first answer use', () => {
   const line = (pods: number, milliCPUperPod: number): string =>

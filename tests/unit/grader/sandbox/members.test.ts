@@ -6,12 +6,13 @@ import { test } from 'node:test';
 import vm from 'node:vm';
 import ts from 'typescript';
 import { ALLOWED } from '../../../../grader/sandbox/globals.ts';
-import type * as members from '../../../../grader/sandbox/members.ts';
-import type { AllowlistEntry } from '../../../../grader/sandbox/members.ts';
+import type * as members from '../../../../grader/sandbox/builtin-allowlist.ts';
+import type { AllowlistEntry }
+  from '../../../../grader/sandbox/builtin-allowlist.ts';
 import { partText } from '../../../../grader/sandbox/merge.ts';
 import { stripTypes } from '../../../../grader/sandbox/strip.ts';
 
-const FILE = 'grader/sandbox/members.ts';
+const FILE = 'grader/sandbox/builtin-allowlist.ts';
 
 /** A fresh global with the file in it: Node changes some of its own. */
 function freshRealm(): { global: object; list: typeof members } {
@@ -68,8 +69,8 @@ function offered(expressions: readonly string[]): string[][] {
 
 /** What an object has itself, where the library says it of each instance. */
 const OF_INSTANCES = ['cause', 'errors', 'lastIndex', 'stack'];
-/** Older than ES2023, or harmless for a reason that members.ts gives, and not
- *  declared by TypeScript's library. */
+/** Older than ES2023, or harmless for a reason that builtin-allowlist.ts gives,
+ *  and not declared by TypeScript's library. */
 const UNDECLARED = [
   '@species', '@toStringTag', 'toString', '__defineGetter__',
   '__defineSetter__', '__lookupGetter__', '__lookupSetter__', '__proto__',

@@ -6,7 +6,7 @@ import vm from 'node:vm';
 import { partText } from '../../../../grader/sandbox/merge.ts';
 import { stripTypes } from '../../../../grader/sandbox/strip.ts';
 
-const FILE = 'grader/sandbox/weak-keys.ts';
+const FILE = 'grader/sandbox/weakmap-polyfill.ts';
 
 /** Each line is what a learner's code may ask. */
 const ASKED = `(() => {

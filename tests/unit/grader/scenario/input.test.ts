@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { inputFor } from '../../../../grader/scenario/input.ts';
+import { inputFor } from '../../../../grader/scenario/kubectl-input.ts';
 import { parseYaml } from '../../../../grader/base/yaml.ts';
 
 const TEXTS: Readonly<Record<string, string>> = {

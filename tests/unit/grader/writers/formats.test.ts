@@ -8,8 +8,8 @@ import { rejected, SubmissionError } from '@clusterwright/grader';
 import type { Verdict } from '@clusterwright/grader';
 import {
   folderNamed, readExercise,
-} from '../../../../cli/course/exercise-parts.ts';
-import { annotations } from '../../../../grader/writers/annotations.ts';
+} from '../../../../cli/course/load-exercise.ts';
+import { annotations } from '../../../../grader/writers/github-annotations.ts';
 import {
   classroom50, classroom50List, classroom50Tests, fromEnvironment,
 } from '../../../../grader/writers/classroom50.ts';

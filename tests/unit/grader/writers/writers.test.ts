@@ -5,8 +5,8 @@ import {
   redact, safeNames,
 } from '@clusterwright/grader';
 import type { Verdict } from '@clusterwright/grader';
-import { keySentence } from '../../../../grader/writers/key.ts';
-import { revealed } from '../../../../grader/writers/reveal.ts';
+import { keySentence } from '../../../../grader/writers/seed-key.ts';
+import { revealed } from '../../../../grader/writers/failure-detail.ts';
 import {
   FAILING, NOT_COMPILING, PASSING,
 } from '../../../browser/fixture/verdicts.ts';

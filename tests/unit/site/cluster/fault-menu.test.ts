@@ -2,7 +2,7 @@
 // breaks has to be mended by the line beside it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { censusOf } from '../../../../grader/scenario/census.ts';
+import { censusOf } from '../../../../grader/scenario/cluster-summary.ts';
 import { ScriptRunner } from '../../../../site/cluster/script-runner.ts';
 import { readStory } from '../../../../site/cluster/session-script.ts';
 import {

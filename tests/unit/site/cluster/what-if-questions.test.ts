@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { censusOf } from '../../../../grader/scenario/census.ts';
+import { censusOf } from '../../../../grader/scenario/cluster-summary.ts';
 import { ScriptRunner } from '../../../../site/cluster/script-runner.ts';
 import { QUESTIONS } from '../../../../site/cluster/what-if-questions.ts';
 import { readStory } from '../../../../site/cluster/session-script.ts';

@@ -7,8 +7,8 @@ import { parseDuration } from '../scenario/duration.ts';
 import { readStep } from '../scenario/read.ts';
 import { playTrial } from '../judge/trial.ts';
 import type { Deed } from '../exercise/shop-actions.ts';
-import { DEEDS, deedAfter } from './deeds.ts';
-import type { Write } from './deeds.ts';
+import { DEEDS, deedAfter } from './detect-actions.ts';
+import type { Write } from './detect-actions.ts';
 import { SEED, shopScenario } from '../exercise/shop-spec.ts';
 import type { ShopSpec } from '../exercise/shop-spec.ts';
 

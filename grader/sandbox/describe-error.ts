@@ -1,8 +1,8 @@
 // Describes errors thrown by a learner's program, with a line number and a
 // message that is the same in every JavaScript runtime.
 
-import { caught, placeOf } from './errors.ts';
-import { MISTAKE_WORDS } from './mistake-words.ts';
+import { caught, placeOf } from './normalize-errors.ts';
+import { MISTAKE_WORDS } from './error-messages.ts';
 
 const MESSAGE_MAX = 400;
 

@@ -6,8 +6,8 @@ import type { Exercise } from '@clusterwright/grader';
 import type { Finding } from '../../grader/judge/finding.ts';
 import type { TrialHost } from '../../grader/judge/trial-host.ts';
 import { Trials } from '../../grader/judge/trials.ts';
-import { faultIn } from './fault.ts';
-import type { Fault } from './fault.ts';
+import { faultIn } from './trial-failure.ts';
+import type { Fault } from './trial-failure.ts';
 
 export interface RunOptions {
   /** Which seeds to run. Defaults to the public ones. */

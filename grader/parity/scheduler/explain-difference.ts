@@ -2,9 +2,9 @@
 // either it lacks a plugin, or one of its plugins gives a different result.
 
 import type { Rejection } from '@clusterwright/engine';
-import type { Decision } from './asked-cluster.ts';
-import type { Placement } from './recorded-table.ts';
-import type { Abilities } from './stages.ts';
+import type { Decision } from './replay-cluster.ts';
+import type { Placement } from './recorded-decisions.ts';
+import type { Abilities } from './plugins-by-exercise.ts';
 
 export interface Difference {
   readonly pod: string;

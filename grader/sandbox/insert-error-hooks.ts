@@ -7,8 +7,8 @@
 // Line numbers are preserved.
 
 import ts from 'typescript';
-import { edited } from './edits.ts';
-import type { Edit } from './edits.ts';
+import { edited } from './text-edits.ts';
+import type { Edit } from './text-edits.ts';
 
 /** The hook functions that the sandbox's support code exports. */
 export const HOOKS = ['caught', 'handedBack'] as const;

@@ -5,7 +5,7 @@ import { counted } from '../../base/format-count.ts';
 import type { SubmissionError } from '../../sandbox/sandbox.ts';
 import { isSame } from './compare.ts';
 import type { TableResult } from './compare.ts';
-import type { Difference } from './difference.ts';
+import type { Difference } from './explain-difference.ts';
 
 export interface ComparisonWords {
   /** The table count, such as '25 of 28 recorded tables as kube-scheduler'. */

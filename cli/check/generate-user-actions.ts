@@ -9,8 +9,8 @@ import type { TimedStep, UserActions }
   from '../../grader/kit/generated-scenarios.ts';
 import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
-import { onMachines } from './machines.ts';
-import { podSpecs } from './made-pods.ts';
+import { onMachines } from './generate-node-faults.ts';
+import { podSpecs } from './generate-pods.ts';
 
 /** Generates scenarios for the learner's component in `slot`. Half of them have
  *  lookalike Pods, with a similar name or the same name in another

@@ -4,9 +4,9 @@
 import type { World } from '../exercise/exercise.ts';
 import { parseDuration } from '../scenario/duration.ts';
 import { ScenarioError } from '../scenario/read.ts';
-import { apartWith } from './beside.ts';
-import type { Divergence, Players } from './beside.ts';
-import { fewest } from './fewest.ts';
+import { apartWith } from './compare-runs.ts';
+import type { Divergence, Players } from './compare-runs.ts';
+import { fewest } from './minimize-list.ts';
 
 /** The maximum number of smaller scenarios to try, each with both answers. */
 const TRIES_MAX = 14;

@@ -3,9 +3,9 @@
 
 import ts from 'typescript';
 import { VALUE_PROBE } from './sandbox.ts';
-import { edited } from './edits.ts';
-import type { Edit } from './edits.ts';
-import { boundBy, isInFunction, valuesIn } from './trace.ts';
+import { edited } from './text-edits.ts';
+import type { Edit } from './text-edits.ts';
+import { boundBy, isInFunction, valuesIn } from './instrument-trace.ts';
 
 /** Inserts the probes into `javaScript`, a module with its types stripped. */
 export function valued(file: string, javaScript: string): string {

@@ -2,8 +2,8 @@
 // as possible without failing any correct answer.
 
 import type { World } from '@clusterwright/grader';
-import type { SolutionComparer } from './beside.ts';
-import { secondsOf, smallerWorld } from './smaller-world.ts';
+import type { SolutionComparer } from './solution-comparer.ts';
+import { secondsOf, smallerWorld } from './shrink-scenario.ts';
 import type { Answer, Answers } from './wrong-answers.ts';
 import type { Divergence } from '../../grader/outcomes/index.ts';
 

@@ -6,7 +6,7 @@
 // innermost frame in the learner's file. The other frames vary, because some
 // engines omit tail calls.
 
-import { MISTAKE_WORDS } from './mistake-words.ts';
+import { MISTAKE_WORDS } from './error-messages.ts';
 
 /** The stack frames that V8 passes to `prepareStackTrace`. */
 interface Frame {

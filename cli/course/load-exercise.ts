@@ -10,7 +10,7 @@ import type { Check } from '../../grader/kit/check.ts';
 import type { Exercise } from '../../grader/exercise/exercise.ts';
 import { didYouMean } from '../terminal/suggest.ts';
 import { namesIn, readText, readTextIfThere, ROOT, runnable } from './files.ts';
-import { knowDoors, topOf, tops } from './own-exercises.ts';
+import { knowDoors, topOf, tops } from './custom-exercises.ts';
 
 const FOLDER = /^\d\d-[a-z0-9-]+$/;
 

@@ -4,8 +4,8 @@
 
 import type { Graded } from './graded.ts';
 import { cleanLine } from './clean.ts';
-import { testsOf } from './tests.ts';
-import type { Test } from './tests.ts';
+import { testsOf } from './test-results.ts';
+import type { Test } from './test-results.ts';
 
 const SHOWN_MAX = 9;
 

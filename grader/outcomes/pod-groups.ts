@@ -4,7 +4,7 @@
 
 import { controllerOf } from '@clusterwright/engine';
 import type { ApiObject, EntryOf, Key, v1 } from '@clusterwright/engine';
-import { textOf } from './text.ts';
+import { textOf } from './normalize-object.ts';
 
 interface PodGroup {
   /** The group's name, such as 'pods default/web-*'. */

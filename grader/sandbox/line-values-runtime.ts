@@ -2,7 +2,7 @@
 // records the first and last few executions of a line in each instant of
 // virtual time, and logs them when the instant ends.
 
-import { atEnd, isData, textOf } from './probe.ts';
+import { atEnd, isData, textOf } from './trace-runtime.ts';
 
 const MARK = '\u0002';
 /** How many executions of each line to keep at the start and at the end. */

@@ -4,7 +4,7 @@
 import { valuesAt } from '../../grader/outcomes/index.ts';
 import type { Divergence, Difference } from '../../grader/outcomes/index.ts';
 import { cut } from '../terminal/wrap.ts';
-import { scenarioText } from './worlds.ts';
+import { scenarioText } from './property-testing.ts';
 
 /** Show only the first few differences, which usually cause the later ones. */
 const SHOWN_MAX = 4;

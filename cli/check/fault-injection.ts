@@ -7,7 +7,7 @@ import type { JournalEntry } from '@clusterwright/engine';
 import type { World } from '@clusterwright/grader';
 import type { UserActions } from '../../grader/kit/generated-scenarios.ts';
 import { parseDuration } from '../../grader/scenario/index.ts';
-import { secondsOf } from './smaller-world.ts';
+import { secondsOf } from './shrink-scenario.ts';
 
 /** Call times in milliseconds, by method name such as 'pods.create'. */
 export type CallTimes = ReadonlyMap<string, readonly number[]>;

@@ -2,7 +2,7 @@
 // the total.
 
 import type { Graded } from './graded.ts';
-import { totalOf } from './tests.ts';
+import { totalOf } from './test-results.ts';
 
 export interface ClassRow {
   readonly submission: string;

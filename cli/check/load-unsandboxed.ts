@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Component } from '@clusterwright/engine';
 import { stripTypes } from '../../grader/sandbox/index.ts';
-import { topOf } from '../course/own-exercises.ts';
+import { topOf } from '../course/custom-exercises.ts';
 
 const SCHEME = 'own-text:';
 const require = createRequire(import.meta.url);

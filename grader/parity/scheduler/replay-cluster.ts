@@ -9,8 +9,8 @@ import {
 import type {
   Cluster, Hop, Rejection, SlotFill, v1,
 } from '@clusterwright/engine';
-import { nodeObject } from './recorded-table.ts';
-import type { Placement, RecordedTable } from './recorded-table.ts';
+import { nodeObject } from './recorded-decisions.ts';
+import type { Placement, RecordedTable } from './recorded-decisions.ts';
 
 const SLOT = 'kube-scheduler';
 

@@ -2,12 +2,12 @@
 // kube-scheduler, Pod by Pod.
 
 import { BudgetExceeded, RealmFault } from '@clusterwright/engine';
-import { ReplayCluster, SchedulerStopped } from './asked-cluster.ts';
-import type { SchedulerSetup } from './asked-cluster.ts';
-import { differenceIn } from './difference.ts';
-import type { Difference } from './difference.ts';
-import type { RecordedTable } from './recorded-table.ts';
-import type { Abilities } from './stages.ts';
+import { ReplayCluster, SchedulerStopped } from './replay-cluster.ts';
+import type { SchedulerSetup } from './replay-cluster.ts';
+import { differenceIn } from './explain-difference.ts';
+import type { Difference } from './explain-difference.ts';
+import type { RecordedTable } from './recorded-decisions.ts';
+import type { Abilities } from './plugins-by-exercise.ts';
 
 export interface TableResult {
   readonly table: string;

@@ -4,8 +4,8 @@
 
 import ts from 'typescript';
 import { PROBE } from './sandbox.ts';
-import { edited } from './edits.ts';
-import type { Edit } from './edits.ts';
+import { edited } from './text-edits.ts';
+import type { Edit } from './text-edits.ts';
 
 const NAMES_MAX = 6;
 /** The variable that holds the current function's probe frame. */

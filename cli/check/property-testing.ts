@@ -9,19 +9,19 @@ import type { Arbitrary } from 'fast-check';
 import { stringify } from 'yaml';
 import { findingOf } from '../../grader/judge/finding.ts';
 import { proofFile } from '../course/exercise-files.ts';
-import { partOf } from '../course/exercise-parts.ts';
+import { partOf } from '../course/load-exercise.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
 import { ROOT } from '../course/files.ts';
-import { topOf } from '../course/own-exercises.ts';
+import { topOf } from '../course/custom-exercises.ts';
 import { hop } from '../hop.ts';
 import { counted } from '../terminal/wrap.ts';
-import { faultIn } from './fault.ts';
-import type { Fault } from './fault.ts';
+import { faultIn } from './trial-failure.ts';
+import type { Fault } from './trial-failure.ts';
 import { changeOf } from './mutants.ts';
-import { ownComponent } from './own-component.ts';
+import { ownComponent } from './load-unsandboxed.ts';
 import { broken, holds } from './proof.ts';
 import type { Proof } from './proof.ts';
-import { smallestWorld } from './smallest-world.ts';
+import { smallestWorld } from './find-failing-scenario.ts';
 
 export interface WorldRuns {
   /** Progress callback, called with the name of the answer being run. */

@@ -2,11 +2,11 @@
 
 import { SubmissionError } from '@clusterwright/grader';
 import type { Exercise } from '@clusterwright/grader';
-import { earlierOf } from '../course/exercise-parts.ts';
+import { earlierOf } from '../course/load-exercise.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
 import type { TextJudge } from '../judging/judging.ts';
-import type { Fault } from './fault.ts';
-import { AnswerRunner } from './text-player.ts';
+import type { Fault } from './trial-failure.ts';
+import { AnswerRunner } from './answer-runner.ts';
 
 export interface Catch {
   /** The only scenario that catches the answer. Undefined if several do, or if

@@ -6,16 +6,16 @@ import { comparedIn } from '@clusterwright/grader';
 import type { UserActions } from '../../grader/kit/generated-scenarios.ts';
 import type { Divergence } from '../../grader/outcomes/index.ts';
 import { proofFile } from '../course/exercise-files.ts';
-import { partOf } from '../course/exercise-parts.ts';
+import { partOf } from '../course/load-exercise.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
 import { counted } from '../terminal/wrap.ts';
-import { SolutionComparer } from './beside.ts';
-import { answersIn } from './folder-answers.ts';
-import { apartText } from './outcome-text.ts';
-import { ownComponent } from './own-component.ts';
+import { SolutionComparer } from './solution-comparer.ts';
+import { answersIn } from './answer-folder.ts';
+import { apartText } from './format-outcome-diff.ts';
+import { ownComponent } from './load-unsandboxed.ts';
 import { broken, holds } from './proof.ts';
 import type { Proof } from './proof.ts';
-import { smallestWorld } from './smallest-world.ts';
+import { smallestWorld } from './find-failing-scenario.ts';
 
 export interface OutcomeRuns {
   /** Progress callback, called with the name of the answer being run. */
@@ -24,7 +24,7 @@ export interface OutcomeRuns {
   readonly count: number;
   /** The random seed for generating scenarios. */
   readonly seed: number;
-  /** A folder of extra answers. See folder-answers.ts for the naming rule. */
+  /** A folder of extra answers. See answer-folder.ts for the naming rule. */
   readonly wrong?: string;
 }
 
@@ -40,7 +40,7 @@ export async function* outcomeProofs(
   }
   const { exercise, folder, solution, rightAnswers, nearMisses } = loaded;
   // Imported lazily because it needs fast-check, which learners don't install.
-  const { worldsOf } = await import('./people.ts');
+  const { worldsOf } = await import('./generate-user-actions.ts');
   const worlds = worldsOf(people, exercise.spec.slot);
   const beside =
     new SolutionComparer(exercise, await ownComponent(folder, solution));

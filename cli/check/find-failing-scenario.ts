@@ -20,7 +20,7 @@ export async function smallestWorld<T>(
   { worlds, count, seed, triesMax = 100 }: SearchOptions,
   shownBy: (world: World, before?: T) => Promise<T | undefined>,
 ): Promise<T | undefined> {
-  // An optional package. packages.ts checks that it is installed.
+  // An optional package. optional-packages.ts checks that it is installed.
   const { asyncProperty, check } = await import('fast-check');
   let shown: T | undefined;
   let tries = 0;

@@ -5,8 +5,8 @@
 import type { LoadedExercise } from '../course/exercises.ts';
 import type { TextJudge } from '../judging/judging.ts';
 import { counted } from '../terminal/wrap.ts';
-import { Catchers } from './catchers.ts';
-import type { Catch } from './catchers.ts';
+import { Catchers } from './catching-scenarios.ts';
+import type { Catch } from './catching-scenarios.ts';
 import { changeOf, mutantsOf } from './mutants.ts';
 import type { Mutant } from './mutants.ts';
 import { broken, holds } from './proof.ts';

@@ -4,7 +4,7 @@ import { objectName } from '@clusterwright/engine';
 import { parseDuration } from '../scenario/duration.ts';
 import { seconds } from '../kit/check.ts';
 import type { Failure } from '../kit/check.ts';
-import type { Divergence } from './beside.ts';
+import type { Divergence } from './compare-runs.ts';
 import { valuesAt } from './compare.ts';
 import type { Difference } from './compare.ts';
 
