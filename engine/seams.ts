@@ -10,21 +10,21 @@ import { ReplicaSetController, replicaSetController }
 import { defined } from './machinery/api/defined.ts';
 import { elected } from './machinery/leader-election/run-when-leading.ts';
 import type { Elect } from './machinery/leader-election/run-when-leading.ts';
-import { withGivenQueues } from './machinery/context/custom-queue.ts';
+import { withCustomQueues } from './machinery/context/custom-queue.ts';
 import type { MakeQueue } from './machinery/context/custom-queue.ts';
 import { deploymentController, deploymentControllerBy }
   from './control-plane/controller-manager/deployment/deployment.ts';
-import { givenStep }
+import { customRollingStep }
   from './control-plane/controller-manager/deployment/custom-rolling-step.ts';
-import type { GivenStep }
+import type { RollingStepHook }
   from './control-plane/controller-manager/deployment/custom-rolling-step.ts';
 import { schedulerBy } from './control-plane/scheduler/custom-scheduler.ts';
-import type { GivenDecisions }
+import type { SchedulerDecisions }
   from './control-plane/scheduler/custom-scheduler.ts';
-import { givenEnd, givenSync } from './node/kubelet/custom-sync.ts';
-import type { GivenSync } from './node/kubelet/custom-sync.ts';
+import { customTermination, customSync } from './node/kubelet/custom-sync.ts';
+import type { PodSyncHooks } from './node/kubelet/custom-sync.ts';
 import { kubelet } from './node/kubelet/kubelet.ts';
-import type { KubeletParts, ProbePart }
+import type { KubeletExtensions, ProbeHook }
   from './node/kubelet/extension-points.ts';
 import type { PodSteps } from './node/kubelet/pod-sync-steps.ts';
 import type { GivenContext } from './node/kubelet/context.ts';
@@ -42,15 +42,16 @@ export { createStore as createOwnStore } from './control-plane/etcd/index.ts';
 export type { MvccStore as EtcdStore } from './control-plane/etcd/index.ts';
 export type { SetNow }
   from './control-plane/controller-manager/deployment/rolling.ts';
-export type { GivenDecisions, GivenNode, Victims }
+export type { SchedulerDecisions, NodeWithPods, Victims }
   from './control-plane/scheduler/custom-scheduler.ts';
 export type { Candidacy, Elect }
   from './machinery/leader-election/run-when-leading.ts';
 export { Backoff } from './machinery/base/backoff.ts';
-export { withGivenInformers } from './machinery/context/custom-informer.ts';
-export type { KeptInformer } from './machinery/context/custom-informer.ts';
+export { withCustomInformers } from './machinery/context/custom-informer.ts';
+export type { CustomInformerSpec }
+  from './machinery/context/custom-informer.ts';
 export { REFLECTOR_BACKOFF } from './machinery/cache/reflector.ts';
-export type { GivenQueue } from './machinery/context/custom-queue.ts';
+export type { CustomQueue } from './machinery/context/custom-queue.ts';
 export type { Action, ServiceRules, Target }
   from './machinery/packets/service-rules.ts';
 export { compile as compileRules, kubeProxyBy }
@@ -63,20 +64,20 @@ export type { ProbeTarget } from './node/kubelet/extension-points.ts';
 export type { PodContainer, PodNow, PodSteps }
   from './node/kubelet/pod-sync-steps.ts';
 
-export interface GivenParts extends GivenSync {
+export interface KubeletHooks extends PodSyncHooks {
   /** Probes, and the end of a Pod, are the kubelet's own unless given here. */
-  readonly probe?: ProbePart;
+  readonly probe?: ProbeHook;
   readonly endPod?: (steps: PodSteps) => Work<void>;
 }
 
 /** A kubelet that leaves to `given` what becomes of a Pod's containers. */
 export function kubeletWith(
-  { probe, endPod, ...given }: GivenParts,
+  { probe, endPod, ...given }: KubeletHooks,
 ): Component {
   return (ctx) => kubelet(ctx as GivenContext, defined({
-    syncPod: givenSync(given), probe,
-    endPod: endPod === undefined ? undefined : givenEnd(endPod),
-  }) as KubeletParts);
+    syncPod: customSync(given), probe,
+    endPod: endPod === undefined ? undefined : customTermination(endPod),
+  }) as KubeletExtensions);
 }
 
 /** Gives a ReplicaSet controller that watches, queues and wakes as the engine's
@@ -91,9 +92,9 @@ export function replicaSetControllerWith(
 /** Makes a Deployment controller that asks `step` how many Pods each set shall
  *  have while a rolling update goes on. */
 export function deploymentControllerWith(
-  { step }: { readonly step: GivenStep },
+  { step }: { readonly step: RollingStepHook },
 ): Component {
-  return deploymentControllerBy(givenStep(step));
+  return deploymentControllerBy(customRollingStep(step));
 }
 
 /** Gives the engine's own controller of the slot in which it starts, on queues
@@ -101,13 +102,13 @@ export function deploymentControllerWith(
  *  controller in any other. */
 export function controllerOnQueues(make: MakeQueue): Component {
   return (ctx) => (ctx.name === 'deployment-controller'
-    ? deploymentController : replicaSetController)(withGivenQueues(ctx, make));
+    ? deploymentController : replicaSetController)(withCustomQueues(ctx, make));
 }
 
 /** Makes a scheduler that asks `begin`'s decisions for each Pod, and queues,
  *  books, binds and evicts as the engine's own does. */
 export function schedulerWithDecisions(
-  begin: (ctx: ComponentContext) => GivenDecisions,
+  begin: (ctx: ComponentContext) => SchedulerDecisions,
 ): Component {
   return schedulerBy(begin);
 }

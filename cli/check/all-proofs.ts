@@ -7,7 +7,7 @@ import type { LoadedExercise } from '../course/exercises.ts';
 import type { TextJudge } from '../judging/judging.ts';
 import { counted } from '../terminal/wrap.ts';
 import { sampleProof } from './mutation-testing.ts';
-import type { Extra } from './optional-packages.ts';
+import type { OptionalPackage } from './optional-packages.ts';
 import { holds } from './proof.ts';
 import type { Proof } from './proof.ts';
 import { otherAnswerProofs, starterAndSolutionProofs } from './runs.ts';
@@ -33,7 +33,7 @@ export interface ProofScope {
   /** Seed of the generated scenarios. */
   readonly seed: number;
   /** Proofs that cannot run because their packages are not installed. */
-  readonly leftOut: readonly Extra[];
+  readonly leftOut: readonly OptionalPackage[];
 }
 
 /** Yields the quick proofs, and returns the verdicts of the starter and the

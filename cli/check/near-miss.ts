@@ -6,7 +6,7 @@ import { firstFailed } from '@clusterwright/grader';
 import type { Lens, Verdict } from '@clusterwright/grader';
 import type { NearMiss } from '../course/near-misses.ts';
 import { changedParts } from './changed-functions.ts';
-import type { Part } from './changed-functions.ts';
+import type { CodeUnit } from './changed-functions.ts';
 import { broken, holds } from './proof.ts';
 import type { Proof } from './proof.ts';
 
@@ -67,7 +67,7 @@ export function nearMissProof(
 }
 
 function marksChange(
-  { line, other }: Lens, changed: readonly Part[],
+  { line, other }: Lens, changed: readonly CodeUnit[],
 ): boolean {
   return [line, ...other === undefined ? [] : [other.line]].some((each) =>
     changed.some(({ from, to }) => from <= each && each <= to));

@@ -11,10 +11,12 @@ const EXTRAS = {
   outcomes: ['fast-check'],
 } as const;
 
-export type Extra = keyof typeof EXTRAS;
+export type OptionalPackage = keyof typeof EXTRAS;
 
 /** Returns the proofs in `wanted` whose packages are not installed. */
-export function unprovable(wanted: readonly Extra[]): readonly Extra[] {
+export function unprovable(
+  wanted: readonly OptionalPackage[],
+): readonly OptionalPackage[] {
   return wanted.filter((extra) => !EXTRAS[extra].every(isInstalled));
 }
 
@@ -30,7 +32,7 @@ function isInstalled(name: string): boolean {
 /** Explains which proofs were skipped. The install command is never wrapped, so
  *  that it can be copied. */
 export function leftOutText(
-  extras: readonly Extra[], width: number,
+  extras: readonly OptionalPackage[], width: number,
 ): string {
   const why = `the proofs by ${extras.join(' and by ')}, which take packages `
     + 'that learners do without. To have them, too:';
@@ -40,7 +42,7 @@ export function leftOutText(
 }
 
 /** Builds an `npm install` command pinned to the versions the course uses. */
-function installCommand(extras: readonly Extra[]): string {
+function installCommand(extras: readonly OptionalPackage[]): string {
   const { devDependencies } = JSON.parse(readText(ROOT, 'package.json')) as {
     readonly devDependencies: Readonly<Record<string, string>>;
   };

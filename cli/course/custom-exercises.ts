@@ -64,7 +64,7 @@ const hooked = new Set<string>();
 /** Registers a resolve hook so that exercises outside the project can import
  *  `#engine` and the other aliases. Node would otherwise look for aliases and
  *  packages only near the importing file. */
-export function knowDoors(top: string): void {
+export function resolveAliasesIn(top: string): void {
   if (top === ROOT || hooked.has(top)) return;
   hooked.add(top);
   const own = pathToFileURL(join(top, 'exercises')).href;

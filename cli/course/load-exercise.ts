@@ -10,7 +10,7 @@ import type { Check } from '../../grader/kit/check.ts';
 import type { Exercise } from '../../grader/exercise/exercise.ts';
 import { didYouMean } from '../terminal/suggest.ts';
 import { namesIn, readText, readTextIfThere, ROOT, runnable } from './files.ts';
-import { knowDoors, topOf, tops } from './custom-exercises.ts';
+import { resolveAliasesIn, topOf, tops } from './custom-exercises.ts';
 
 const FOLDER = /^\d\d-[a-z0-9-]+$/;
 
@@ -81,7 +81,7 @@ export async function partOf<T>(
 }
 
 function load<T>(root: string, folder: string, name: string): Promise<T> {
-  knowDoors(root);
+  resolveAliasesIn(root);
   const path = runnable(root, join(folder, name));
   return import(pathToFileURL(path).href) as Promise<T>;
 }

@@ -8,7 +8,7 @@ import { placeNamed } from '../course/course.ts';
 import type { ChildSandboxes } from '../sandbox/child-sandbox.ts';
 import { placeOf, readLearnerFile } from './workplace.ts';
 
-export class OwnParts {
+export class LearnerComponents {
   #sandboxes: ChildSandboxes | undefined;
 
   /** Loads an exercise's file. Throws if it is missing or cannot run. */

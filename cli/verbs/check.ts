@@ -6,7 +6,7 @@ import {
 import { mutantProofs } from '../check/mutation-testing.ts';
 import { outcomeProofs } from '../check/compare-outcomes.ts';
 import { leftOutText, unprovable } from '../check/optional-packages.ts';
-import type { Extra } from '../check/optional-packages.ts';
+import type { OptionalPackage } from '../check/optional-packages.ts';
 import { broken } from '../check/proof.ts';
 import type { Proof } from '../check/proof.ts';
 import type { Extent } from '../check/runs.ts';
@@ -75,7 +75,7 @@ interface Asked {
   /** By default all of the machine. */
   readonly cores?: number;
   /** What takes packages that are not there. */
-  readonly leftOut: readonly Extra[];
+  readonly leftOut: readonly OptionalPackage[];
 }
 
 function askedFor(read: Read): Asked {

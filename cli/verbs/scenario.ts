@@ -28,8 +28,9 @@ export async function runScenario(
   });
   const [file] = read.words;
   if (file === undefined) throw new UsageError('expected a scenario file');
-  const { OwnParts } = await import('../progress/learner-components.ts');
-  const parts = new OwnParts();
+  const { LearnerComponents } =
+    await import('../progress/learner-components.ts');
+  const parts = new LearnerComponents();
   const session = await playFile(file, read.text('seed'), {
     terminal, load: parts.load,
     tell(text, output) {
@@ -89,8 +90,9 @@ export async function withPlayed<T>(
   terminal: Terminal,
   use: (session: Session) => Promise<T>,
 ): Promise<T> {
-  const { OwnParts } = await import('../progress/learner-components.ts');
-  const parts = new OwnParts();
+  const { LearnerComponents } =
+    await import('../progress/learner-components.ts');
+  const parts = new LearnerComponents();
   try {
     const { load } = parts;
     return await use(await playFile(file, seed, { terminal, load }));

@@ -15,7 +15,7 @@ import { Account, cloudApi, healthChecks, nodesInUse, PROVIDERS }
   from '../world/cloud/index.ts';
 import type { Balancer, ProviderName } from '../world/cloud/index.ts';
 import { readyEndpointsOf } from '../world/traffic/index.ts';
-import type { CloudBalancer, Sight } from '../world/traffic/index.ts';
+import type { CloudBalancer, ClusterView } from '../world/traffic/index.ts';
 import type { Builder } from './create-cluster.ts';
 import { pluginFlags } from './flags.ts';
 import type { ClusterOptions, NodeSpec } from './options.ts';
@@ -100,7 +100,7 @@ export class Cloud {
   }
 
   /** Answers a load balancer's health check as the node's kube-proxy would. */
-  #isHealthy(sight: Sight, node: string, balancer: Balancer): boolean {
+  #isHealthy(sight: ClusterView, node: string, balancer: Balancer): boolean {
     const { kernel, state } = this.#builder;
     const proxy = kernel.instances.get(`kube-proxy/${node}`);
     if (proxy?.state !== 'running' || !sight.answers(node)) return false;

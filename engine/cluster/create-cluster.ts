@@ -18,7 +18,7 @@ import { parseTime } from '../machinery/api/time.ts';
 import { apiErrors } from '../machinery/client/realm-errors.ts';
 import { StoredState } from '../machinery/contract/stored-state.ts';
 import type { EntryBody, RecordedBody } from '../machinery/contract/journal.ts';
-import { Front, FRONT } from '../world/traffic/index.ts';
+import { Frontend, FRONT } from '../world/traffic/index.ts';
 import { addonManifests } from './addons.ts';
 import {
   checkFlags, checkNames, checkNode, checkOptions,
@@ -42,7 +42,7 @@ import {
 } from './slots.ts';
 import type { AnyComponent, ClusterDependencies, Part } from './slots.ts';
 import { STORE_SLOT } from './custom-etcd-store.ts';
-import { twinned } from './shadow-etcd.ts';
+import { withShadow } from './shadow-etcd.ts';
 import { purposeOf } from './untrusted.ts';
 
 /** A warm boot takes so long; t = 0 is its end. */
@@ -195,7 +195,7 @@ export class Builder {
       machine,
       wiring: {
         ...wiring, ...(disk && { disk }), ...(memory && { memory }),
-        ...(part.hasFront && { [FRONT]: new Front(sightOf(this)) }),
+        ...(part.hasFront && { [FRONT]: new Frontend(sightOf(this)) }),
         ...this.plane?.wiringOf(part),
       },
       onEnd: part.isElected
@@ -252,7 +252,8 @@ export class Builder {
 
   #twinned(part: Part, fill: SlotFill): RealmEnd {
     const ours = this.#realm(part, 'reference');
-    return this.kernel.now < 0 ? ours : twinned(this.#realm(part, fill), ours);
+    return this.kernel.now < 0 ? ours
+      : withShadow(this.#realm(part, fill), ours);
   }
 
   #disk(name: string): MemoryDisk {

@@ -3,10 +3,10 @@
 
 import { NO_BALANCERS } from '../machinery/api/well-known.ts';
 import { nodeAddress } from '../machinery/packets/addresses.ts';
-import type { Sight } from '../world/traffic/index.ts';
+import type { ClusterView } from '../world/traffic/index.ts';
 import type { Builder } from './create-cluster.ts';
 
-export function sightOf(builder: Builder): Sight {
+export function sightOf(builder: Builder): ClusterView {
   const { kernel, state, nodes } = builder;
   let names: readonly string[] = [];
   const machines = (): readonly string[] =>

@@ -15,7 +15,7 @@ export const UNLIKE_TWIN = 'stopped: it has not done what the engine\'s own '
  *  Like any custom component, `given` may also log, set timers and call the API
  *  server. Any other difference stops it, and discards every effect of that
  *  turn except its log lines. */
-export function twinned(given: RealmEnd, twin: RealmEnd): RealmEnd {
+export function withShadow(given: RealmEnd, twin: RealmEnd): RealmEnd {
   const ids = new Ids();
   return {
     turn(turn: Turn) {

@@ -20,7 +20,7 @@ import { warningsOfOld } from './deprecated-flags.ts';
 import type { Schema } from './patch-schema.ts';
 import { Settings } from './kubeconfig.ts';
 import { didYouMean } from './suggestions.ts';
-import type { Hear, LineRunner, TypedLine } from './shell-line.ts';
+import type { LineListener, LineRunner, TypedLine } from './shell-line.ts';
 
 interface CommandLine {
   readonly args: readonly string[];
@@ -29,7 +29,7 @@ interface CommandLine {
   /** The number by which the command can be interrupted. */
   readonly id?: number;
   /** Absent if only the whole output matters. */
-  readonly hear?: Hear;
+  readonly hear?: LineListener;
   /** Called with the function that ends the command. */
   readonly onStart?: (kill: () => void) => void;
 }

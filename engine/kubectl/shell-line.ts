@@ -6,7 +6,7 @@ import type { Outcome } from './invocation.ts';
 import type { Files } from './manifests/sources.ts';
 
 /** Receives each piece of output as it is printed. */
-export type Hear = (stream: 'stdout' | 'stderr', text: string) => void;
+export type LineListener = (stream: 'stdout' | 'stderr', text: string) => void;
 
 export interface TypedLine {
   /** The command line, such as 'kubectl get pods | grep web'. */
@@ -15,7 +15,7 @@ export interface TypedLine {
   readonly id: number;
   readonly stdin: string;
   readonly files: Files;
-  readonly hear: Hear;
+  readonly hear: LineListener;
 }
 
 /** Runs one kubectl command of a shell line and returns its exit code. */
@@ -27,7 +27,7 @@ export type TypedKubectl = (
     /** Receives a function that kills this one command. */
     readonly onStart: (kill: () => void) => void;
   },
-  hear: Hear,
+  hear: LineListener,
 ) => Process<number>;
 
 export interface LineRunner {

@@ -13,10 +13,10 @@ import { BRIDGE_CIDR, isPodAddress } from '../machinery/packets/addresses.ts';
 import type { Delivery, Packet, PacketMessage }
   from '../machinery/packets/packet.ts';
 import { LOOPBACK } from '../world/programs/network/connect.ts';
-import type { Reached, ReachRequest }
+import type { ConnectResult, ReachRequest }
   from '../world/programs/network/connect.ts';
 import { FRONT } from '../world/traffic/index.ts';
-import type { DoorResult } from '../world/traffic/load-balancer.ts';
+import type { EntryResult } from '../world/traffic/load-balancer.ts';
 
 /** The terminal's IP address, from a range that is reserved for
  *  documentation. */
@@ -30,7 +30,7 @@ export function* reachFromTerminal(
   ctx: ServerContext,
   ports: LocalPorts,
   { host, ...request }: ReachRequest & Pick<Packet, 'luck'>,
-): Process<Reached> {
+): Process<ConnectResult> {
   const { clock } = ctx;
   const isOwn = LOOPBACK.test(host);
   const ip = isOwn ? '127.0.0.1' : host;
@@ -58,7 +58,7 @@ function* send(
   if (isInside) return SILENCE;
   const door = (yield* network.call(FRONT, {
     traffic: 'terminal', host: ip, port, source, knowsNoIngress: true,
-  })) as DoorResult;
+  })) as EntryResult;
   if (door === 'no address') return undefined;
   if (typeof door === 'string') return SILENCE;
   const message: PacketMessage = {

@@ -5,7 +5,8 @@ import type { EntryOf, JournalEntry } from '@clusterwright/engine';
 import type { Failure, Run } from '../kit/check.ts';
 import type { Lens, OtherLine } from '../verdict/verdict.ts';
 
-/** A source line and its values, as logged by grader/sandbox/trace-runtime.ts. */
+/** A source line and its values, as logged by
+ *  grader/sandbox/trace-runtime.ts. */
 interface ProbedLine {
   readonly line: number;
   /** The first line of the enclosing function. */
@@ -32,7 +33,7 @@ export type FoundLens = Omit<Lens, 'code' | 'other'>
   & { readonly other?: Omit<OtherLine, 'code'> };
 
 /** The line that caused each check's failure, if known, by check ID. */
-export type Lenses = ReadonlyMap<string, FoundLens>;
+export type LineLocations = ReadonlyMap<string, FoundLens>;
 
 /** Matches the source location of a thrown error in a failure message. */
 const NAMED = /\([\w-]+\.ts:(\d+)\)/;

@@ -6,4 +6,4 @@ export const DEED_NAMES = [
   'evicts', 'replaces', 'notices', 'gives-up', 'counts', 'shares',
 ] as const;
 
-export type Deed = (typeof DEED_NAMES)[number];
+export type ShopAction = (typeof DEED_NAMES)[number];

@@ -7,7 +7,7 @@ import { checkSpecs } from '../checks/check-specs.ts';
 import type { Failure, Outcome } from '../kit/check.ts';
 import { isOn, SAME_OUTCOME } from '../exercise/exercise.ts';
 import type { Exercise } from '../exercise/exercise.ts';
-import type { FoundLens, Lenses } from '../debug/locate-line.ts';
+import type { FoundLens, LineLocations } from '../debug/locate-line.ts';
 import { mistakesIn, thrownIn } from './runtime-errors.ts';
 import type { Trial } from './trial.ts';
 import type { PairedStep, Step, Thrown, Verdict } from '../verdict/verdict.ts';
@@ -116,7 +116,7 @@ export function askedIn(
 }
 
 /** With the lines that led to its failures. */
-export function withLenses(finding: Finding, lenses: Lenses): Finding {
+export function withLenses(finding: Finding, lenses: LineLocations): Finding {
   const outcomes = new Map(finding.outcomes);
   for (const [check, lens] of lenses) {
     const outcome = outcomes.get(check);

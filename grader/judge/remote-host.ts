@@ -2,7 +2,7 @@
 // ends of the protocol, which matches responses to requests by ID.
 
 import type { Finding } from './finding.ts';
-import type { Lenses } from '../debug/locate-line.ts';
+import type { LineLocations } from '../debug/locate-line.ts';
 import type { Program } from '../sandbox/sandbox.ts';
 import type { TraceJob, TrialHost, TrialJob } from './trial-host.ts';
 
@@ -26,7 +26,7 @@ type Request =
   | { readonly close: true };
 type Asked = Request & { readonly id: number };
 /** A response's payload, which is undefined for `open` and `close`. */
-type Found = Finding | Lenses | undefined;
+type Found = Finding | LineLocations | undefined;
 interface Answer {
   readonly id: number;
   readonly found?: Found;
@@ -62,7 +62,7 @@ export class RemoteEngine {
         await loaded;
       },
       play: async (job) => await this.#ask({ play: job }) as Finding,
-      trace: async (job) => await this.#ask({ trace: job }) as Lenses,
+      trace: async (job) => await this.#ask({ trace: job }) as LineLocations,
       close: async () => {
         await this.#ask({ close: true }).catch(() => {});
       },

@@ -8,7 +8,7 @@ import type { Exercise, World } from '../exercise/exercise.ts';
 import { findingOf } from './finding.ts';
 import type { Finding } from './finding.ts';
 import { lensOf } from '../debug/locate-line.ts';
-import type { Lenses } from '../debug/locate-line.ts';
+import type { LineLocations } from '../debug/locate-line.ts';
 import {
   besideOutcome, outcomeFrom, outcomeOn, playedIn,
 } from '../checks/outcome-check.ts';
@@ -51,7 +51,7 @@ export interface TrialHost {
   play(job: TrialJob): Promise<Finding>;
   /** Reruns a trial and records the values at the learner's lines. Calls must
    *  not overlap. */
-  trace(job: TraceJob): Promise<Lenses>;
+  trace(job: TraceJob): Promise<LineLocations>;
   /** Stops any trials that are still running. */
   close(): Promise<void>;
 }
@@ -142,7 +142,7 @@ export class LocalTrialHost implements TrialHost {
     return outcomeFrom({ ...apart, needed });
   }
 
-  async trace(job: TraceJob): Promise<Lenses> {
+  async trace(job: TraceJob): Promise<LineLocations> {
     const { exercise: slug, spec, checks, asked } = job;
     const lenses = new Map<string, NonNullable<ReturnType<typeof lensOf>>>();
     const { program } = this.#played;

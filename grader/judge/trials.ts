@@ -4,7 +4,7 @@
 import type { Exercise } from '../exercise/exercise.ts';
 import { askedIn, failedIn, withLenses } from './finding.ts';
 import type { Finding } from './finding.ts';
-import type { Lenses } from '../debug/locate-line.ts';
+import type { LineLocations } from '../debug/locate-line.ts';
 import { otherOrderings, playsOf } from './trial-plan.ts';
 import type { Play, PlanOptions } from './trial-plan.ts';
 import { hasEndedSandbox } from './trial-host.ts';
@@ -178,7 +178,7 @@ export class Trials {
     return undefined;
   }
 
-  #hearTraced(play: Play, lenses: Lenses): void {
+  #hearTraced(play: Play, lenses: LineLocations): void {
     this.#traced.add(play);
     this.#found.set(play, withLenses(this.#found.get(play)!, lenses));
     if (lenses.size > 0 && this.#counts(play)) this.#tell();

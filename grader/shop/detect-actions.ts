@@ -3,7 +3,7 @@
 
 import { isTerminating, readyStatus } from '@clusterwright/engine';
 import type { appsv1, EntryOf, v1 } from '@clusterwright/engine';
-import type { Deed } from '../exercise/shop-actions.ts';
+import type { ShopAction } from '../exercise/shop-actions.ts';
 
 type Stored = EntryOf<'stored'>;
 type Rules = EntryOf<'rules'>;
@@ -109,12 +109,12 @@ export const DEEDS = {
     isInRules: ({ change }) => change.put.some(({ cluster }) =>
       typeof cluster !== 'string' && cluster.length > 1),
   },
-} satisfies Readonly<Record<Deed, Kind>>;
+} satisfies Readonly<Record<ShopAction, Kind>>;
 
 /** Returns the index of the first entry, starting at `from`, in which the actor
  *  `by` performs the action. Without `by`, any actor matches. */
 export function deedAfter(
-  entries: readonly Write[], from: number, deed: Deed, by?: string,
+  entries: readonly Write[], from: number, deed: ShopAction, by?: string,
 ): number | undefined {
   const { isIn, isInRules }: Kind = DEEDS[deed];
   const index = entries.findIndex((entry, at) => (

@@ -2,7 +2,7 @@
 // passes its exercise.
 
 export { DEEDS } from './detect-actions.ts';
-export type { Deed } from '../exercise/shop-actions.ts';
+export type { ShopAction } from '../exercise/shop-actions.ts';
 export { playShop, ShopError, spanOf } from './run-demo.ts';
 export type { Done, ShopPlayed } from './run-demo.ts';
 export { shopSchema, shopText } from '../exercise/shop-spec.ts';

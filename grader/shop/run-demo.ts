@@ -6,14 +6,14 @@ import type { Exercise } from '../exercise/exercise.ts';
 import { parseDuration } from '../scenario/duration.ts';
 import { readStep } from '../scenario/read.ts';
 import { playTrial } from '../judge/trial.ts';
-import type { Deed } from '../exercise/shop-actions.ts';
+import type { ShopAction } from '../exercise/shop-actions.ts';
 import { DEEDS, deedAfter } from './detect-actions.ts';
 import type { Write } from './detect-actions.ts';
 import { SEED, shopScenario } from '../exercise/shop-spec.ts';
 import type { ShopSpec } from '../exercise/shop-spec.ts';
 
 export interface Done {
-  readonly deed: Deed;
+  readonly deed: ShopAction;
   readonly at: Millis;
   /** The time since the latest scenario step, which triggered the action. */
   readonly after: Millis;

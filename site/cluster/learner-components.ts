@@ -9,7 +9,7 @@ import { Language } from '../workbench/language.ts';
 import { workOn } from '../workbench/store.ts';
 import type { Components } from './worker-messages.ts';
 
-export interface OwnParts {
+export interface LearnerComponents {
   readonly components: Components;
   /** Sentences that say which component runs in which slot. */
   readonly says: readonly string[];
@@ -57,7 +57,9 @@ async function programOf(
 
 /** Compiles the component for each line such as `use slot=controllers/keep-one
  *  file=first-loop`, where `file` is an exercise's slug. */
-export async function ownParts(uses: readonly string[]): Promise<OwnParts> {
+export async function ownParts(
+  uses: readonly string[],
+): Promise<LearnerComponents> {
   const components: Record<string, Components[string]> = {};
   const says: string[] = [];
   for (const use of uses) {

@@ -30,8 +30,8 @@ export interface Script {
 }
 
 /** An invalid session script. The message is shown to the user. */
-export class StoryError extends Error {
-  override readonly name = 'StoryError';
+export class ScriptError extends Error {
+  override readonly name = 'ScriptError';
 }
 
 export const DEEDS_MAX = 300;
@@ -57,7 +57,7 @@ export function isDeed(text: string): boolean {
 export function inputOf(text: string): string {
   const lines = text.replace(/\r\n?/g, '\n').trimEnd().split('\n');
   if (lines.includes('----')) {
-    throw new StoryError('expected manifests, found a line "----"');
+    throw new ScriptError('expected manifests, found a line "----"');
   }
   return lines.map((line) => (line === '' ? ' ' : line)).join('\n');
 }
@@ -75,23 +75,23 @@ function blockOf({ text, input }: Pick<Command, 'text' | 'input'>): string {
   return input === '' ? text : `${text}\n${input}`;
 }
 
-/** Parses a session script. Throws a StoryError, or a ScenarioError with a line
- *  number. */
+/** Parses a session script. Throws a ScriptError, or a ScenarioError with a
+ *  line number. */
 export function readStory(text: string): Script {
   const directives = readScenario(text);
   const uses = directives.filter(({ command }) => command === 'use');
   const [begin, ...rest] = directives.slice(uses.length);
   if (begin?.command !== 'cluster') {
-    throw new StoryError('expected "cluster" as the first command');
+    throw new ScriptError('expected "cluster" as the first command');
   }
   if (rest.length > DEEDS_MAX) {
-    throw new StoryError(`expected at most ${DEEDS_MAX} commands, found ${
+    throw new ScriptError(`expected at most ${DEEDS_MAX} commands, found ${
       rest.length}`);
   }
   const deeds = rest.map(deedOf);
   const late = deeds.find(({ at }, i) => at <= (deeds[i - 1]?.at ?? -1));
   if (late !== undefined) {
-    throw new StoryError(`expected commands in the order of their times; "${
+    throw new ScriptError(`expected commands in the order of their times; "${
       late.text}" comes too early`);
   }
   countNodes([begin, ...rest]);
@@ -103,14 +103,15 @@ export function readStory(text: string): Script {
 
 function deedOf({ at, text, input, command }: Directive): Command {
   if (at === undefined) {
-    throw new StoryError(`expected a time before every command: at 5s ${text}`);
+    throw new ScriptError(
+      `expected a time before every command: at 5s ${text}`);
   }
   if (at > TIME_MS_MAX) {
-    throw new StoryError(`expected a time of at most 24h, found "${text}" `
+    throw new ScriptError(`expected a time of at most 24h, found "${text}" `
       + 'after it');
   }
   if (!isDeed(command)) {
-    throw new StoryError(`expected a command that does something, found "${
+    throw new ScriptError(`expected a command that does something, found "${
       text}"`);
   }
   // Drop any `&`. Overlapping commands are detected again during the replay.
@@ -126,7 +127,7 @@ function countNodes(directives: readonly Directive[]): void {
     .reduce((sum, { input }) => sum + readNodes({ parseYaml }, input).length,
       0);
   if (count <= NODES_MAX) return;
-  throw new StoryError(`expected at most ${NODES_MAX} nodes, found ${count}`);
+  throw new ScriptError(`expected at most ${NODES_MAX} nodes, found ${count}`);
 }
 
 /** The comment before the first command. */

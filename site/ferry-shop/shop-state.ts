@@ -3,7 +3,7 @@
 // describes it for screen readers.  A Shop separates the state in the API
 // server (`believes`, `heardAgo`, `sellsAt`) from the actual state (`darkFor`,
 // the booths, the passengers).
-import type { Film, PodThing, FilmItem } from '../run-history/format.ts';
+import type { RunHistory, PodThing, FilmItem } from '../run-history/format.ts';
 import { countUntil, lastBeat } from '../run-history/reader.ts';
 import type { FilmReader, FilmItems } from '../run-history/reader.ts';
 import type { Millis } from '../../engine/index.ts';
@@ -49,9 +49,9 @@ export interface Shop extends Crowd {
 }
 
 /** A cache of each recorded run's Pod names, in order of creation. */
-const podsOf = new WeakMap<Film, readonly string[]>();
+const podsOf = new WeakMap<RunHistory, readonly string[]>();
 
-function letterOf(film: Film, pod: string): string {
+function letterOf(film: RunHistory, pod: string): string {
   const pods = podsOf.get(film) ?? [...new Set(film.changes
     .map(([, name]) => name).filter((name) => name.startsWith('pod/')))];
   podsOf.set(film, pods);
@@ -128,7 +128,7 @@ export function shopAt(reel: FilmReader, t: Millis): Shop {
 
 /** Returns the times in (from, to] at which a cluster object changes. */
 export function turnsOf(
-  { changes }: Film, from: Millis, to: Millis,
+  { changes }: RunHistory, from: Millis, to: Millis,
 ): readonly Millis[] {
   const first = countUntil(
     changes.length, (index) => changes[index]![0] > from,

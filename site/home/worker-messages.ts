@@ -1,6 +1,6 @@
 // Messages between the home page and its worker.
 import type { Millis } from '../../engine/index.ts';
-import type { Film } from '../run-history/format.ts';
+import type { RunHistory } from '../run-history/format.ts';
 
 /** One press of a node's power switch. */
 export interface Press {
@@ -18,5 +18,7 @@ export interface RunRequest {
 }
 
 export type RunResponse =
-  | { readonly id: number; readonly film: Film; readonly isWhole: boolean }
+  | {
+    readonly id: number; readonly film: RunHistory; readonly isWhole: boolean;
+  }
   | { readonly id: number; readonly failed: string };

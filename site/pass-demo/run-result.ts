@@ -1,9 +1,9 @@
 // The result of the ferry shop demo, as plain data that a web worker sends to
 // the page.
 import type { Millis } from '../../engine/index.ts';
-import type { Deed } from '../../grader/shop/index.ts';
+import type { ShopAction } from '../../grader/shop/index.ts';
 import type { ContainerKind, ContainerState } from '../art/container-tiles.ts';
-import type { Film } from '../run-history/format.ts';
+import type { RunHistory } from '../run-history/format.ts';
 
 export interface ContainerShown {
   /** The container's Pod, such as 'pod/tickets-c'. */
@@ -15,7 +15,7 @@ export interface ContainerShown {
 }
 
 export interface DemoAction {
-  readonly deed: Deed;
+  readonly deed: ShopAction;
   readonly at: Millis;
   /** The time between the triggering event and this action. */
   readonly after: Millis;
@@ -35,7 +35,7 @@ export interface ShopRun {
   readonly yours: string;
   /** The simulated time at which the animation starts. */
   readonly from: Millis;
-  readonly film: Film;
+  readonly film: RunHistory;
   readonly done: readonly DemoAction[];
   /** Empty unless the learner's component is a kubelet. */
   readonly containers: readonly ContainerShown[];

@@ -1,7 +1,7 @@
 // Defines the pages of the API reference. A name is assigned to a page by the
 // file that declares it, so no list of names needs to be maintained.
 
-export interface Room {
+export interface ReferencePage {
   /** The page is /reference/SLUG/. */
   readonly slug: string;
   readonly title: string;
@@ -23,7 +23,7 @@ const CONTRACT = 'machinery/contract/component.ts';
 /** The file that defines resources. Constants such as `pods` go on its page. */
 const RESOURCE = 'machinery/api/kind.ts';
 
-export const ROOMS: readonly Room[] = [
+export const ROOMS: readonly ReferencePage[] = [
   {
     slug: 'component',
     title: 'A component and its ctx',
@@ -99,7 +99,7 @@ export const ROOMS: readonly Room[] = [
 
 /** Returns the page for a declaration, by name or else by file. Resource
  *  constants such as `pods` go on the client's page instead of their kind's. */
-export function roomOf(file: string, name: string): Room {
+export function roomOf(file: string, name: string): ReferencePage {
   const byFile = ROOMS.find(({ files }) => files.includes(file))
     ?? ROOMS.find(({ files }) => files.some((folder) => (
       folder.endsWith('/') && file.startsWith(folder)

@@ -1,7 +1,7 @@
-// The data format of the cluster diagram. A Film describes a run in plain JSON,
-// so it can come from the build, a web worker or a grading result.
-// from-journal.ts builds a Film from a journal, and reader.ts looks up its
-// state at a given time.
+// The data format of the cluster diagram. A RunHistory describes a run in plain
+// JSON, so it can come from the build, a web worker or a grading result.
+// from-journal.ts builds a RunHistory from a journal, and reader.ts looks up
+// its state at a given time.
 import type { Fill, Millis } from '../../engine/index.ts';
 
 export interface NodeThing {
@@ -85,7 +85,7 @@ export interface Users {
   readonly asks: readonly UserRequest[];
 }
 
-export interface Film {
+export interface RunHistory {
   readonly from: Millis;
   readonly to: Millis;
   /** All object changes, sorted by time. */

@@ -1,6 +1,6 @@
-// Converts a run's journal into a Film, the JSON data from which the cluster
-// diagram is drawn. This file imports the engine, so only the build and web
-// workers may use it.
+// Converts a run's journal into a RunHistory, the JSON data from which the
+// cluster diagram is drawn. This file imports the engine, so only the build and
+// web workers may use it.
 import {
   allocatable, conditionOf, isTerminating, looksOf, objectName, podRequests,
   readyStatus,
@@ -9,7 +9,8 @@ import type {
   ApiObject, EndpointSlice, EntryOf, JournalEntry, Millis, v1,
 } from '../../engine/index.ts';
 import type {
-  UserRequest, Change, Film, NodeThing, PodThing, SliceThing, FilmItem, Users,
+  UserRequest, Change, RunHistory, NodeThing, PodThing, SliceThing, FilmItem,
+  Users,
 } from './format.ts';
 
 export interface FilmOptions {
@@ -143,7 +144,7 @@ class FilmMaker {
     }
   }
 
-  film(): Film {
+  film(): RunHistory {
     const { from = 0, to } = this.#options;
     return {
       from, to,
@@ -267,11 +268,11 @@ function namesOf(target: string, hits: readonly string[]): readonly string[] {
   return isOne ? [target] : hits;
 }
 
-/** Builds a Film from journal entries, which must be in order and begin at the
- *  start of the run. */
+/** Builds a RunHistory from journal entries, which must be in order and begin
+ *  at the start of the run. */
 export function filmOf(
   entries: Iterable<JournalEntry>, options: FilmOptions,
-): Film {
+): RunHistory {
   const maker = new FilmMaker(options);
   for (const entry of entries) {
     if (entry.at / 1000 > options.to) break;

@@ -1,8 +1,8 @@
-// Looks up the state of a recorded run (a Film) at a given time. Results depend
-// only on the Film and the time; cached checkpoints just make seeking fast.
-// This file does not use the DOM.
+// Looks up the state of a recorded run (a RunHistory) at a given time. Results
+// depend only on the RunHistory and the time; cached checkpoints just make
+// seeking fast. This file does not use the DOM.
 import type { Millis } from '../../engine/index.ts';
-import type { Film, FilmItem, Users } from './format.ts';
+import type { RunHistory, FilmItem, Users } from './format.ts';
 
 /** All objects at a moment, by name, oldest first. */
 export type FilmItems = ReadonlyMap<string, FilmItem>;
@@ -38,14 +38,14 @@ export interface Tally {
 }
 
 export class FilmReader {
-  readonly film: Film;
+  readonly film: RunHistory;
   readonly #checkpoints: Checkpoint[] = [{ count: 0, things: new Map() }];
   #now: Checkpoint = this.#checkpoints[0]!;
   /** Prefix sums for each group of users: element n is the number of failures
    *  among the group's first n requests. */
   readonly #unanswered: readonly Uint32Array[];
 
-  constructor(film: Film) {
+  constructor(film: RunHistory) {
     this.film = film;
     this.#unanswered = film.users.map(({ asks }) => {
       const sums = new Uint32Array(asks.length + 1);
@@ -130,7 +130,7 @@ export function dotsAt(
 
 /** Returns a node's Lease renewal times in the `lookBackMs` up to t. */
 export function beatsBefore(
-  { beats }: Film, node: string, t: Millis, lookBackMs: Millis,
+  { beats }: RunHistory, node: string, t: Millis, lookBackMs: Millis,
 ): readonly Millis[] {
   const all = beats[node] ?? [];
   return all.slice(
@@ -141,7 +141,7 @@ export function beatsBefore(
 
 /** The last Lease renewal before t; undefined if there was none. */
 export function lastBeat(
-  { beats }: Film, node: string, t: Millis,
+  { beats }: RunHistory, node: string, t: Millis,
 ): Millis | undefined {
   const all = beats[node] ?? [];
   return all[countUntil(all.length, (index) => all[index]! > t) - 1];

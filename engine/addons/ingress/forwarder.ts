@@ -12,7 +12,7 @@ import type { ServerContext } from '../../machinery/contract/component.ts';
 import type { NetworkHop } from '../../machinery/packets/trace-hops.ts';
 import { after } from '../../machinery/packets/packet.ts';
 import type { Delivery, Packet } from '../../machinery/packets/packet.ts';
-import type { PodRequest, Reached }
+import type { PodRequest, ConnectResult }
   from '../../world/programs/network/connect.ts';
 import { hopAt, ownAnswer } from './error-pages.ts';
 import type { RouterPod } from './error-pages.ts';
@@ -31,7 +31,7 @@ const REPORT_MS: Millis = 20;
  *  packet was lost. */
 const MACHINE_MS: Millis = 1;
 
-type Tried = Omit<Reached, 'address'>;
+type Tried = Omit<ConnectResult, 'address'>;
 
 export class Forwarder {
   readonly #ctx: ServerContext;
@@ -91,7 +91,7 @@ export class Forwarder {
     try {
       const tried = (yield* this.#ctx.network.call(`shim/${node}`, message, {
         timeoutMs: request.timeoutMs + MACHINE_MS,
-      })) as Reached | null;
+      })) as ConnectResult | null;
       return tried ?? { outcome: 'reset', hops: [] };
     } catch (error) {
       if (!isApiError(error)) throw error;

@@ -26,21 +26,21 @@ import type { Knowledge } from './profile.ts';
 import { schedulerWith } from './scheduler.ts';
 
 /** A node and all Pods assigned to it, including finished ones. */
-export interface GivenNode {
+export interface NodeWithPods {
   readonly node: v1.Node;
   readonly pods: readonly v1.Pod[];
 }
 
 /** The scheduling decisions that the custom code supplies. */
-export interface GivenDecisions {
+export interface SchedulerDecisions {
   /** Returns a reason if the Pod may not run on the node, and undefined if it
    *  may. */
-  filter(pod: v1.Pod, on: GivenNode): string | undefined;
+  filter(pod: v1.Pod, on: NodeWithPods): string | undefined;
   /** Scores the feasible nodes. If absent, the first feasible node by name
    *  wins, and `filter` is not called for the later ones. */
   score?(
     pod: v1.Pod,
-    feasible: readonly GivenNode[],
+    feasible: readonly NodeWithPods[],
   ): ReadonlyMap<NodeName, number>;
   /** Picks the node and victims to preempt for a Pod that fits nowhere, or
    *  returns undefined for none. It is also called for Pods with
@@ -48,7 +48,7 @@ export interface GivenDecisions {
    *  higher priority. If absent, nothing is preempted. */
   choose?(
     pod: v1.Pod,
-    nodes: readonly GivenNode[],
+    nodes: readonly NodeWithPods[],
     budgets: readonly PodDisruptionBudget[],
   ): Victims | undefined;
   /** Returns true for a Pod that this scheduler should ignore. */
@@ -61,7 +61,7 @@ export interface Victims {
 
 /** Creates the scheduler. `begin` is called each time the component starts. */
 export function schedulerBy(
-  begin: (ctx: ComponentContext) => GivenDecisions,
+  begin: (ctx: ComponentContext) => SchedulerDecisions,
 ): Component {
   return schedulerWith({
     profiles: (knowledge, host) =>
@@ -73,7 +73,7 @@ export function schedulerBy(
 const NAME = 'Given';
 
 function profileBy(
-  given: GivenDecisions,
+  given: SchedulerDecisions,
   { preemption }: Knowledge,
   { ctx }: PluginHost,
 ): Profile {
@@ -95,7 +95,7 @@ function profileBy(
   };
 }
 
-function filterBy(given: GivenDecisions, nodes: GivenNodes): FilterPlugin {
+function filterBy(given: SchedulerDecisions, nodes: GivenNodes): FilterPlugin {
   const isFirstBest = given.score === undefined && given.choose === undefined;
   return {
     name: NAME,
@@ -141,7 +141,7 @@ function upToFirst(all: readonly NodeInfo[], ask: NodeFilter): NodeFilter {
   };
 }
 
-function scoreBy(given: GivenDecisions, nodes: GivenNodes): ScorePlugin {
+function scoreBy(given: SchedulerDecisions, nodes: GivenNodes): ScorePlugin {
   return {
     name: NAME,
     scope: 'cluster',
@@ -155,7 +155,7 @@ function scoreBy(given: GivenDecisions, nodes: GivenNodes): ScorePlugin {
 }
 
 function findBy(
-  choose: NonNullable<GivenDecisions['choose']>,
+  choose: NonNullable<SchedulerDecisions['choose']>,
   nodes: GivenNodes,
 ): FindCandidate {
   return (pod, rejections, { snapshot }, host) => {
@@ -178,8 +178,8 @@ function findBy(
 /** Adds the Pods of equal or higher priority that are nominated to the node,
  *  because this Pod may not take the capacity freed for them. */
 function withExpected(
-  on: GivenNode, { uid, priority }: PodInfo, { nominations }: Snapshot,
-): GivenNode {
+  on: NodeWithPods, { uid, priority }: PodInfo, { nominations }: Snapshot,
+): NodeWithPods {
   const expected = [...nominations?.on(on.node.metadata.name) ?? []]
     .filter((other) => other.uid !== uid && other.priority >= priority);
   if (expected.length === 0) return on;
@@ -209,7 +209,7 @@ class GivenNodes {
     });
   }
 
-  of({ node, name, pods: there }: NodeInfo): GivenNode {
+  of({ node, name, pods: there }: NodeInfo): NodeWithPods {
     return {
       node,
       pods: [

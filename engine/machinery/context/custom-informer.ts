@@ -15,7 +15,7 @@ import { informerName } from './context.ts';
 import type { Informer } from '../cache/informer.ts';
 
 /** The state of one informer that the custom code has to maintain. */
-export interface KeptInformer<T extends ApiObject> {
+export interface CustomInformerSpec<T extends ApiObject> {
   /** The informer's name in the journal, such as 'pods' or 'pods in ferry'. */
   readonly name: string;
   readonly resource: Resource<T>;
@@ -32,11 +32,11 @@ export interface KeptInformer<T extends ApiObject> {
 
 /** Keeps one informer's cache up to date for as long as the component runs. */
 export type KeepInformer =
-  (kept: KeptInformer<ApiObject>) => ReturnType<Spawned>;
+  (kept: CustomInformerSpec<ApiObject>) => ReturnType<Spawned>;
 type Spawned = Parameters<ComponentContext['spawn']>[1];
 
 /** Returns a copy of `ctx` whose informers are maintained by `keep`. */
-export function withGivenInformers(
+export function withCustomInformers(
   ctx: ComponentContext, keep: KeepInformer,
 ): ComponentContext {
   const informers = new Map<string, CustomInformer<ApiObject>>();
@@ -69,7 +69,7 @@ class CustomInformer<T extends ApiObject> implements Informer<T> {
   readonly cache = new Map<Key, T>();
   readonly synced =
     new Pending<void>({ resume: (run) => run(), failed: () => {} });
-  readonly handlers: KeptInformer<T>['handlers'] = {
+  readonly handlers: CustomInformerSpec<T>['handlers'] = {
     onAdd: (object) => this.#onAdd.forEach((run) => run(object)),
     onUpdate: (before, after) =>
       this.#onUpdate.forEach((run) => run(before, after)),

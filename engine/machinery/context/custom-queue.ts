@@ -12,15 +12,15 @@ import type { Clock, ComponentContext, WaitOptions }
   from '../contract/component.ts';
 import type { Workqueue } from '../workqueue/workqueue.ts';
 
-export interface GivenQueue
+export interface CustomQueue
   extends Pick<Workqueue, 'add' | 'done' | 'addRateLimited' | 'forget'> {
   get(): Pick<Call<Key>, 'then'>;
   addAfter(key: Key, ms: Millis): void;
 }
 
-export type MakeQueue = (clock: Pick<Clock, 'now' | 'after'>) => GivenQueue;
+export type MakeQueue = (clock: Pick<Clock, 'now' | 'after'>) => CustomQueue;
 
-export function withGivenQueues(
+export function withCustomQueues(
   ctx: ComponentContext, make: MakeQueue,
 ): ComponentContext {
   return { ...ctx, queue: (name) => adapted(ctx, name, make) };

@@ -10,7 +10,7 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import type { Timer } from '../../machinery/contract/component.ts';
 import type { KubeletContext } from './context.ts';
 import { containerEvent } from './events.ts';
-import type { ProbePart, ProbeTarget } from './extension-points.ts';
+import type { ProbeHook, ProbeTarget } from './extension-points.ts';
 import { runProbe } from './probe.ts';
 import { INITIAL, TITLES } from './prober.ts';
 import type { ProbeKind, ProberHost, ProbeWorker } from './prober.ts';
@@ -27,7 +27,7 @@ export class CustomProber implements ProbeWorker {
   readonly #container: v1.Container;
   readonly #probe: v1.Probe;
   readonly #host: ProberHost;
-  readonly #part: ProbePart;
+  readonly #part: ProbeHook;
   #ticker: Timer | undefined;
   #isStopped = false;
   /** Pauses probing until the container is replaced, because it failed its
@@ -41,7 +41,7 @@ export class CustomProber implements ProbeWorker {
     kind: ProbeKind,
     probe: v1.Probe,
     host: ProberHost,
-    part: ProbePart,
+    part: ProbeHook,
   ) {
     this.#ctx = ctx;
     this.pod = pod;

@@ -5,23 +5,23 @@
 import type { Work } from '../../kernel/realm.ts';
 import { ApiError, isApiError } from '../../machinery/api/errors.ts';
 import { keyOf } from '../../machinery/api/key.ts';
-import type { KubeletParts } from './extension-points.ts';
+import type { KubeletExtensions } from './extension-points.ts';
 import { generateStatus } from './pod-services.ts';
 import { PodSteps } from './pod-sync-steps.ts';
 import { Exits } from './restart-backoff.ts';
 import type { AfterExit } from './restart-backoff.ts';
 import { BACKOFF_LOOK_MS, endUnhealthy } from './sync-containers.ts';
 
-export interface GivenSync {
+export interface PodSyncHooks {
   /** Called after every change to a Pod, its containers or a probe result.
    *  After a failure, it is retried 10 to 15 s later. */
   readonly syncPod: (steps: PodSteps) => Work<void>;
   readonly afterExit?: AfterExit;
 }
 
-export function givenSync(
-  { syncPod, ...options }: GivenSync,
-): NonNullable<KubeletParts['syncPod']> {
+export function customSync(
+  { syncPod, ...options }: PodSyncHooks,
+): NonNullable<KubeletExtensions['syncPod']> {
   const exits = new Exits();
   return function* (services, synced) {
     const { ctx, writer } = services;
@@ -56,9 +56,9 @@ export function givenSync(
 
 /** Wraps a custom function that terminates a deleted Pod. It is called
  *  repeatedly until the Pod object is gone. */
-export function givenEnd(
+export function customTermination(
   endPod: (steps: PodSteps) => Work<void>,
-): NonNullable<KubeletParts['endPod']> {
+): NonNullable<KubeletExtensions['endPod']> {
   const exits = new Exits();
   return function* (services, ending) {
     const { ctx } = services;

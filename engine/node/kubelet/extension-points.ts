@@ -13,7 +13,7 @@ import type { ProbeKind } from './prober.ts';
 import type { ReadManifest } from './static-pods.ts';
 import type { Synced, SyncResult } from './sync-containers.ts';
 
-export interface KubeletParts {
+export interface KubeletExtensions {
   /** Parses static Pod manifests. The default supports only JSON. */
   readonly readManifest?: ReadManifest;
   /** Reconciles the runtime's containers with a Pod that should be running. It
@@ -29,10 +29,10 @@ export interface KubeletParts {
    *  gone. */
   readonly endPod?: (services: PodServices, ending: Synced) => Process;
   /** Probes one container for as long as it runs, and reports the results. */
-  readonly probe?: ProbePart;
+  readonly probe?: ProbeHook;
 }
 
-export type ProbePart = (
+export type ProbeHook = (
   kind: ProbeKind,
   probe: v1.Probe,
   target: ProbeTarget,

@@ -37,7 +37,7 @@ import { nodeReference, NodeStatusWriter } from './node-status.ts';
 import { ObjectCache, secretData } from './object-cache.ts';
 import { endOrphans, removeSandboxes } from './orphaned-pods.ts';
 import { Pleg } from './pleg.ts';
-import type { KubeletParts } from './extension-points.ts';
+import type { KubeletExtensions } from './extension-points.ts';
 import { hasReadinessNews } from './pod-conditions.ts';
 import type { PodServices } from './pod-services.ts';
 import { PodWorker } from './pod-worker.ts';
@@ -65,7 +65,9 @@ const RESTART_MS: Millis = 10_000;
 const DRAFT_MS = 15;
 
 /** `parts` are done by others; by default none is. */
-export function kubelet(ctx: GivenContext, parts: KubeletParts = {}): void {
+export function kubelet(
+  ctx: GivenContext, parts: KubeletExtensions = {},
+): void {
   // Its own node is followed from the first moment on.
   const { name } = identityOf(ctx);
   ctx.informer(nodes, { fieldSelector: `metadata.name=${name}` });
@@ -110,7 +112,7 @@ class Kubelet {
   /** Pods of the first list by uid, until all of it is there. */
   #arriving: Map<string, v1.Pod> | undefined = new Map();
 
-  constructor(ctx: KubeletContext, parts: KubeletParts) {
+  constructor(ctx: KubeletContext, parts: KubeletExtensions) {
     this.#ctx = ctx;
     this.#identity = identityOf(ctx);
     const { clock, client } = ctx;

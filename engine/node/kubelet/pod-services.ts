@@ -15,7 +15,7 @@ import type { Termination, Terminations } from './termination-reasons.ts';
 import type { Images } from './images.ts';
 import type { Pleg } from './pleg.ts';
 import { isForeign } from './pod-conditions.ts';
-import type { KubeletParts, ReportedStatus } from './extension-points.ts';
+import type { KubeletExtensions, ReportedStatus } from './extension-points.ts';
 import { podStatus } from './pod-status.ts';
 import type { Probes } from './probes.ts';
 import type { Resizes } from './resize.ts';
@@ -43,7 +43,7 @@ export interface PodServices {
   /** The first tick of the sync loop not before `at`. */
   readonly nextTick: (at: Millis) => Millis;
   /** Parts that are done outside this kubelet, such as a learner's. */
-  readonly parts: KubeletParts;
+  readonly parts: KubeletExtensions;
   /** The last report of a given sync, by the Pod's uid. */
   readonly told: Map<string, ReportedStatus>;
 }

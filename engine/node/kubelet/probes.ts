@@ -8,7 +8,7 @@ import { isSidecar } from '../../machinery/api/pods.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { KubeletContext } from './context.ts';
 import { CustomProber } from './custom-prober.ts';
-import type { ProbePart } from './extension-points.ts';
+import type { ProbeHook } from './extension-points.ts';
 import { Prober, wasSo } from './prober.ts';
 import type { ProbeKind, ProberHost, ProbeResult, ProbeWorker }
   from './prober.ts';
@@ -44,10 +44,10 @@ export class Probes {
   /** By container's id and kind. */
   readonly #results = new Map<string, ProbeResult>();
 
-  readonly #part: ProbePart | undefined;
+  readonly #part: ProbeHook | undefined;
 
   /** `part` probes in the kubelet's place. */
-  constructor(ctx: KubeletContext, host: ProbesHost, part?: ProbePart) {
+  constructor(ctx: KubeletContext, host: ProbesHost, part?: ProbeHook) {
     this.#part = part;
     this.#ctx = ctx;
     this.#host = host;

@@ -12,7 +12,7 @@ import type { TaskSpec } from '../../node/container-runtime/shim.ts';
 import { CpuMeter } from './cpu-usage.ts';
 import type { FileTree } from './files.ts';
 import { Log } from './container-log.ts';
-import type { ReachRequest, Reached } from './network/connect.ts';
+import type { ReachRequest, ConnectResult } from './network/connect.ts';
 import type { Exchange, DnsLookup } from './network/resolver.ts';
 import { processFile } from './procfs.ts';
 import type { Command } from './program.ts';
@@ -35,7 +35,7 @@ export interface ContainerHost {
    *  them. */
   mounted(container: Container): Process;
   /** Tries to reach another one, or the same. */
-  reach(container: Container, request: ReachRequest): Process<Reached>;
+  reach(container: Container, request: ReachRequest): Process<ConnectResult>;
   /** Gives the containers that share this one's address, and so its ports. */
   neighbours(): readonly Container[];
   lookUp(

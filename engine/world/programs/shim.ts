@@ -29,7 +29,7 @@ import { Folders } from './kubelet-directories.ts';
 import type { Files } from './kubelet-directories.ts';
 import { lastWords } from './termination-message.ts';
 import { reach } from './network/connect.ts';
-import type { PodRequest, Reached } from './network/connect.ts';
+import type { PodRequest, ConnectResult } from './network/connect.ts';
 import { lookUp } from './network/resolver.ts';
 import type { Machine } from './network/resolver.ts';
 import { NetworkStack } from './network/stack.ts';
@@ -262,7 +262,7 @@ export class ProcessTable {
     return log.read(query);
   }
 
-  *#sendFrom({ fromPod, request }: PodRequest): Process<Reached | null> {
+  *#sendFrom({ fromPod, request }: PodRequest): Process<ConnectResult | null> {
     const sender = [...this.#containers.values()].find(({ spec, isRunning }) =>
       isRunning && spec.pod === fromPod);
     if (sender === undefined) return null;

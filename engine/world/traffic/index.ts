@@ -1,7 +1,7 @@
 // Those for whom all of it is done: the users of the simulated app.
 
-export { Front, readyEndpointsOf } from './load-balancer.ts';
-export type { CloudBalancer, Sight } from './load-balancer.ts';
+export { Frontend, readyEndpointsOf } from './load-balancer.ts';
+export type { CloudBalancer, ClusterView } from './load-balancer.ts';
 export type { TrafficRequest } from './request.ts';
 export { traffic } from './traffic.ts';
 export { FRONT } from './user.ts';

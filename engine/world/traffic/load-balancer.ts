@@ -22,7 +22,7 @@ import type { TrafficRequest } from './request.ts';
 
 /** The actual cluster state that the load balancer routes by, regardless of
  *  what any component has observed. */
-export interface Sight {
+export interface ClusterView {
   readonly state: StoredState;
   /** Returns the names of all machines, in the order in which they were
    *  added. */
@@ -58,7 +58,7 @@ export interface EntryPoint {
   readonly balancer?: string;
 }
 
-export interface FrontRequest extends TrafficRequest {
+export interface FrontendRequest extends TrafficRequest {
   /** The IP address of the external client. */
   readonly source?: string;
   /** True if the client can resolve only load balancer host names, not Ingress
@@ -66,27 +66,27 @@ export interface FrontRequest extends TrafficRequest {
   readonly knowsNoIngress?: true;
 }
 
-export type DoorResult = EntryPoint | GivesUpHop['why'];
+export type EntryResult = EntryPoint | GivesUpHop['why'];
 
 const HTTP = 80;
 const HTTPS = 443;
 
-export class Front implements LocalCapability {
-  readonly #sight: Sight;
+export class Frontend implements LocalCapability {
+  readonly #sight: ClusterView;
   /** The round-robin position of each user, by name. */
   readonly #last = new Map<string, number>();
 
-  constructor(sight: Sight) {
+  constructor(sight: ClusterView) {
     this.#sight = sight;
   }
 
-  call(request: unknown): { value: DoorResult; after: Micros } {
-    return { value: this.#doorFor(request as FrontRequest), after: 0 };
+  call(request: unknown): { value: EntryResult; after: Micros } {
+    return { value: this.#doorFor(request as FrontendRequest), after: 0 };
   }
 
   send(): void {}
 
-  #doorFor(request: FrontRequest): DoorResult {
+  #doorFor(request: FrontendRequest): EntryResult {
     const { to, host, port = request.isTls ? HTTPS : HTTP } = request;
     if (to === undefined) return this.#doorTo(request, host!, Number(port));
     const service = this.#sight.state.get('services', to) as
@@ -103,7 +103,7 @@ export class Front implements LocalCapability {
       : this.#doorTo(request, nameFor(request), asked.port);
   }
 
-  #doorTo(request: FrontRequest, host: string, port: number): DoorResult {
+  #doorTo(request: FrontendRequest, host: string, port: number): EntryResult {
     const { fromPod } = request;
     if (fromPod === undefined) {
       const balancer = this.#sight.balancerAt?.(host.toLowerCase());
@@ -121,7 +121,9 @@ export class Front implements LocalCapability {
 
   /** Routes a host name to its Ingress's address. If that is a cluster IP, the
    *  request is routed like any other request for that Service. */
-  #doorToName(request: FrontRequest, name: string, port: number): DoorResult {
+  #doorToName(
+    request: FrontendRequest, name: string, port: number,
+  ): EntryResult {
     if (name.toLowerCase() === 'localhost') return 'localhost';
     if (request.knowsNoIngress) return 'no address';
     const { state } = this.#sight;
@@ -138,20 +140,20 @@ export class Front implements LocalCapability {
   }
 
   #doorThrough(
-    request: FrontRequest,
+    request: FrontendRequest,
     { service }: CloudBalancer,
     port: number,
-  ): DoorResult {
+  ): EntryResult {
     return this.#doorFor({ ...request, to: service, port });
   }
 
   /** Routes an external request to the Service's outermost address: its load
    *  balancer, else a node port, else its cluster IP. */
   #doorFromOutside(
-    request: FrontRequest,
+    request: FrontendRequest,
     { spec, status }: v1.Service,
     { port, nodePort }: v1.ServicePort,
-  ): DoorResult {
+  ): EntryResult {
     // With a healthCheckNodePort, prefer nodes that have a ready endpoint.
     const fit = spec.healthCheckNodePort === undefined ? []
       : readyEndpointsOf(this.#sight.state, request.to!)
@@ -173,7 +175,7 @@ export class Front implements LocalCapability {
 
   /** Picks the next ready Pod of a Service that has no cluster IP. A client Pod
    *  leaves that choice to its DNS resolver instead. */
-  #doorToPod(request: FrontRequest, asked: v1.ServicePort): DoorResult {
+  #doorToPod(request: FrontendRequest, asked: v1.ServicePort): EntryResult {
     const ready = readyEndpointsOf(this.#sight.state, request.to!);
     const name = `${request.traffic} to Pods`;
     const turn = (this.#last.get(name) ?? -1) + 1;
@@ -190,7 +192,7 @@ export class Front implements LocalCapability {
   /** Picks the next eligible node, round-robin. If `stays` is set, the user
    *  keeps the same node, because session affinity is tracked per node. */
   #nodeFor(
-    { traffic: name, through }: FrontRequest,
+    { traffic: name, through }: FrontendRequest,
     stays = false,
     isFit = (machine: string): boolean => this.#isOpen(machine),
   ): string | undefined {
@@ -229,7 +231,7 @@ export function readyEndpointsOf(state: StoredState, service: Key): readonly {
 
 function refusalOf(
   { ports, sourceRanges, nodes }: CloudBalancer,
-  { source = '' }: FrontRequest,
+  { source = '' }: FrontendRequest,
   port: number,
 ): GivesUpHop['why'] | undefined {
   if (!ports.includes(port)) return 'no listener';

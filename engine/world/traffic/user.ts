@@ -16,8 +16,9 @@ import { after } from '../../machinery/packets/packet.ts';
 import type { PacketMessage, OpenConnection }
   from '../../machinery/packets/packet.ts';
 import { actionOf } from '../../machinery/packets/service-rule-table.ts';
-import type { PodRequest, Reached } from '../programs/network/connect.ts';
-import type { EntryPoint, DoorResult, FrontRequest } from './load-balancer.ts';
+import type { PodRequest, ConnectResult } from '../programs/network/connect.ts';
+import type { EntryPoint, EntryResult, FrontendRequest }
+  from './load-balancer.ts';
 import type { TrafficRequest } from './request.ts';
 
 export type TrafficContext = ServerContext & Recording;
@@ -42,7 +43,7 @@ const UNANSWERED: readonly GivesUpHop['why'][] = [
 
 /** The result of one attempt. Requests from a Pod also report the resolved
  *  address. */
-type Try = Omit<Reached, 'address'> & { readonly address?: string };
+type Try = Omit<ConnectResult, 'address'> & { readonly address?: string };
 
 interface Kept {
   readonly door: EntryPoint;
@@ -126,8 +127,8 @@ export class User {
       if (tried.outcome !== 'closed') return tried;
       closed = tried.hops;
     }
-    const wish: FrontRequest = { ...this.#request, source: this.#source };
-    const door = (yield* network.call(FRONT, wish)) as DoorResult;
+    const wish: FrontendRequest = { ...this.#request, source: this.#source };
+    const door = (yield* network.call(FRONT, wish)) as EntryResult;
     if (typeof door === 'string') return yield* this.#giveUp(door);
     const tried = yield* this.#send(door, luck);
     const { keepAliveMs = 0 } = this.#request;

@@ -11,9 +11,9 @@ import type {
 } from '#engine';
 import {
   Backoff, deploymentController, describeThrown, REFLECTOR_BACKOFF,
-  replicaSetController, withGivenInformers,
+  replicaSetController, withCustomInformers,
 } from '#kit';
-import type { KeptInformer } from '#kit';
+import type { CustomInformerSpec } from '#kit';
 import { suite } from './cases.ts';
 import type { Event, Learner, ListWatch } from './contract.ts';
 
@@ -35,7 +35,7 @@ export function harness(learner: Learner): Component {
     if (ctx.flags['exercise'] !== undefined) suite.serve(learner, ctx);
     const controller = ctx.name === 'deployment-controller'
       ? deploymentController : replicaSetController;
-    controller(withGivenInformers(ctx, (kept) => keep(learner, kept, ctx)));
+    controller(withCustomInformers(ctx, (kept) => keep(learner, kept, ctx)));
   };
 }
 
@@ -44,7 +44,7 @@ export function harness(learner: Learner): Component {
  *  reason. */
 export async function keep(
   learner: Learner,
-  { name, resource, options, cache, handlers }: KeptInformer<ApiObject>,
+  { name, resource, options, cache, handlers }: CustomInformerSpec<ApiObject>,
   { client, clock, random, log }: ComponentContext,
 ): Promise<void> {
   const say = (text: string): void => log(`${name}: ${text}`);

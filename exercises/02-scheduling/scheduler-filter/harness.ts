@@ -7,7 +7,7 @@
 
 import type { Component, ComponentContext, v1 } from '#engine';
 import { schedulerWithDecisions } from '#kit';
-import type { GivenDecisions } from '#kit';
+import type { SchedulerDecisions } from '#kit';
 import { suite } from './cases.ts';
 import type { Learner } from './contract.ts';
 
@@ -18,7 +18,7 @@ export function harness(learner: Learner): Component {
 /** Makes the scheduler of this stage. Later stages add decisions to it. */
 export function schedulerOf(
   learner: Learner,
-  more: Omit<GivenDecisions, 'filter' | 'leaves'> = {},
+  more: Omit<SchedulerDecisions, 'filter' | 'leaves'> = {},
 ): Component {
   const scheduler = schedulerWithDecisions((ctx) => ({
     ...more,

@@ -6,7 +6,7 @@
 
 import { keyOf } from '#engine';
 import type { Component, ComponentContext, v1 } from '#engine';
-import type { GivenDecisions } from '#kit';
+import type { SchedulerDecisions } from '#kit';
 import { schedulerOf } from '../scheduler-filter/harness.ts';
 import { harness as schedulerQueue } from '../scheduler-queue/harness.ts';
 import { totalsBy } from '../scheduler-score/harness.ts';
@@ -28,7 +28,7 @@ export function harness(learner: Learner): Component {
 
 function decisionsOf(
   ctx: ComponentContext, learner: Learner,
-): Pick<GivenDecisions, 'score' | 'choose'> {
+): Pick<SchedulerDecisions, 'score' | 'choose'> {
   /** The last decision logged for each pending Pod, by UID. */
   const said = new Map<string, string>();
   return {

@@ -5,7 +5,7 @@
 // score outside 0 to 100 fails the scheduling attempt. Here it counts as 0.
 
 import type { Component } from '#engine';
-import type { GivenDecisions } from '#kit';
+import type { SchedulerDecisions } from '#kit';
 import { schedulerOf } from '../scheduler-filter/harness.ts';
 import { scoresOf, suite } from './cases.ts';
 import type { Learner } from './contract.ts';
@@ -22,7 +22,7 @@ export function harness(learner: Learner): Component {
 /** Turns the learner's scores into one weighted total per node. */
 export function totalsBy(
   { scores }: Pick<Learner, 'scores'>,
-): NonNullable<GivenDecisions['score']> {
+): NonNullable<SchedulerDecisions['score']> {
   return (pod, feasible) => {
     const given = scores(pod, feasible);
     return new Map(feasible.map(({ node: { metadata: { name } } }) =>

@@ -6,7 +6,7 @@
 
 import type { Component, ComponentContext } from '#engine';
 import { kubeletWith } from '#kit';
-import type { GivenParts } from '#kit';
+import type { KubeletHooks } from '#kit';
 import { partsOf } from '../kubelet-restart/harness.ts';
 import { suite } from './cases.ts';
 import type { Learner } from './contract.ts';
@@ -18,7 +18,7 @@ export function harness(learner: Learner): Component {
 
 export function partsWithProbes(
   ctx: ComponentContext, learner: Learner,
-): Pick<GivenParts, 'afterExit' | 'syncPod' | 'probe'> {
+): Pick<KubeletHooks, 'afterExit' | 'syncPod' | 'probe'> {
   suite.serve(learner, ctx);
   return {
     ...partsOf(ctx, learner),

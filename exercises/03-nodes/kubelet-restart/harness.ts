@@ -6,7 +6,7 @@
 
 import type { Component, ComponentContext } from '#engine';
 import { describeMissing, kubeletWith } from '#kit';
-import type { GivenParts } from '#kit';
+import type { KubeletHooks } from '#kit';
 import { stepsFor } from '../kubelet-start/harness.ts';
 import { suite } from './cases.ts';
 import type { Learner } from './contract.ts';
@@ -19,7 +19,7 @@ export function harness(learner: Learner): Component {
  *  too, and so run the same test cases. */
 export function partsOf(
   ctx: ComponentContext, learner: Learner,
-): Pick<GivenParts, 'afterExit' | 'syncPod'> {
+): Pick<KubeletHooks, 'afterExit' | 'syncPod'> {
   suite.serve(learner, ctx);
   return {
     afterExit: (policy, exits, now) =>

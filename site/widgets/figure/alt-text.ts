@@ -3,7 +3,7 @@
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { cloudWords } from './cloud-view.ts';
-import type { Container, MachinePod, Room } from './figure-data.ts';
+import type { Container, MachinePod, MachineData } from './figure-data.ts';
 import { AWAY, homeOf, PROVIDER, roleOf } from './component-names.ts';
 import { logWords } from './control-plane-view.ts';
 import { absentOn } from './node-agents-view.ts';
@@ -26,7 +26,7 @@ function podWords({ name, containers, isOrphan }: MachinePod): string {
   return `${isOrphan ? 'what was ' : ''}Pod ${name}: ${parts.join(', ')}`;
 }
 
-function roomWords(scene: Scene, name: string, room: Room): string {
+function roomWords(scene: Scene, name: string, room: MachineData): string {
   const pods = podsOn(scene, name);
   if (room.darkSince !== undefined) return darkWords(room, scene.now);
   const kubelet = room.kubelet === 'works' ? ''

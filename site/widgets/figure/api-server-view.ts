@@ -4,7 +4,7 @@ import { fitted } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { card, cardWidth, counter } from '../../art/api-server.ts';
 import type { CardLook, Field } from '../../art/api-server.ts';
-import type { Card, Room, CardField } from './figure-data.ts';
+import type { Card, MachineData, CardField } from './figure-data.ts';
 import type { Layout } from './layout.ts';
 import { cardsOf, isInTrouble } from './state-at-step.ts';
 import type { Scene } from './state-at-step.ts';
@@ -21,7 +21,7 @@ interface Laid {
 }
 
 function isDoubtful({ things }: Scene, { resource, node }: Card): boolean {
-  const room = things.get(`room/${node}`) as Room | undefined;
+  const room = things.get(`room/${node}`) as MachineData | undefined;
   return resource === 'nodes' && room !== undefined && isInTrouble(room);
 }
 

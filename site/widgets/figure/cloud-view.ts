@@ -9,7 +9,7 @@ import type { Field } from '../../art/api-server.ts';
 import { hears, isLost, writes } from '../../art/arrows.ts';
 import { plate } from '../../art/buttons.ts';
 import { words } from '../../art/svg.ts';
-import type { Provider, Room, CardField } from './figure-data.ts';
+import type { Provider, MachineData, CardField } from './figure-data.ts';
 import { PROVIDER } from './component-names.ts';
 import { widthOf } from './api-server-view.ts';
 import { focusOf } from './layout.ts';
@@ -22,7 +22,7 @@ import type { Named, Scene } from './state-at-step.ts';
 const SKY = 34;
 const MACHINES_MAX = 4;
 
-function listed({ fate }: Room): string {
+function listed({ fate }: MachineData): string {
   return fate ?? 'runs';
 }
 
@@ -52,7 +52,7 @@ function machinesOf(scene: Scene): readonly CardField[] {
  *  problems. */
 function chosenMachines(scene: Scene, max: number): readonly string[] {
   const focus = focusOf(scene);
-  const rank = ([name, room]: Named<Room>): number => (
+  const rank = ([name, room]: Named<MachineData>): number => (
     name === focus ? 0 : isInTrouble(room) ? 1 : 2);
   return [...roomsOf(scene)].sort((a, b) => rank(a) - rank(b)).slice(0, max)
     .map(([name]) => name);

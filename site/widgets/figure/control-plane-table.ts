@@ -5,7 +5,7 @@ import type { Html } from '../../../engine/entry/drawing.ts';
 import { pressable } from '../../art/buttons.ts';
 import { box, EDGE, moved, PAPER, SURFACE, UNLIT, words }
   from '../../art/svg.ts';
-import type { Room, ReplicaState } from './figure-data.ts';
+import type { MachineData, ReplicaState } from './figure-data.ts';
 import { podsText, SEATS } from './component-names.ts';
 import { bars, dot, looksOf } from './control-plane-symbols.ts';
 import { podsOn } from './state-at-step.ts';
@@ -30,7 +30,7 @@ function brief(says: string): string {
 }
 
 function headView(scene: Scene, machine: string, width: number): Html {
-  const room = scene.things.get(`room/${machine}`) as Room | undefined;
+  const room = scene.things.get(`room/${machine}`) as MachineData | undefined;
   const isDark = room?.darkSince !== undefined;
   const pods = podsOn(scene, machine).length;
   const about = isDark ? 'off' : pods > 0 ? podsText(pods) : '';

@@ -5,7 +5,7 @@ import type { Html } from '../../../engine/entry/drawing.ts';
 import { pressable } from '../../art/buttons.ts';
 import { box, EDGE, moved, PAPER, SURFACE, UNLIT, words }
   from '../../art/svg.ts';
-import type { Room, ReplicaState } from './figure-data.ts';
+import type { MachineData, ReplicaState } from './figure-data.ts';
 import { podsText, SEATS } from './component-names.ts';
 import { bars, dot, LEGEND_HEIGHT, legendView, looksOf }
   from './control-plane-symbols.ts';
@@ -59,7 +59,7 @@ function houseView(
   end: number,
 ): Html {
   const { machine } = seats[0]!;
-  const room = scene.things.get(`room/${machine}`) as Room | undefined;
+  const room = scene.things.get(`room/${machine}`) as MachineData | undefined;
   const isDark = room?.darkSince !== undefined;
   const pods = podsOn(scene, machine).length;
   const about = isDark ? 'does not run' : room?.isCutOff ? 'cut off'

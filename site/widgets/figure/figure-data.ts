@@ -27,7 +27,7 @@ export interface Card {
 }
 
 /** The actual state of a machine, which the figure draws as a room. */
-export interface Room {
+export interface MachineData {
   readonly kind: 'room';
   readonly zone?: string;
   /** When the machine lost power. Absent while it is on. */
@@ -102,7 +102,7 @@ export interface Provider {
 }
 
 export type FigureItem =
-  Card | Room | MachinePod | Absent | ReplicaState | Provider;
+  Card | MachineData | MachinePod | Absent | ReplicaState | Provider;
 
 /** The kind of arrow drawn for a step. 'alone' has none. 'asks' and
  *  'unanswered' point to the cloud provider, and the others to or from the API

@@ -1,6 +1,6 @@
 // Computes a figure's layout for wide and narrow screens. It depends on the run
 // and the acting component, so that elements do not jump between steps.
-import type { FigureData, Room } from './figure-data.ts';
+import type { FigureData, MachineData } from './figure-data.ts';
 import { homeOf, machineOf } from './component-names.ts';
 import { absentOn } from './node-agents-view.ts';
 import { isInTrouble, roomsOf } from './state-at-step.ts';
@@ -20,7 +20,7 @@ export type RoomSize = 'whole' | 'strip' | 'cell';
 
 export interface PlacedRoom {
   readonly name: string;
-  readonly room: Room;
+  readonly room: MachineData;
   readonly spot: Rect;
   readonly size: RoomSize;
 }
@@ -95,8 +95,8 @@ interface Placed {
 const ZONE_NAME = 18;
 
 /** Lays out machines in groups by zone, each below its label. */
-function byZone(rooms: readonly Named<Room>[], spot: Rect): Placed {
-  const zones = new Map<string, Named<Room>[]>();
+function byZone(rooms: readonly Named<MachineData>[], spot: Rect): Placed {
+  const zones = new Map<string, Named<MachineData>[]>();
   for (const each of rooms) {
     const zone = each[1].zone ?? '';
     zones.set(zone, [...zones.get(zone) ?? [], each]);
@@ -123,7 +123,7 @@ function byZone(rooms: readonly Named<Room>[], spot: Rect): Placed {
 }
 
 function cells(
-  rooms: readonly Named<Room>[], { x, y, width, height }: Rect,
+  rooms: readonly Named<MachineData>[], { x, y, width, height }: Rect,
 ): readonly PlacedRoom[] {
   const columns = Math.ceil(Math.sqrt(rooms.length * width / height / 1.4));
   const rows = Math.ceil(rooms.length / columns);

@@ -5,7 +5,7 @@ import type {
   EntryOf, JournalEntry, Millis, v1,
 } from '../../../engine/index.ts';
 import { shortKey } from './object-cards.ts';
-import type { Container, MachinePod, Put, Room } from './figure-data.ts';
+import type { Container, MachinePod, Put, MachineData } from './figure-data.ts';
 
 interface Running extends Container {
   /** The number of consecutive probe failures. */
@@ -66,7 +66,7 @@ function isRestarted({ spec }: v1.Pod, { kind }: Running, code: number) {
 export class Machines {
   readonly #put: Put;
   readonly #ahead: EndTimes;
-  readonly #rooms = new Map<string, Room>();
+  readonly #rooms = new Map<string, MachineData>();
   /** Machines whose VM and Node are both deleted. Each is drawn as an empty lot
    *  until a new Node joins. */
   readonly #lots = new Set<string>();
@@ -95,10 +95,12 @@ export class Machines {
     }
   }
 
-  room(node: string, change: Partial<Room>): void {
-    const room = { ...this.#rooms.get(node), ...change } as Room;
-    for (const name of Object.keys(change) as (keyof Room)[]) {
-      if (change[name] === undefined) delete (room as Partial<Room>)[name];
+  room(node: string, change: Partial<MachineData>): void {
+    const room = { ...this.#rooms.get(node), ...change } as MachineData;
+    for (const name of Object.keys(change) as (keyof MachineData)[]) {
+      if (change[name] === undefined) {
+        delete (room as Partial<MachineData>)[name];
+      }
     }
     this.#rooms.set(node, room);
     this.#put(`room/${node}`, room);

@@ -9,7 +9,7 @@ import {
   box, EDGE, INK, moved, path, SURFACE, TROUBLE, UNLIT, words, YOURS,
 } from '../../art/svg.ts';
 import { plate, pressable } from '../../art/buttons.ts';
-import type { Room } from './figure-data.ts';
+import type { MachineData } from './figure-data.ts';
 import { machineOf, podsText } from './component-names.ts';
 import { FLOOR, WIDE } from './layout.ts';
 import type { PlacedRoom, Layout } from './layout.ts';
@@ -79,7 +79,7 @@ function kubelet(scene: Scene, placed: PlacedRoom): Html {
 }
 
 /** Returns true if a machine still exists but is powered off. */
-function isUnlit({ darkSince, fate }: Room): boolean {
+function isUnlit({ darkSince, fate }: MachineData): boolean {
   return darkSince !== undefined && fate !== 'gone';
 }
 
@@ -96,7 +96,9 @@ function walls(
 }
 
 /** Returns a down machine's label, such as 'no power for 31 s'. */
-export function darkWords({ darkSince, fate }: Room, now: number): string {
+export function darkWords(
+  { darkSince, fate }: MachineData, now: number,
+): string {
   const since = now - (darkSince ?? now);
   const state = fate ?? 'no power';
   return since < 1_000 ? state : `${state} for ${shortTime(since)}`;

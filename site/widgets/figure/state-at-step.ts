@@ -1,7 +1,7 @@
 // Computes what a figure shows at a given step, as a pure function of its data.
 import type { Millis } from '../../../engine/index.ts';
 import type {
-  Card, FigureData, MachinePod, Room, ReplicaState, Step, FigureItem,
+  Card, FigureData, MachinePod, MachineData, ReplicaState, Step, FigureItem,
 } from './figure-data.ts';
 import { SEATS } from './component-names.ts';
 
@@ -85,8 +85,8 @@ export function seatsOf(scene: Scene): readonly ReplicaState[] {
 
 /** Returns the worker machines, sorted by name so that their positions are
  *  stable. Control plane machines are drawn in a separate band. */
-export function roomsOf(scene: Scene): readonly Named<Room>[] {
-  return ofKind<Room>(scene, 'room')
+export function roomsOf(scene: Scene): readonly Named<MachineData>[] {
+  return ofKind<MachineData>(scene, 'room')
     .map(([name, room]) => [name.slice('room/'.length), room] as const)
     .filter(([name]) => !scene.things.has(`seat/etcd/${name}`))
     .sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
@@ -94,7 +94,9 @@ export function roomsOf(scene: Scene): readonly Named<Room>[] {
 
 /** Returns true if a machine is powered off, cut off or has no working
  *  kubelet. */
-export function isInTrouble({ darkSince, isCutOff, kubelet }: Room): boolean {
+export function isInTrouble(
+  { darkSince, isCutOff, kubelet }: MachineData,
+): boolean {
   return darkSince !== undefined || isCutOff === true || kubelet !== 'works';
 }
 

@@ -7,7 +7,7 @@ import { createCluster } from '#cluster';
 import type { appsv1, Component } from '#cluster';
 import { controllers }
   from '../../../engine/control-plane/controller-manager/index.ts';
-import { withGivenInformers } from '../../../engine/seams.ts';
+import { withCustomInformers } from '../../../engine/seams.ts';
 import { suite } from '../../../exercises/01-state/informer/cases.ts';
 import type { Learner } from '../../../exercises/01-state/informer/contract.ts';
 import { harness, keep } from '../../../exercises/01-state/informer/harness.ts';
@@ -84,7 +84,7 @@ const SLOTS: Readonly<Record<string, Readonly<Record<string, Component>>>> = {
   },
   'the seam carries all controllers that every cluster has':
     Object.fromEntries(ALL.map(([name, controller]) => [name, (ctx) =>
-      controller(withGivenInformers(ctx, (kept) =>
+      controller(withCustomInformers(ctx, (kept) =>
         keep(solution, kept, ctx)))])),
 };
 

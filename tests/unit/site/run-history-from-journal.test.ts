@@ -3,12 +3,12 @@ import { test } from 'node:test';
 import { createCluster } from '../../../engine/index.ts';
 import type { Cluster } from '../../../engine/index.ts';
 import { filmOf } from '../../../site/run-history/from-journal.ts';
-import type { Film, PodThing } from '../../../site/run-history/format.ts';
+import type { RunHistory, PodThing } from '../../../site/run-history/format.ts';
 import { FilmReader } from '../../../site/run-history/reader.ts';
 
 const SECOND = 1_000;
 
-function shown(film: Film, t: number, name: string): unknown {
+function shown(film: RunHistory, t: number, name: string): unknown {
   return new FilmReader(film).at(t).get(name);
 }
 

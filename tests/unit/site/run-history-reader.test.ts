@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Change, Film, PodThing }
+import type { Change, RunHistory, PodThing }
   from '../../../site/run-history/format.ts';
 import {
   beatsBefore, dotsAt, lastBeat, FilmReader,
@@ -11,7 +11,7 @@ const POD: PodThing = {
   memory: 0,
 };
 
-function filmWith(more: Partial<Film>): Film {
+function filmWith(more: Partial<RunHistory>): RunHistory {
   return {
     from: 0, to: 100_000, changes: [], beats: {}, users: [], ...more,
   };

@@ -7,7 +7,7 @@ import type { RollingStep, SetNow } from './rolling.ts';
 
 /** Returns the desired replica count of the new ReplicaSet and of each old
  *  one. */
-export type GivenStep = (
+export type RollingStepHook = (
   deployment: appsv1.Deployment, newSet: SetNow, oldSets: readonly SetNow[],
 ) => { readonly newSet: number; readonly oldSets: readonly number[] };
 
@@ -15,7 +15,7 @@ export type GivenStep = (
  *  lags its spec by a few milliseconds, and still counts Pods that are being
  *  removed. A new ReplicaSet starts at 0, because old Pods may have to be
  *  removed first. */
-export function givenStep(step: GivenStep): RollingStep {
+export function customRollingStep(step: RollingStepHook): RollingStep {
   const staying = ({ replicas, available }: SetNow): SetNow =>
     ({ replicas, available: Math.min(replicas, available) });
   return (deployment, newSet, oldSets) => {

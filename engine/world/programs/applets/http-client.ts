@@ -6,7 +6,7 @@ import type { Process } from '../../../kernel/process.ts';
 import { defined } from '../../../machinery/api/defined.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
 import type { Container } from '../container.ts';
-import type { Reached } from '../network/connect.ts';
+import type { ConnectResult } from '../network/connect.ts';
 
 export interface Url {
   readonly host: string;
@@ -26,7 +26,7 @@ export interface FetchOptions {
   readonly followsRedirects: boolean;
 }
 
-export interface Fetched extends Reached {
+export interface Fetched extends ConnectResult {
   /** The final URL, after any redirect. */
   readonly url: Url;
 }

@@ -15,7 +15,7 @@ import type { Container } from '../container.ts';
 import { addressInHosts, lookUp } from './resolver.ts';
 import type { Exchange, Machine } from './resolver.ts';
 
-export interface Reached extends Omit<Delivery, 'outcome'> {
+export interface ConnectResult extends Omit<Delivery, 'outcome'> {
   readonly outcome: Delivery['outcome'] | 'unknown';
   /** The IP address that the host name resolved to. */
   readonly address: string;
@@ -50,7 +50,7 @@ export function* reach(
   container: Container,
   { host: said, ...request }: ReachRequest,
   isPatient: boolean,
-): Process<Reached> {
+): Process<ConnectResult> {
   const { spec, clock, host: { random } } = container;
   const { pod, podIP } = spec;
   const { stack } = machine;

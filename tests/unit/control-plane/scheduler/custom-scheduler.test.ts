@@ -4,12 +4,12 @@ import { test } from 'node:test';
 import { createCluster } from '../../../../engine/index.ts';
 import type { Cluster, v1 } from '../../../../engine/index.ts';
 import { schedulerWithDecisions } from '../../../../engine/seams.ts';
-import type { GivenDecisions } from '../../../../engine/seams.ts';
+import type { SchedulerDecisions } from '../../../../engine/seams.ts';
 
 const NODES = 3;
 
 /** Runs a Pod called web on three nodes. */
-function placed(decisions: GivenDecisions): Cluster {
+function placed(decisions: SchedulerDecisions): Cluster {
   const scheduler = schedulerWithDecisions(() => decisions);
   const cluster = createCluster({
     nodes: NODES, seed: 1, slots: { 'kube-scheduler': scheduler },
@@ -61,7 +61,7 @@ test('asks about all nodes where somebody says how good they are', () => {
 
 /** Fills one node with a Pod called old, and lets others come. */
 function crowded(
-  choose: NonNullable<GivenDecisions['choose']>,
+  choose: NonNullable<SchedulerDecisions['choose']>,
   ...others: readonly { readonly name: string; readonly policy?: string }[]
 ): Cluster {
   const scheduler = schedulerWithDecisions(() => ({

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { hop } from '../../../../cli/hop.ts';
 import type { SlotFill } from '../../../../engine/index.ts';
 import { schedulerWithDecisions } from '../../../../engine/seams.ts';
-import type { GivenDecisions } from '../../../../engine/seams.ts';
+import type { SchedulerDecisions } from '../../../../engine/seams.ts';
 import { harness }
   from '../../../../exercises/02-scheduling/scheduler-score/harness.ts';
 import * as solution
@@ -22,7 +22,7 @@ function compared(
   return compareTable(JSON.parse(text), ABILITIES[stage]!, { slot, hop });
 }
 
-const by = (decisions: GivenDecisions): SlotFill =>
+const by = (decisions: SchedulerDecisions): SlotFill =>
   schedulerWithDecisions(() => decisions);
 
 // Finds nothing in the engine's own scheduler, which decides as the real one.

@@ -17,7 +17,7 @@ function modulesOf(harness) {
 test('a sandbox gets only the parts of the kit that it imports', () => {
   const has = (names) => modulesOf(`import { ${names} } from '#kit';`)
     .includes('engine/seams.ts');
-  assert.equal(has('cases, type GivenParts, seconds as s'), false);
+  assert.equal(has('cases, type KubeletHooks, seconds as s'), false);
   assert.equal(has('cases, kubeletWith'), true);
 });
 
