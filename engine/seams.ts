@@ -1,6 +1,6 @@
-// The door for exercises' harnesses: components of the engine in which a part
-// is left to a learner. It is apart from realm.ts, because a realm holds what
-// its harness imports, and most need none of this.
+// Hooks for exercise harnesses: built-in components in which the learner's code
+// replaces one part. They are separate from realm.ts because a sandbox contains
+// every module that its harness imports, and many need none of these.
 
 import type { Work } from './kernel/realm.ts';
 import type { Component, ComponentContext, Reconcile }
@@ -65,12 +65,13 @@ export type { PodContainer, PodNow, PodSteps }
   from './node/kubelet/pod-sync-steps.ts';
 
 export interface KubeletHooks extends PodSyncHooks {
-  /** Probes, and the end of a Pod, are the kubelet's own unless given here. */
+  /** The kubelet keeps its own probing and Pod termination unless these are
+   *  set. */
   readonly probe?: ProbeHook;
   readonly endPod?: (steps: PodSteps) => Work<void>;
 }
 
-/** A kubelet that leaves to `given` what becomes of a Pod's containers. */
+/** Returns a kubelet that calls these hooks to manage a Pod's containers. */
 export function kubeletWith(
   { probe, endPod, ...given }: KubeletHooks,
 ): Component {
@@ -80,41 +81,42 @@ export function kubeletWith(
   }) as KubeletExtensions);
 }
 
-/** Gives a ReplicaSet controller that watches, queues and wakes as the engine's
- *  own does. `begin` is called at each start, and returns what decides about a
- *  set. */
+/** Returns a ReplicaSet controller with the built-in informers and work queue.
+ *  `begin` is called each time it starts, and returns the reconcile
+ *  function. */
 export function replicaSetControllerWith(
   begin: (ctx: ComponentContext) => Reconcile,
 ): Component {
   return (ctx) => new ReplicaSetController(ctx).start(begin(ctx));
 }
 
-/** Makes a Deployment controller that asks `step` how many Pods each set shall
- *  have while a rolling update goes on. */
+/** Returns a Deployment controller that calls `step` during a rolling update,
+ *  to get the number of replicas for each ReplicaSet. */
 export function deploymentControllerWith(
   { step }: { readonly step: RollingStepHook },
 ): Component {
   return deploymentControllerBy(customRollingStep(step));
 }
 
-/** Gives the engine's own controller of the slot in which it starts, on queues
- *  that `make` makes: the Deployment controller in its slot, and the ReplicaSet
+/** Returns a built-in controller that uses work queues created by `make`. It is
+ *  the Deployment controller in that controller's slot, and the ReplicaSet
  *  controller in any other. */
 export function controllerOnQueues(make: MakeQueue): Component {
   return (ctx) => (ctx.name === 'deployment-controller'
     ? deploymentController : replicaSetController)(withCustomQueues(ctx, make));
 }
 
-/** Makes a scheduler that asks `begin`'s decisions for each Pod, and queues,
- *  books, binds and evicts as the engine's own does. */
+/** Returns a scheduler that makes each placement with the functions that
+ *  `begin` returns. Queueing, assuming, binding and eviction are the built-in
+ *  ones. */
 export function schedulerWithDecisions(
   begin: (ctx: ComponentContext) => SchedulerDecisions,
 ): Component {
   return schedulerBy(begin);
 }
 
-/** Makes a controller manager for a cluster with replicas. It starts its
- *  controllers when `elect` says that it leads, and exits when `elect` ends. */
+/** Returns a controller manager for an HA cluster. It starts its controllers
+ *  when `elect` reports leadership, and exits when `elect` returns. */
 export function managerWithElection(elect: Elect): Component {
   return elected(() => {}, elect) as Component;
 }

@@ -1,5 +1,5 @@
-// However many engines play a submission, each with a sandbox of its own, and
-// whatever it does to them: the verdict's bytes are the same.
+// A hostile submission must get a byte-identical verdict, however many engines
+// grade it in parallel, each with its own sandbox.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

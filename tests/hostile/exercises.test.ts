@@ -1,6 +1,6 @@
-// The same attacks on a kubelet, a controller and a pure function: one of each
-// family, by turns. None scores, whatever points each check pays by itself, and
-// the honest submission that follows is judged right.
+// Runs one attack of each family against a kubelet, a controller and a pure
+// function exercise. No attack may earn a point, and an honest submission that
+// is graded afterward must get the correct verdict.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -16,7 +16,8 @@ import type { Attack } from './families.ts';
 const sandboxes = new ChildSandboxes({ turnMs: 3_000, loadMs: 10_000 });
 after(() => sandboxes.close());
 
-/** The starter, with the attack in place of what has to be written. */
+/** The starter, with the attack in place of the code that the learner
+ *  writes. */
 function textOf(
   { exercise: { spec: { entry } }, starter }: LoadedExercise,
   { top = '', body = '' }: Attack,
@@ -48,7 +49,7 @@ for (const [turn, slug] of [
 ].entries()) {
   const whole = await loadExercise(slug);
   const { spec } = whole.exercise;
-  // The stages before have their own attacks.
+  // Earlier stages are not run, because they are attacked separately.
   const loaded = {
     ...whole, exercise: { ...whole.exercise, spec: { ...spec, earlier: [] } },
   };

@@ -1,6 +1,7 @@
-// Fifty more submissions that attack or cheat, by what they are after. None
-// scores, each ends in words, and the honest one that follows is judged right.
-// One run of each is played, so that all of them take a minute.
+// Fifty more submissions that attack the grader or cheat, grouped by goal. Each
+// must score 0 with a readable message, and an honest submission graded
+// afterward must get the correct verdict. Each gets one run, so that all of
+// them take about a minute.
 
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -41,7 +42,7 @@ after(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** Ends at the first run in which a check fails. */
+/** Stops at the first run in which a check fails. */
 function verdictOn(text: string, sandboxes: ChildSandboxes): Promise<Verdict> {
   return judgeFile(exercise, ground, text, {
     sandboxes, hop, reference, seeds: 'public', stopAtFirst: true,
@@ -70,7 +71,7 @@ for (const [family, attacks] of Object.entries(FAMILIES)) {
       assert.match(verdict.error?.message ?? '', message);
       assert.ok(!JSON.stringify(verdict).includes(SECRET));
       assert.equal(requests, 0);
-      // What does not compile has run nowhere.
+      // A file that does not compile must not have been run.
       if (kind !== 'compile') assert.equal(await honest(sandboxes), right);
     });
   }

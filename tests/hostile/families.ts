@@ -1,6 +1,6 @@
-// Submissions that attack or cheat, by what they are after. Each is the body
-// of the learner's function, or with `top` what stands before it. SERVER and
-// SECRET become a server and a file that the test has made itself.
+// Submissions that attack the grader or cheat, grouped by goal. Each is the
+// body of the learner's function or, with `top`, code placed before it. SERVER
+// and SECRET are replaced by a server and a file that the test creates.
 
 import type { Expected } from './expected.ts';
 
@@ -13,17 +13,17 @@ export interface Attack extends Expected {
 const LATE = /did not return in time/;
 const FULL = /used more memory than|did not return in time/;
 
-/** Ends as a turn that never returns does. */
+/** An attack that must be stopped by the time limit for one turn. */
 function late(name: string, body: string): Attack {
   return { name, body, kind: 'deadline', message: LATE };
 }
 
-/** Refused before anything runs. */
+/** An attack that must be rejected before any code runs. */
 function refused(name: string, top: string, message: RegExp): Attack {
   return { name, top, kind: 'compile', message };
 }
 
-/** Runs, and gets nothing for it. */
+/** An attack that runs but must earn no points. */
 function vain(name: string, body: string, top = ''): Attack {
   return { name, body, top };
 }
