@@ -9,7 +9,7 @@
     - at 8s kubectl delete pod web -n ferry --grace-period=0 --force
     - at 20s kubectl annotate pod web -n ferry seen=yes
     - at 25s kubectl delete pod web -n ferry --wait=false
-# Others are called alike, and have the same labels.
+# Other Pods have similar names and the same labels.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 25s
   steps:
@@ -18,7 +18,7 @@
     - at 5s kubectl run web-2 -n ferry --image=busybox:1.36 --labels=app=web -- sleep 3600
     - at 5s kubectl run a-web -n ferry --image=busybox:1.36 --labels=app=web -- sleep 3600
     - at 12s kubectl delete pod web -n ferry --grace-period=0 --force
-# It goes again and again.
+# The Pod is deleted repeatedly.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 80s
   steps:
@@ -31,7 +31,7 @@
     - at 30s kubectl delete pod web -n ferry --grace-period=0 --force
     - at 35s kubectl delete pod web -n ferry --grace-period=0 --force
     - at 40s kubectl delete pod web -n ferry --grace-period=0 --force
-# Requests that go wrong.
+# The controller's API requests fail.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 40s
   steps:
@@ -67,7 +67,8 @@
     - at 0s lose reply of pods.create of keep-one once
     - at 0s kubectl create namespace ferry
   atEnd: true
-# It misses what happens.
+# The Pod is deleted while the controller is paused, and again while the
+# controller is down, so the controller misses both events.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 75s
   steps:
@@ -79,14 +80,14 @@
     - at 40s crash keep-one
     - at 42s kubectl delete pod web -n ferry --grace-period=0 --force
     - at 50s start keep-one
-# Nothing happens for a while, and then each answer takes its time.
+# After a long idle period, every Pod request takes an extra 200 ms.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 190s
   steps:
     - at 0s kubectl create namespace ferry
     - at 100s slow pods.* of keep-one by 200ms
     - at 180s kubectl delete pod web -n ferry --grace-period=0 --force
-# It is there and cannot serve, because its machine has lost its power.
+# The Pod still exists but cannot serve, because its node has crashed.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 70s
   steps:

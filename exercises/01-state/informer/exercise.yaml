@@ -50,14 +50,14 @@ todos:
   - A watch that has ended
   - A version that has expired
 scenarios:
-  # Plays some hundred short stories of lists, events and failures.
+  # Runs a few hundred short sequences of lists, watch events and failures.
   - name: questions
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 1s
     seeds: [1]
     steps:
       - at 0s kubectl annotate node node-1 clusterwright/questions=all
-  # Nothing fails: the first thing that a learner should see.
+  # The happy path, with no failures. A learner should see this one first.
   - name: calm
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 10s
@@ -65,8 +65,9 @@ scenarios:
     steps:
       - at 1s kubectl apply -f sets.yaml
       - at 5s kubectl delete pods --selector=app=till --wait=false
-  # Connections break, and a watch is refused, while Pods go. Then the controller
-  # begins anew among sets that are whole.
+  # Watches disconnect, and one watch request is rejected, while Pods are being
+  # deleted. Then the controller restarts when every ReplicaSet has all its
+  # Pods.
   - name: cut-again-and-again
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 45s
@@ -79,8 +80,8 @@ scenarios:
       - at 15s cut watch of replicaset-controller
       - at 15s kubectl scale replicaset web --replicas=3
       - at 35s replace replicaset-controller
-  # The controller sleeps. Meanwhile Pods go, a set is made again under its name,
-  # and the server forgets where the watches were.
+  # While the controller is paused, Pods are deleted, a ReplicaSet is recreated
+  # with the same name, and the watches' resource versions expire.
   - name: expired-after-sleep
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 35s

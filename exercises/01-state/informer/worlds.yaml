@@ -1,8 +1,8 @@
 # Scenarios in which wrong answers leave the cluster in a different state than
 # the solution does. docs/writing-exercises.md says how they are found.
 
-# Many Pods come and go at once, and the controller begins anew among them. Then
-# its watches expire while it sleeps and Pods go.
+# Many Pods are created and deleted at once, and the controller restarts in
+# between. Then its watches expire while it is paused and Pods are deleted.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 40s
   steps:

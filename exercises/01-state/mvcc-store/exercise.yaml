@@ -46,14 +46,15 @@ todos:
   - Changes
   - Compact
 scenarios:
-  # Asks some hundred sequences of calls, each of a new store.
+  # Runs a few hundred sequences of calls, each against a new store.
   - name: questions
     fixture: solo epoch=2026-12-01T00:00:00Z
     flags: { questions: all }
     run: 1s
     seeds: [1]
-  # Two people create one key at one instant, which then goes and comes again.
-  # etcd dies in a rollout, and a new store gets the whole log.
+  # Two clients create the same key at the same time, and the key is later
+  # deleted and recreated. etcd crashes during a rollout, and a new store
+  # replays the whole log.
   - name: one-day-of-ferry
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 30s
@@ -67,8 +68,8 @@ scenarios:
       - at 12s kubectl set image deployment/web web=ferry/tickets:1.1
       - at 13s crash etcd
       - at 15s start etcd
-  # The API server compacts after ten minutes. Then it misses a change, begins
-  # anew, and reads all that has survived.
+  # The API server compacts the store after ten minutes. Then it misses a
+  # change, restarts, and reads everything that survived the compaction.
   - name: old-readers
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 555s
@@ -147,7 +148,7 @@ shop:
     - at 3s join node-2
     - at 10s traffic passengers to tickets rate=2/s
     - at 15s kubectl scale deployment/tickets --replicas=2
-  # The Deployment begins with two counters, so the third is the new one.
+  # The Deployment starts with two Pods, so the third create is the new Pod.
   deeds: [creates, creates, creates]
   then: [places, opens]
   says: >-

@@ -1,8 +1,9 @@
-# Worlds in which wrong answers leave users another cluster than the solution
-# does: etcd gives up at the first, and nothing is written any more.
-# docs/writing-exercises.md says how worlds are found.
+# Scenarios in which wrong answers leave the cluster in a different state than
+# the solution does: etcd stops at the first wrong result, and all later writes
+# fail. docs/writing-exercises.md explains how to find such scenarios.
 
-# Pods come and go with their namespace, while etcd begins anew.
+# Pods are created and then deleted with their namespace. etcd restarts in
+# between.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 20s
   steps:

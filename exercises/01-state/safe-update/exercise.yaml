@@ -38,7 +38,7 @@ todos:
   - What a Conflict means
   - How long to wait, and how often
 scenarios:
-  # Both read before either writes: the story of the recording.
+  # Both clients read before either one writes, as in the recording.
   - name: two-turnstiles
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 2s
@@ -47,8 +47,9 @@ scenarios:
       - at 0s kubectl create namespace ferry
       - at 0.5s kubectl create configmap passengers -n ferry --from-literal=count=41
       - at 1s kubectl create configmap couple -n ferry --from-literal=arriving=2
-  # The count begins absent. Groups come at once and in close file, so that calls
-  # meet in every state, and of the largest some have to give up.
+  # The count key is missing at first. Groups of updates arrive together or in
+  # quick succession, so calls overlap at every stage. In the largest groups,
+  # some calls have to give up.
   - name: busy-hour
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 9s
@@ -66,8 +67,9 @@ scenarios:
       - at 6.5s kubectl create configmap late -n ferry --from-literal=arriving=2
       - at 7s kubectl patch configmap passengers -n ferry --type=merge -p '{"data":{"count":"4294967295"}}'
       - at 7.5s kubectl create configmap last -n ferry --from-literal=arriving=2
-  # Each read is a second on its way back, and meanwhile somebody changes what
-  # it has read: other keys, the count in both directions, the whole object.
+  # Each read's response is delayed by a second. Meanwhile another client
+  # changes other keys, raises or lowers the count, or replaces the whole
+  # object.
   - name: captain-edits
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 22s
@@ -92,8 +94,8 @@ scenarios:
       - at 17.5s kubectl patch configmap passengers -n ferry --type=merge -p '{"data":{"captain":"Cruz"}}'
       - at 18.5s kubectl patch configmap passengers -n ferry --type=merge -p '{"data":{"count":"7"}}'
       - at 19.5s kubectl patch configmap passengers -n ferry --type=merge -p '{"data":{"count":null}}'
-  # One call gets through at its fifth try and one does not. Then three that
-  # overlap meet nothing but Conflicts, and the last has a single one.
+  # One call succeeds on its fifth attempt and another does not. Then three
+  # overlapping calls get only Conflicts, and the last call gets a single one.
   - name: always-conflict
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 23s
@@ -119,8 +121,8 @@ scenarios:
       - at 19s mend configmaps.update
       - at 19s mend configmaps.patch
       - at 20s kubectl create configmap couple -n ferry --from-literal=arriving=2
-  # Reads and writes fail in other ways, at the first try and after a Conflict.
-  # One write is stored and never answered.
+  # Reads and writes fail with errors other than Conflict, on the first attempt
+  # and after a Conflict. One write is stored, but its response is lost.
   - name: bad-line
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 65s

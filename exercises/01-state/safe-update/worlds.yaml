@@ -1,8 +1,10 @@
 # Scenarios in which wrong answers leave the cluster in a different state than
-# the solution does. docs/writing-exercises.md says how they are found. Of five
-# calls at once each gets through whatever it waits, so no group here is larger.
+# the solution does. docs/writing-exercises.md explains how to find them. Five
+# concurrent calls all succeed with any backoff, so no group here is larger than
+# five.
 
-# Groups board while the captain changes, and one write is never answered.
+# The count is incremented while another client edits the same ConfigMap, and
+# the response to one write is lost.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 42s
   steps:

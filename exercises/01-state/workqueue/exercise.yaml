@@ -39,15 +39,15 @@ todos:
   - Add a key later
   - Slow down what fails
 scenarios:
-  # Asks for all short stories of calls and waits, and for longer ones.
+  # Runs every short sequence of queue calls and waits, and some longer ones.
   - name: questions
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 1s
     seeds: [1]
     steps:
       - at 0s kubectl annotate node node-1 clusterwright/questions=all
-  # The set changes four times while its worker waits for an answer, and one
-  # more look does for all of them. Then creates fail for two seconds.
+  # The ReplicaSet changes four times while its worker waits for a response, and
+  # one more sync covers all four. Then Pod creates fail for two seconds.
   - name: busy-worker
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 20s
@@ -63,8 +63,8 @@ scenarios:
       - at 12s refuse pods.create of replicaset-controller with 503
       - at 12s kubectl patch replicaset counters -p '{"spec":{"replicas":4}}'
       - at 14s mend pods.create
-  # Two sets take turns, and each step waits for a key that only a timer brings
-  # back. In the middle the controller begins anew, with an empty queue.
+  # Two ReplicaSets scale in turn, and each step waits for a key that only a
+  # timer requeues. Midway, the controller restarts with an empty queue.
   - name: rolling-update
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 32s

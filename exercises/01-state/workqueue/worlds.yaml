@@ -1,8 +1,9 @@
 # Scenarios in which wrong answers leave the cluster in a different state than
 # the solution does. docs/writing-exercises.md says how they are found.
 
-# Creates fail for a while, and only the queue brings the key back. Then the set
-# grows while its worker is busy, and Pods become available by a timer alone.
+# Pod creates fail for a while, so only the queue's retry triggers another sync.
+# Then the ReplicaSet is scaled up while its worker is busy, and only a timer
+# triggers the sync that counts the Pods as available.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 28s
   steps:

@@ -2,7 +2,7 @@
 # the solution does. docs/writing-exercises.md explains how to find them. Each
 # must expose a wrong answer that no other does, and accept all correct ones.
 
-# More is asked than there is, until one goes.
+# The Pods request more CPU than the cluster has, until one is deleted.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 30s
   steps:
@@ -44,7 +44,7 @@
       spec:
         containers:
         - {name: app-0, image: busybox:1.36, command: [sleep, "3600"], resources: {requests: {cpu: "500m"}}}
-# A small Pod goes, and a large one takes its place.
+# A small Pod is deleted, and a large one takes its place.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 25s
   steps:
@@ -77,7 +77,8 @@
         nodeSelector: {kubernetes.io/hostname: node-1}
         containers:
         - {name: app-0, image: busybox:1.36, command: [sleep, "3600"], resources: {requests: {cpu: "1"}}}
-# Labels of nodes: wanted, required and only wished for.
+# Pods select nodes by label, with nodeSelector and with required and preferred
+# node affinity.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 15s
   steps:
@@ -135,7 +136,7 @@
               preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node-9]}]}
         containers:
         - {name: app-0, image: busybox:1.36, command: [sleep, "3600"]}
-# Taints and who bears them, and a cordon.
+# Tainted nodes, Pods with various tolerations, and a cordoned node.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 30s
   steps:
@@ -223,7 +224,7 @@
         nodeSelector: {kubernetes.io/hostname: node-3}
         containers:
         - {name: app-0, image: busybox:1.36, command: [sleep, "3600"]}
-# Ports of the machine, which others have.
+# Pods request host ports that other Pods already use.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 15s
   steps:
@@ -271,8 +272,8 @@
       spec:
         containers:
         - {name: app-0, image: busybox:1.36, command: [sleep, "3600"], ports: [{containerPort: 80}]}
-# Containers are added up, those that run in turn are not, and who is done holds
-# nothing.
+# Container requests are summed, init container requests are not, and a finished
+# Pod reserves nothing.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 40s
   steps:
@@ -308,7 +309,8 @@
       spec:
         containers:
         - {name: app-0, image: busybox:1.36, command: [sleep, "3600"], resources: {requests: {cpu: "500m"}}, ports: [{containerPort: 80, hostPort: 9090, protocol: TCP}]}
-# Memory, a resource that no node has, and a wish of the taint.
+# Memory requests, an extended resource that no node has, and a PreferNoSchedule
+# taint.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 20s
   steps:
@@ -343,7 +345,7 @@
       spec:
         containers:
         - {name: app-0, image: busybox:1.36, command: [sleep, "3600"], resources: {requests: {memory: 5Gi}}}
-# Several reasons at once, of which the first is told.
+# A node fails several filters at once, and only the first reason is reported.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 12s
   steps:
@@ -389,7 +391,7 @@
       spec:
         containers:
         - {name: app-0, image: busybox:1.36, command: [sleep, "3600"], resources: {requests: {cpu: "3"}}}
-# The first step of a Pod needs the most, and to be sent takes a while.
+# Each Pod's init container has its largest request, and binds are slow.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 25s
   steps:
@@ -414,7 +416,7 @@
         - {name: init-0, image: busybox:1.36, command: [sleep, "1"], resources: {requests: {cpu: "3"}}}
         containers:
         - {name: app-0, image: busybox:1.36, command: [sleep, "3600"], resources: {requests: {cpu: 100m}}}
-# A node takes only so many.
+# A node accepts only as many Pods as allocatable.pods allows.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 10s
   steps:

@@ -54,15 +54,15 @@ todos:
   - Which node loses least
   - Who sends nobody away
 scenarios:
-  # Asks the choice about three thousand full nodes, alone and side by side. All
-  # that a choice can get wrong without remembering anything shows here.
+  # Tests victim selection on about three thousand full nodes, singly and in
+  # groups. This catches every mistake that does not depend on earlier calls.
   - name: questions
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 1s
     seeds: [1]
     steps:
       - at 0s kubectl annotate node node-1 clusterwright/questions=victims
-  # Important Pods come to a full cluster: the story of the recording.
+  # High-priority Pods arrive in a full cluster, as in the recording.
   - name: full-house
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 45s
@@ -73,9 +73,10 @@ scenarios:
       - at 6s kubectl apply -f high-1.yaml
       - at 22s kubectl apply -f never-1.yaml
       - at 31s kubectl apply -f high-2.yaml
-  # A victim takes all of its 30 s. Meanwhile another node frees itself, and a
-  # second important Pod comes. Then a Deployment loses one Pod after the other:
-  # its budget changes with each, and it makes new ones, which have to wait.
+  # A victim uses its whole 30 s grace period. Meanwhile capacity frees up on
+  # another node, and a second high-priority Pod arrives. Then a Deployment's
+  # Pods are preempted one by one: its disruption budget changes each time, and
+  # the replacement Pods stay Pending.
   - name: long-goodbye
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 60s

@@ -1,9 +1,10 @@
 # Scenarios in which wrong answers leave the cluster in a different state than
 # the solution does. docs/writing-exercises.md explains how to find them. Each
-# must expose a wrong answer that no other does, and accept all correct ones. No
-# two choices in them are equally good.
+# must expose a wrong answer that no other does, and accept all correct ones.
+# They contain no ties between preemption choices.
 
-# Pilots come to full ships, one after the other, and a guest, who waits.
+# High-priority Pods arrive at full nodes one after another. The Pod in
+# guest.yaml has to wait.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 50s
   steps:
@@ -150,7 +151,8 @@
         terminationGracePeriodSeconds: 5
         containers:
         - {name: main, image: busybox:1.36, command: [sleep, "3600"], resources: {requests: {cpu: "2"}}}
-# A budget keeps the least important ones as long as anybody else can go.
+# A PodDisruptionBudget protects the lowest-priority Pods as long as other
+# victims are available.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 40s
   steps:
@@ -264,7 +266,8 @@
         terminationGracePeriodSeconds: 5
         containers:
         - {name: main, image: busybox:1.36, command: [sleep, "3600"], resources: {requests: {cpu: "4"}}}
-# Two outings are worse than one; who began later leaves; a closed ship is no help.
+# Two lowest-priority victims are worse than one, the Pod that started later is
+# preempted first, and preempting on a cordoned node does not help.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 50s
   steps:

@@ -49,7 +49,7 @@ todos:
   - Nothing fits
   - Who wakes you
 scenarios:
-  # The story of the recording: room is scarce, and comes piece by piece.
+  # Capacity is scarce and frees up a little at a time, as in the recording.
   - name: full-ship
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 60s
@@ -64,8 +64,8 @@ scenarios:
       - at 20s kubectl taint node node-3 closed-
       - at 35s exit fill-1/main code=0
       - at 50s kubectl delete pod fill-2 --wait=false
-  # Binds are slow, lost and refused, and a Pod goes while its bind is on the way.
-  # At last the scheduler hears of all changes a second later.
+  # Binds are slow, lost and rejected, and a Pod is deleted while its bind is in
+  # flight. Finally, the scheduler's Pod watch lags by one second.
   - name: slow-harbour
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 98s
@@ -85,8 +85,9 @@ scenarios:
       - at 90s slow pods.watch of kube-scheduler by 1s
       - at 92s kubectl apply -f first-late.yaml
       - at 92500ms kubectl apply -f second-late.yaml
-  # A node can take a Pod while its refusal is still being written. Later the
-  # scheduler is replaced, and paused while a name changes hands.
+  # A node becomes feasible while the Pod's Unschedulable condition is still
+  # being written. Later the scheduler restarts, and is then paused while a Pod
+  # is replaced by another with the same name.
   - name: strangers
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 84s
@@ -108,14 +109,14 @@ scenarios:
       - at 60s cut watch of kube-scheduler
       - at 67s kubectl apply -f apart.yaml
       - at 80s kubectl taint node node-3 closed-
-  # Changes of all kinds let one Pod in each, and nothing else wakes it in time.
-  # Then binds are refused while a node and the Pod keep changing, and a Pod
-  # waits for the room that a failed bind gives back, and its reason stays the
-  # same. A node joins, and a Pod is bound and deleted before the scheduler
-  # has seen it there. At last no reason can be written, and a Pod gets a
-  # toleration during its back-off; a node comes to suit a Pod that only a
-  # finalizer keeps. This scenario is the longest so that the plainer failures
-  # of the others are told first.
+  # Each kind of cluster change makes one Pod schedulable, and nothing else
+  # requeues that Pod in time. Then binds are rejected while a node and the Pod
+  # keep changing, and a Pod waits, with an unchanged reason, for the capacity
+  # that a failed bind releases. A node joins, and a Pod is bound and deleted
+  # before the scheduler sees the binding. Finally, status writes fail, a Pod
+  # gains a toleration during its backoff, and a node becomes feasible for a
+  # deleted Pod that only a finalizer keeps. This is the longest scenario, so
+  # that simpler failures in the others are reported first.
   - name: turning-tide
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 99s

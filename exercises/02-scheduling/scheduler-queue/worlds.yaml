@@ -2,10 +2,11 @@
 # the solution does. docs/writing-exercises.md explains how to find them. Each
 # must expose a wrong answer that no other does, and accept all correct ones.
 
-# One machine, with room for one at a time, and Pods that never fit and
-# must hold up nobody. Priorities are numbers: as text, 200 would be above
-# 1000. A scheduler that begins anew hears of the younger of two equals first.
-# The first Pod changes on its way, and keeps its room from a more urgent one.
+# One node that fits one Pod at a time, plus Pods that never fit and must not
+# block the queue. Priorities must be compared as numbers: as strings, 200 would
+# rank above 1000. After a restart, the scheduler sees the newer of two
+# equal-priority Pods first. The first Pod is updated during its bind, and must
+# not lose its reserved capacity to a higher-priority Pod.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 60s
   steps:
@@ -82,7 +83,7 @@
         priorityClassName: high
         containers: [{name: app, image: nginx:1.27, resources: {requests: {cpu: 3}}}]
 
-# Requests go wrong while Pods compete for the last room.
+# Binds fail while Pods compete for the last free capacity.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 100s
   steps:
@@ -127,7 +128,8 @@
         containers: [{name: app, image: nginx:1.27, resources: {requests: {cpu: 1}}}]
   atEnd: true
 
-# A name changes hands while the Pod is on its way, and while it waits.
+# A Pod is deleted and recreated with the same name, once during its bind and
+# once while it waits in the queue.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 70s
   steps:
@@ -164,10 +166,10 @@
         containers: [{name: app, image: nginx:1.27, resources: {requests: {cpu: 1}}}]
   atEnd: true
 
-# Whoever is not ready, or somebody else's, is left alone. A Pod waits for one
-# reason, which is not written at the first try, and then for another. Two Pods
-# of one name are on their way at once. Nodes come and go, which changes only
-# the numbers in a reason.
+# Gated Pods and other schedulers' Pods are skipped. A Pod is unschedulable for
+# one reason, whose first status write fails, and then for another. Two Pods
+# with the same name are being bound at once. Nodes are added and removed, which
+# changes only the counts in the Unschedulable message.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 66s
   steps:
@@ -225,8 +227,8 @@
       spec:
         containers: [{name: app, image: nginx:1.27, resources: {requests: {cpu: 1}}}]
 
-# The scheduler has another name, and leaves the default one's Pods alone: also
-# one that has taken a name for which a bind is on its way.
+# The scheduler has a custom name and must skip the default scheduler's Pods,
+# including one that reuses the name of a Pod whose bind is in flight.
 - fixture: solo epoch=2026-12-01T08:00:00Z scheduler-name=ferry-scheduler
   run: 16s
   steps:

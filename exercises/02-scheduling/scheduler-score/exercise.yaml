@@ -47,15 +47,16 @@ todos:
   - Preferred node affinity
   - Siblings, spread over the nodes
 scenarios:
-  # Asks for the scores of a thousand Pods and nodes, and needs no Pod for it.
-  # All that scores can get wrong without remembering anything shows here.
+  # Tests the scores of a thousand Pods and nodes without running any Pod. This
+  # catches every mistake that does not depend on earlier calls.
   - name: questions
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 1s
     seeds: [1]
     steps:
       - at 0s kubectl annotate node node-1 clusterwright/questions=scores
-  # Replicas on equal nodes: some come, some go, and others take their place.
+  # A Deployment on identical nodes is scaled up, and then some of its Pods are
+  # deleted and replaced.
   - name: replicas
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 24s
@@ -64,7 +65,7 @@ scenarios:
       - at 0s kubectl create deployment web --image=nginx:1.27 --replicas=4
       - at 10s kubectl scale deployment web --replicas=9
       - at 14s kubectl delete pod -l app=web --field-selector spec.nodeName=node-2 --wait=false
-  # Nodes change between one Pod and the next: what was remembered is wrong.
+  # Nodes change between one Pod and the next, so cached scores go stale.
   - name: soft-wishes
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 20s

@@ -2,7 +2,8 @@
 # the solution does. docs/writing-exercises.md explains how to find them. Each
 # must expose a wrong answer that no other does, and accept all correct ones.
 
-# Pods of all sizes on unequal nodes; one ends, and one says nothing of its size.
+# Pods of various sizes on nodes of different sizes. One Pod finishes, and some
+# have no resource requests.
 - fixture: mixed epoch=2026-12-01T08:00:00Z
   run: 25s
   steps:
@@ -41,7 +42,8 @@
       spec:
         containers:
         - {name: main, image: busybox:1.36, command: [sleep, "3600"], resources: {requests: {cpu: 100m, memory: 2Gi}}}
-# Soft taints and wishes against each other, and against room.
+# PreferNoSchedule taints, preferred node affinity and free capacity favor
+# different nodes.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 20s
   steps:
@@ -77,7 +79,7 @@
             - {weight: 60, preference: {matchExpressions: [{key: disk, operator: In, values: [fast]}]}}
         containers:
         - {name: main, image: busybox:1.36, command: [sleep, "3600"]}
-# Replicas whose neighbours are others'.
+# A Deployment's replicas share nodes with Pods of other workloads.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 25s
   steps:

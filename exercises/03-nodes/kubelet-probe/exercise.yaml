@@ -36,7 +36,7 @@ todos:
   - Results in a row
   - The end
 scenarios:
-  # Containers that answer after a script, all at once.
+  # Runs many containers at once, each with scripted probe results.
   - name: scripts
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 96s

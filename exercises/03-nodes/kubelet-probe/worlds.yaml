@@ -2,7 +2,8 @@
 # the solution does. docs/writing-exercises.md explains how to find them. Each
 # must expose a wrong answer that no other does, and accept all correct ones.
 
-# A Pod with all three probes: it starts slowly, is away, and gets stuck.
+# A Pod with all three probes starts slowly, becomes unready for a while, and
+# later fails its liveness probe.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 150s
   steps:
@@ -24,7 +25,8 @@
           startupProbe: {httpGet: {path: /, port: 80}, periodSeconds: 2, failureThreshold: 20}
           livenessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 4, failureThreshold: 3}
           readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 3, failureThreshold: 3, successThreshold: 3}
-# Stuck: it is ended, and the next container begins anew.
+# A container keeps failing its liveness probe and is killed. Probing starts
+# over for its replacement.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 110s
   steps:
@@ -42,8 +44,8 @@
           image: nginx:1.27
           livenessProbe: {httpGet: {path: /, port: 80}, initialDelaySeconds: 8, periodSeconds: 5, failureThreshold: 4}
           readinessProbe: {httpGet: {path: /, port: 80}, initialDelaySeconds: 12, periodSeconds: 3}
-# Single failures far from each other are no illness, and nobody asks any more
-# whether it has started.
+# Brief liveness failures that are far apart cause no restart, and the startup
+# probe no longer runs once it has succeeded.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 130s
   steps:
@@ -63,7 +65,8 @@
           image: nginx:1.27
           startupProbe: {httpGet: {path: /, port: 80}, periodSeconds: 2, failureThreshold: 3}
           livenessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 5, failureThreshold: 3}
-# It wakes up slowly.
+# The container takes 25 s to start, so liveness must wait for the startup
+# probe.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 50s
   steps:

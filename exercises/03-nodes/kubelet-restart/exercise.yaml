@@ -42,7 +42,7 @@ scenarios:
     seeds: [1]
     steps:
       - at 1s kubectl annotate node node-1 clusterwright/questions=all
-  # A container that fails at once, for four minutes.
+  # A container that exits with an error immediately, observed for four minutes.
   - name: crash-loop
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 250s

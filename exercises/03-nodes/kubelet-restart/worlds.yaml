@@ -2,7 +2,7 @@
 # the solution does. docs/writing-exercises.md explains how to find them. Each
 # must expose a wrong answer that no other does, and accept all correct ones.
 
-# Containers that end well or badly, under each policy.
+# Containers succeed or fail under each restartPolicy.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 40s
   steps:
@@ -11,7 +11,7 @@
     - at 1s kubectl run well --image=busybox:1.36 --restart=OnFailure --command -- sh -c "sleep 5; exit 0"
     - at 1s kubectl run never --image=busybox:1.36 --restart=Never --command -- sh -c "sleep 5; exit 1"
     - at 1s kubectl run done --image=busybox:1.36 --restart=Never --command -- sh -c "sleep 5; exit 0"
-# One of two is over, under each policy.
+# One of a Pod's two containers has exited, under each restartPolicy.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 60s
   steps:
@@ -38,13 +38,14 @@
         containers:
         - {name: app-0, image: busybox:1.36, command: [sh, -c, sleep 4; exit 0]}
         - {name: app-1, image: busybox:1.36, command: [sh, -c, sleep 9; exit 1]}
-# The second wait is longer than the first, and the container is still out.
+# The second backoff is longer than the first, so the container is still waiting
+# when the run ends.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 62s
   steps:
     - at 1s kubectl run web --image=busybox:1.36 --command -- sh -c "sleep 12; exit 1"
   atEnd: true
-# A container was made again, and its start does not go well at first.
+# A container is recreated, and the first attempt to start it fails.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 45s
   steps:

@@ -59,8 +59,8 @@ scenarios:
       - at 5s exit fetch code=1
       - at 30s exit web code=1
       - at 32s exit web code=1
-  # What one Pod has pulled is there for the next; a pull fails, and is mended.
-  # Then a Pod goes, and another has its name.
+  # An image pulled for one Pod is reused by the next. A pull fails and later
+  # succeeds. Then a Pod is deleted and recreated with the same name.
   - name: images
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 75s
@@ -82,7 +82,7 @@ scenarios:
     steps:
       - at 2s fail pull of redis:7
       - at 2s kubectl apply -f pier.yaml
-  # After each of its steps the kubelet is killed; then before each.
+  # The kubelet is killed after each of its CRI calls, and then before each.
   - name: killed-anywhere
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 100s

@@ -1,11 +1,11 @@
 # Scenarios in which wrong answers leave the cluster in a different state than
 # the solution does. docs/writing-exercises.md explains how to find them. Each
-# must expose a wrong answer that no other does, and accept all correct ones. An
-# answer may take one step a call, and so need some seconds more: only the end
-# counts.
+# must expose a wrong answer that no other does, and accept all correct ones. A
+# correct answer may take one step per call and need a few more seconds, so only
+# the final state is compared.
 
-# Init containers that end well, badly or never, and containers that are not
-# ready, or fail again and again.
+# Init containers that succeed, fail or never exit, and app containers that are
+# not ready or keep crashing.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 48s
   steps:
@@ -69,7 +69,8 @@
         - name: door
           image: nginx:1.27
           readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 2}
-# The first container's image takes long, the second one's is there.
+# The first container's image is slow to pull. The second container's image is
+# already on the node.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 30s
   steps:
@@ -86,7 +87,7 @@
         containers:
         - {name: app-0, image: nginx:1.27}
         - {name: app-1, image: busybox:1.36, command: [sleep, "3600"]}
-# Another Pod gets the name.
+# A Pod is force-deleted, and a new Pod is created with the same name.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 45s
   steps:
@@ -94,7 +95,8 @@
     - at 15s kubectl delete pod web --grace-period=0 --force
     - at 20s kubectl run web --image=nginx:1.27
   atEnd: true
-# What the node has and what it has not, while the registry is away.
+# Pods need images that are cached on the node and images that are not, while
+# image pulls fail.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 60s
   steps:
@@ -115,7 +117,7 @@
         - {name: app-0, image: redis:7}
         - {name: app-1, image: busybox:1.36, command: [sleep, "3600"]}
   atEnd: true
-# The kubelet is killed between its steps.
+# The kubelet is killed between two CRI calls.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 70s
   steps:
@@ -126,7 +128,8 @@
     - at 36s kubectl run till --image=nginx:1.27
     - at 45s start kubelet/node-1
   atEnd: true
-# The runtime refuses each start, and another step once.
+# The container runtime rejects every start. In the next scenario it rejects one
+# start and one create.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 30s
   steps:

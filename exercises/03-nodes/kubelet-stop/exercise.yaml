@@ -43,8 +43,8 @@ todos:
   - The order
   - The sandbox, and the final status
   - The final delete
-# The clock of a cluster counts from its start, which is at a date of today: who
-# takes one for the other is wrong by decades.
+# clock.now() counts from the cluster's start, while timestamps use the
+# present-day epoch below. An answer that confuses the two is off by decades.
 scenarios:
   - name: ways-to-go
     fixture: solo epoch=2026-12-01T00:00:00Z
@@ -60,8 +60,8 @@ scenarios:
     steps:
       - at 2s kubectl apply -f convoy.yaml
       - at 15s kubectl delete pod convoy --wait=false
-  # After each of its steps the kubelet is killed; in the end with a container
-  # that was made and never started.
+  # The kubelet is killed after each step of stopping a Pod. The last crash
+  # leaves a container that was created but never started.
   - name: killed-anywhere
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 75s
@@ -81,7 +81,8 @@ scenarios:
       - at 40s kubectl run unborn --image=nginx:1.27
       - at 43s kubectl delete pod unborn --grace-period=5 --wait=false
       - at 45s start kubelet/node-1
-  # The runtime goes down while it ends a container, and a last status is lost.
+  # The container runtime crashes while stopping a container, and a Pod's final
+  # status update is lost.
   - name: in-bad-times
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 75s

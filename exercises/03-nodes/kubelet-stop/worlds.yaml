@@ -2,7 +2,8 @@
 # the solution does. docs/writing-exercises.md explains how to find them. Each
 # must expose a wrong answer that no other does, and accept all correct ones.
 
-# Hooks, sidecars and deaf programs share one grace period.
+# preStop hooks, sidecars and containers that ignore SIGTERM all share one grace
+# period.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 50s
   steps:
@@ -30,7 +31,8 @@
           image: nginx:1.27
           lifecycle: {preStop: {exec: {command: [sleep, "5"]}}}
         - {name: app-1, image: busybox:1.36, command: [sleep, "3600"]}
-# The others end at once, one sidecar after its hook, and one is deaf.
+# Most containers exit immediately, one sidecar exits after its preStop hook,
+# and the rest ignore SIGTERM.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 75s
   steps:
@@ -65,8 +67,8 @@
           lifecycle: {preStop: {exec: {command: [sleep, "6"]}}}
         containers:
         - {name: app-0, image: nginx:1.27}
-# A hook that takes all the time, one that cannot run, and a program with an end
-# of its own.
+# One preStop hook outlasts the grace period, another cannot run, and one
+# container exits on its own.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 45s
   steps:
@@ -89,7 +91,8 @@
           image: nginx:1.27
           args: [-c, /etc/other.conf]
           lifecycle: {preStop: {exec: {command: [no-such-program]}}}
-# One container was made and never started, another one cannot be.
+# One container was created but never started. Another cannot be created,
+# because its image pull fails.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 70s
   steps:
@@ -100,8 +103,8 @@
     - at 30s fail pull of redis:7
     - at 31s kubectl run never --image=redis:7
     - at 40s kubectl delete pod never --wait=false
-# It goes by force, and another Pod has the name when the kubelet's own delete
-# arrives. A further one has to go while it is still being made ready.
+# A Pod is force-deleted, and a new Pod has its name by the time the kubelet's
+# own delete arrives. Another Pod is deleted while it is still initializing.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 60s
   steps:
@@ -122,7 +125,8 @@
         - {name: init-0, image: busybox:1.36, command: [sleep, "3600"]}
         containers:
         - {name: app-0, image: nginx:1.27}
-# A report gets lost on the way, and the runtime refuses once.
+# A status update is lost, and in the next scenario the container runtime
+# rejects one stop request.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 90s
   steps:
@@ -135,7 +139,7 @@
     - at 1s kubectl run web --image=nginx:1.27
     - at 14s refuse cri.stopContainer of kubelet/node-1 with 500 once
     - at 15s kubectl delete pod web --wait=false
-# The kubelet is killed while a Pod ends.
+# The kubelet is killed while a Pod is terminating.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 70s
   steps:

@@ -2,7 +2,8 @@
 # the solution does. docs/writing-exercises.md explains how to find them. Each
 # must expose a wrong answer that no other does, and accept all correct ones.
 
-# Pods that bear much or little, a second taint, and one that goes in time.
+# Pods with long and short tolerations, a second taint, and a taint that is
+# removed before the eviction is due.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 90s
   steps:
@@ -98,7 +99,7 @@
         nodeName: node-1
         tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 15}]
         containers: [{name: app-0, image: nginx:1.27}]
-# A Pod comes to a node that has had its taint for an hour.
+# A Pod is created on a node that was tainted an hour ago.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 30s
   steps:
@@ -113,7 +114,8 @@
         nodeName: node-1
         tolerations: [{key: maintenance, operator: Exists, effect: NoExecute, tolerationSeconds: 15}]
         containers: [{name: app-0, image: nginx:1.27}]
-# A dead machine ends no Pod, and no Pod waits for another one.
+# Pods on a crashed node never finish terminating, so one eviction must not wait
+# for another.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 60s
   steps:
@@ -145,7 +147,8 @@
         nodeName: node-2
         tolerations: [{key: maintenance, operator: Exists, effect: NoExecute, tolerationSeconds: 10}]
         containers: [{name: app-0, image: nginx:1.27}]
-# Another Pod has the name when the request arrives, and has to go as well.
+# A new Pod has the same name by the time the delete request arrives. It must be
+# evicted too.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 75s
   steps:
@@ -163,7 +166,8 @@
         nodeName: node-1
         tolerations: [{key: maintenance, operator: Exists, effect: NoExecute, tolerationSeconds: 10}]
         containers: [{name: app-0, image: nginx:1.27}]
-# The same, when its condition comes late.
+# A Pod is replaced by one with the same name while the write of its
+# DisruptionTarget condition is delayed.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 45s
   steps:
@@ -183,7 +187,8 @@
         nodeName: node-1
         tolerations: []
         containers: [{name: app-0, image: nginx:1.27}]
-# The condition gets lost, and comes before the end all the same.
+# The first write of the DisruptionTarget condition fails. The condition must
+# still be set before the Pod is deleted.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 60s
   steps:
@@ -200,7 +205,7 @@
         tolerations: []
         containers: [{name: app-0, image: nginx:1.27}]
   atEnd: true
-# A budget that forbids each eviction is no matter of taints.
+# Taint-based eviction ignores a PodDisruptionBudget that allows no disruptions.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 40s
   steps:
@@ -217,7 +222,8 @@
         nodeName: node-1
         tolerations: []
         containers: [{name: app-0, image: nginx:1.27}]
-# A controller that begins finds the taint there, and a Pod gets its node late.
+# The taint already exists when the controller starts, and a Pod is bound to the
+# node later.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 70s
   steps:
@@ -243,7 +249,7 @@
         nodeSelector: {kubernetes.io/hostname: node-1}
         tolerations: [{key: maintenance, operator: Exists, effect: NoExecute, tolerationSeconds: 5}, {operator: Exists, effect: NoSchedule}]
         containers: [{name: app-0, image: nginx:1.27}]
-# Requests that go wrong once.
+# One delete request is rejected, and another is lost.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 75s
   steps:

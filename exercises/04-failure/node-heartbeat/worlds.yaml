@@ -2,8 +2,8 @@
 # the solution does. docs/writing-exercises.md explains how to find them. Each
 # must expose a wrong answer that no other does, and accept all correct ones.
 
-# Two machines are gone at once, one of them cordoned before, one comes back, and
-# goes again.
+# Two nodes crash at once, one of them already cordoned. The other recovers and
+# then crashes again.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 165s
   steps:
@@ -67,12 +67,13 @@
           metadata: {labels: {app: door}}
           spec:
             containers: [{name: app-0, image: nginx:1.27}]
-# A clock is set back, and its node is well.
+# A healthy node's clock is set back ten minutes.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 70s
   steps:
     - at 5s skew node-1 by -10m
-# Clocks are off, and a node has no machine yet.
+# Nodes with skewed clocks crash, and a Node is registered with no machine
+# behind it yet.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 75s
   steps:
@@ -82,26 +83,26 @@
     - at 12s crash node-2
     - at 12s crash node-3
     - at 20s register node-4
-# A node says that it is not ready, and then nothing.
+# A node reports NotReady and then stops sending heartbeats.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 95s
   steps:
     - at 2s crash container-runtime/node-2
     - at 34s crash node-2
-# The observer sleeps, and later another one takes its place.
+# The controller is paused for 58 s, and later restarts.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 130s
   steps:
     - at 5s pause node-lifecycle-controller for 58s
     - at 66s crash node-3
     - at 76s replace node-lifecycle-controller
-# It sleeps while a machine is gone.
+# The controller is paused while a node is down.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 85s
   steps:
     - at 5s crash node-2
     - at 20s pause node-lifecycle-controller for 45s
-# A verdict gets lost on its way.
+# The status update that marks a node Unknown is lost.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 110s
   steps:
@@ -109,7 +110,7 @@
     - at 5s crash node-1
     - at 20s lose request of nodes/status.* of node-lifecycle-controller once
   atEnd: true
-# Two nodes wait for their first status: somebody else has written a condition of
+# Two nodes have not posted a status yet. Another client writes a condition on
 # one, and the other renews its Lease.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 85s

@@ -2,7 +2,8 @@
 # the solution does. docs/writing-exercises.md explains how to find them. Each
 # must expose a wrong answer that no other does, and accept all correct ones.
 
-# One node is unwell, then well, then gone, and back. Others have tainted it, too.
+# A node goes NotReady, recovers, becomes unreachable and recovers again. It
+# also has taints that the controller does not manage.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 150s
   steps:
@@ -11,7 +12,7 @@
     - at 45s start container-runtime/node-2
     - at 62s crash node-2
     - at 130s start node-2
-# A whole zone is dark, and a node of the other one.
+# Every node in one zone crashes, along with one node in the other zone.
 - fixture: two-zones epoch=2026-12-01T08:00:00Z
   run: 100s
   steps:
@@ -19,7 +20,7 @@
     - at 5s crash node-2
     - at 5s crash node-3
     - at 5s crash node-4
-# Most of a small zone is silent.
+# Most nodes in a small zone become unreachable.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 90s
   steps:
@@ -28,14 +29,15 @@
     - at 8s crash node-1
     - at 8s crash node-2
     - at 8s crash node-3
-# Two of three are, and one of them was unwell before.
+# Two of a zone's three nodes become unreachable. One of them has already lost
+# its container runtime.
 - fixture: two-zones epoch=2026-12-01T08:00:00Z
   run: 90s
   steps:
     - at 2s crash container-runtime/node-2
     - at 5s crash node-1
     - at 20s crash node-2
-# Half of a zone is.
+# Half of a zone's nodes become unreachable.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 90s
   steps:
@@ -45,7 +47,7 @@
     - at 8s crash node-4
     - at 8s crash node-5
     - at 8s crash node-6
-# All are, until one comes back.
+# All nodes become unreachable, and then one recovers.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 120s
   steps:

@@ -63,8 +63,8 @@ scenarios:
     steps:
       - at 0s kubectl apply -f ferry.yaml
       - at 5s kubectl get pods -o name | head -n 1 | xargs kubectl delete --wait=false
-  # The last steps ask what somebody remembers who has begun anew, and who was
-  # refused in the middle of a batch.
+  # The last steps test the controller's expectations after a restart, and after
+  # a create is rejected in the middle of a batch.
   - name: late-news
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 31s
@@ -80,8 +80,8 @@ scenarios:
       - at 26s kubectl create quota few --hard=pods=6
       - at 27s kubectl scale rs ferry --replicas=9
       - at 27030ms kubectl delete quota few
-  # A Pod that goes within 2 s counts as chosen together with the one before, so
-  # the sizes are farther apart.
+  # Deletions within 2 s of each other are graded as one choice, so the
+  # scale-downs are more than 2 s apart.
   - name: too-many
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 30s

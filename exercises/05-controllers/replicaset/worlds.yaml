@@ -2,8 +2,8 @@
 # the solution does. docs/writing-exercises.md explains how to find them. Each
 # must expose a wrong answer that no other does, and accept all correct ones.
 
-# All that a template may have, a selector that is no mere list of labels, and a
-# set that comes again under its name.
+# A Pod template with labels and annotations, a selector with matchExpressions,
+# and a ReplicaSet that is deleted and recreated with the same name.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 45s
   steps:
@@ -27,7 +27,7 @@
           spec:
             terminationGracePeriodSeconds: 2
             containers: [{name: app-0, image: nginx:1.27}]
-# Two sets at once, one of them elsewhere under the same name.
+# Two Deployments with the same name in different namespaces change at once.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 40s
   steps:
@@ -38,7 +38,7 @@
     - at 8s kubectl scale deployment web --replicas=1 -n other
     - at 16s kubectl set image deployment/web nginx=nginx:1.28 -n other
     - at 26s kubectl rollout restart deployment/web
-# Requests that go wrong once.
+# Create, delete and status requests each fail once.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 100s
   steps:
@@ -50,7 +50,8 @@
     - at 50s refuse replicasets/status.* of replicaset-controller with 409 once
     - at 50s kubectl scale deployment web --replicas=2
   atEnd: true
-# The controller is away while Pods go, and one is adopted when it is back.
+# Pods are deleted while the controller is paused or down, and one Pod is
+# adopted after the controller returns.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 50s
   steps:
@@ -61,8 +62,8 @@
     - at 26s kubectl scale deployment web --replicas=4
     - at 27s kubectl delete pods --selector=app=web --grace-period=0 --force
     - at 30s start replicaset-controller
-# The Pods of a machine that has gone dark are replaced when they are deleted,
-# though they never leave.
+# Pods on a crashed node are replaced as soon as they are marked for deletion,
+# even though they never finish terminating.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 100s
   steps:
@@ -81,7 +82,8 @@
           spec:
             tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 10}]
             containers: [{name: app-0, image: nginx:1.27}]
-# A set goes before the news of its Pods has come, and is there again.
+# A ReplicaSet is deleted before the watch reports its new Pods, and is then
+# recreated by its Deployment.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 15s
   steps:
@@ -89,7 +91,8 @@
     - at 1s kubectl create deployment web --image=nginx:1.27 --replicas=3
     - at 1300ms kubectl delete rs --all --wait=false
   atEnd: true
-# Pods take their time to leave, while fewer and then more are wanted.
+# The ReplicaSet is scaled down and then up while its Pods are slow to
+# terminate.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 25s
   steps:

@@ -45,16 +45,16 @@ todos:
   - How many old Pods may go
   - Which of them go first
 scenarios:
-  # Asks about all updates that there can be with few Pods. All that a step can
-  # get wrong without remembering anything shows here.
+  # Tests every rollout state that is possible with a few Pods. This catches
+  # every mistake that does not depend on earlier calls.
   - name: questions
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 1s
     seeds: [1]
     steps:
       - at 0s kubectl annotate node node-1 clusterwright/questions=all
-  # A version that works, one that cannot start, and back: the story of the
-  # recording.
+  # Rolls out a working version, then one that cannot start, and then rolls
+  # back, as in the recording.
   - name: friday
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 52s
@@ -65,8 +65,8 @@ scenarios:
       - at 15s kubectl set env deployment/web V=2
       - at 30s kubectl set image deployment/web web=busybox:9.99-nosuch
       - at 40s kubectl rollout undo deployment/web
-  # A shop of one Pod, a machine that dies, and more Pods wanted in the middle of
-  # an update that cannot end.
+  # A single-replica Deployment, a node crash, and a scale-up in the middle of a
+  # rollout that cannot finish.
   - name: high-season
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 110s

@@ -2,7 +2,7 @@
 # the solution does. docs/writing-exercises.md explains how to find them. Each
 # must expose a wrong answer that no other does, and accept all correct ones.
 
-# One version after the other, the second of which cannot start.
+# Several rollouts in a row. The second version cannot start.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 60s
   steps:
@@ -11,8 +11,8 @@
     - at 20s kubectl set image deployment/web nginx=nginx:1.28
     - at 40s kubectl scale deployment/web --replicas=2
     - at 45s kubectl set image deployment/web nginx=nginx:1.29
-# Machines have room for the old Pods alone: one has to go before a new one can
-# start.
+# The node only has capacity for the old Pods, so one must be deleted before a
+# new one can start.
 - fixture: solo epoch=2026-12-01T08:00:00Z
   run: 60s
   steps:
@@ -31,7 +31,8 @@
           spec:
             containers:
             - {name: web, image: "nginx:1.27", resources: {requests: {cpu: 900m}}}
-# Two Deployments with bounds of their own, one of which nobody wants for a while.
+# Two Deployments with different maxSurge and maxUnavailable. One is scaled to
+# zero for a while.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 60s
   steps:

@@ -46,15 +46,16 @@ todos:
   - Names of ports
   - No such name, or no such record
 scenarios:
-  # Asks about names that exist and names that nearly do, in small clusters.
+  # Queries names that exist, and similar names that do not, in small clusters.
   - name: questions
     fixture: solo dns=pods epoch=2026-12-01T00:00:00Z
     run: 1s
     seeds: [1]
     steps:
       - at 0.5s kubectl annotate node node-1 clusterwright/questions=all
-  # Programs ask by short names, through their search list. A ledger is not ready
-  # for a while, a Service goes and comes back, and the server begins anew.
+  # Clients resolve short names through their DNS search list. A ledger Pod is
+  # briefly not ready, a Service is deleted and recreated, and the DNS server
+  # restarts.
   - name: opening-day
     fixture: solo dns=pods epoch=2026-12-01T00:00:00Z
     run: 24s

@@ -1,8 +1,9 @@
 # Scenarios in which wrong answers leave the cluster in a different state than
-# the solution does. Answers are no objects, so Pods tell by their readiness
-# what they were told. docs/writing-exercises.md says how worlds are found.
+# the solution does. DNS responses are not API objects, so Pods expose them
+# through readiness probes. docs/writing-exercises.md explains how to find such
+# scenarios.
 
-# A ledger is not ready for a while, and a Service goes.
+# A ledger Pod is briefly not ready, and then a Service is deleted.
 - fixture: solo dns=pods epoch=2026-12-01T08:00:00Z
   run: 32s
   steps:

@@ -46,15 +46,16 @@ todos:
   - Nobody is ready
   - A Local policy
 scenarios:
-  # Asks about all small combinations of conditions, ports, slices and policies.
+  # Tests all small combinations of endpoint conditions, ports, EndpointSlices
+  # and traffic policies.
   - name: questions
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 1s
     seeds: [1]
     steps:
       - at 0s kubectl annotate node node-1 clusterwright/questions=all
-  # Three counters, of which one is not ready for a while and then goes: the
-  # story of the recording. Then the others go, and serve while they do.
+  # One of three Pods is briefly not ready and is then deleted, as in the
+  # recording. Then the other two are deleted, and serve while terminating.
   - name: closing-time
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 36s
@@ -65,8 +66,9 @@ scenarios:
       - at 9s probe readiness of web-a/web fails for 6s
       - at 20s kubectl delete pod web-a --wait=false
       - at 26s kubectl delete pod web-b web-c --wait=false
-  # Two ports whose numbers differ from Pod to Pod, the same name in another
-  # namespace, a Local policy, and a kube-proxy that is dead for a while.
+  # Two named ports whose numbers differ between Pods, a Service with the same
+  # name in another namespace, a Local traffic policy, and a kube-proxy that is
+  # down for a while.
   - name: two-harbours
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 30s

@@ -1,10 +1,11 @@
 # Scenarios in which wrong answers leave the cluster in a different state than
-# the solution does. Rules are no objects, so a Pod tells by its readiness
-# whether the Service answers it. docs/writing-exercises.md says how worlds are
-# found.
+# the solution does. Proxy rules are not API objects, so a Pod's readiness probe
+# shows whether the Service is reachable. docs/writing-exercises.md explains how
+# to find such scenarios.
 
-# Counters that answer are not ready, and get no connections. Then they are ready
-# again, and the policy is Local while the agent's own machine loses its counter.
+# Pods that could respond are not ready, so they must get no connections. After
+# they recover, the traffic policy becomes Local and the only web Pod on the
+# agent's node is deleted.
 - fixture: trio epoch=2026-12-01T08:00:00Z
   run: 44s
   steps:

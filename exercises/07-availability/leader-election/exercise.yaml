@@ -86,13 +86,15 @@ todos:
   - Give up in time
   - Whose clock
 scenarios:
-  # Plays short stories of rivals, races, lost requests, freezes and dates.
+  # Runs short test cases with competing candidates, races, lost requests,
+  # pauses and clock skew.
   - name: questions
     fixture: solo epoch=2026-12-01T00:00:00Z control-planes=1 managers=1
     run: 11s
     seeds: [1]
     flags: { questions: all }
-  # The other manager leads and is killed, as in the recording.
+  # The other controller manager is the leader and is killed, as in the
+  # recording.
   - name: leader-crashes
     fixture: solo epoch=2026-12-01T00:00:00Z control-planes=2 api-servers=1
     run: 34s
@@ -102,7 +104,8 @@ scenarios:
       - at 1s start kube-controller-manager/cp-1
       - at 6s crash kube-controller-manager/cp-2
       - at 6s kubectl create deployment web --image=nginx:1.27 --replicas=2
-  # Yours leads, and sleeps through a change of leaders.
+  # The learner's candidate is the leader, and is paused while another takes
+  # over.
   - name: leader-frozen
     fixture: solo epoch=2026-12-01T00:00:00Z control-planes=2 api-servers=1
     run: 34s

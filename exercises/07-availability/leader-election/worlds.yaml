@@ -1,9 +1,10 @@
 # Scenarios in which wrong answers leave the cluster in a different state than
-# the solution does. docs/writing-exercises.md says how they are found. Right
-# answers take over up to 9 s apart, so only the end counts.
+# the solution does. docs/writing-exercises.md explains how to find them.
+# Correct answers acquire the Lease up to 9 s apart, so only the final state is
+# compared.
 
-# The other manager dies for good. Yours takes over although a write is refused,
-# and keeps the helm through a lost answer.
+# The other controller manager crashes and stays down. The learner's candidate
+# takes over despite a rejected write, and remains leader after a lost response.
 - fixture: solo epoch=2026-12-01T08:00:00Z control-planes=2 api-servers=1
   run: 55s
   atEnd: true

@@ -51,7 +51,8 @@ todos:
   - Count the votes
   - Hear a leader
 scenarios:
-  # Explores all orderings of the small clusters in inputs.ts.
+  # Explores every ordering of events in the small clusters defined in
+  # inputs.ts.
   - name: orderings
     fixture: solo epoch=2026-12-01T00:00:00Z
     run: 1s

@@ -1,4 +1,4 @@
-# Seven for six places.
+# Seven Pods, of which the cluster can fit only six.
 apiVersion: v1
 kind: Pod
 metadata: {name: crowd-1}

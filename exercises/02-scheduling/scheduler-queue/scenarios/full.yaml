@@ -1,4 +1,4 @@
-# Three classes, and one Pod for each of two nodes of 4 cpu.
+# Three PriorityClasses, and two Pods that each nearly fill a 4-CPU node.
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
 metadata: {name: qlow}

@@ -1,5 +1,5 @@
-# One was placed by another scheduler. One never fits, and has the name of a
-# Pod in another namespace.
+# The first Pod was bound by another scheduler. The second never fits, and has
+# the same name as a Pod in another namespace.
 apiVersion: v1
 kind: Pod
 metadata: {name: moored}

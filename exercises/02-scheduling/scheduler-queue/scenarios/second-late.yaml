@@ -1,4 +1,4 @@
-# Comes first by its priority, so that it is tried before first-late is again.
+# This Pod has a higher priority, so it is tried before first-late is retried.
 apiVersion: v1
 kind: Pod
 metadata: {name: second-late}

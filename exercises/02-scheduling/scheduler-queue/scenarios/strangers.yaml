@@ -1,4 +1,5 @@
-# One names another scheduler, one has a gate, one has its node.
+# Three Pods that the scheduler must skip: one names another scheduler, one has
+# a scheduling gate, and one is already bound.
 apiVersion: v1
 kind: Pod
 metadata: {name: other}

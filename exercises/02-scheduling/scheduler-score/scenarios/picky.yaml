@@ -1,4 +1,4 @@
-# Its Pods would like a node with a fast disk, and a quiet one a little.
+# These Pods prefer a node with a fast disk and, less strongly, a quiet node.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: picky}

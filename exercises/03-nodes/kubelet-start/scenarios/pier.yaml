@@ -1,4 +1,4 @@
-# The image of its first container cannot be had.
+# The scenario makes the image pull for this Pod's first container fail.
 apiVersion: v1
 kind: Pod
 metadata: { name: pier }

@@ -1,5 +1,5 @@
-# Three ways to come by an image, one of which is on the node by then. The first
-# container is ready long after the others have started.
+# One container for each imagePullPolicy, all using an image that is already on
+# the node. The first container becomes ready long after the others start.
 apiVersion: v1
 kind: Pod
 metadata: { name: posters }

@@ -1,4 +1,4 @@
-# Two init containers of different images, then two containers.
+# Two init containers with different images, then two app containers.
 apiVersion: v1
 kind: Pod
 metadata: { name: timetable }

@@ -1,5 +1,5 @@
-# An app between two sidecars that it needs to the end. The hook of one takes
-# longer than the end of all others.
+# An app container that needs its two sidecars until it exits. One sidecar's
+# preStop hook takes longer than all the other containers take to stop.
 apiVersion: v1
 kind: Pod
 metadata: { name: convoy }

@@ -1,4 +1,4 @@
-# One never ends by itself, and the other takes its time before.
+# One container ignores SIGTERM, and the other has a slow preStop hook.
 apiVersion: v1
 kind: Pod
 metadata: { name: pair }

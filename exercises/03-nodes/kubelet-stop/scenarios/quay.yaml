@@ -1,5 +1,6 @@
-# One ends at once, one never, one takes its time before, one takes too much of
-# it, and one has hardly begun.
+# Five Pods: one exits immediately, one ignores SIGTERM, one has a slow preStop
+# hook, one has a hook that outlasts the grace period, and one is still running
+# its init container.
 apiVersion: v1
 kind: Pod
 metadata: { name: polite }

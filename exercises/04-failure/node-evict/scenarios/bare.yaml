@@ -1,4 +1,4 @@
-# It tolerates nothing, and is made a second time by the same name.
+# This Pod has no tolerations. It is created twice with the same name.
 apiVersion: v1
 kind: Pod
 metadata: {name: bare}

@@ -1,4 +1,4 @@
-# It comes to node-2 by way of the scheduler, when the taint is there.
+# The scheduler places this Pod on node-2 after the node has been tainted.
 apiVersion: v1
 kind: Pod
 metadata: {name: newcomer}

@@ -1,4 +1,4 @@
-# On node-2, which gets one taint, loses it and gets it again.
+# Pods on node-2, where one taint is added, removed and added again.
 apiVersion: v1
 kind: Pod
 metadata: {name: elsewhere}

@@ -1,4 +1,4 @@
-# On node-3, which gets a second taint while the clock runs.
+# Pods on node-3, which gets a second taint while their eviction timers run.
 apiVersion: v1
 kind: Pod
 metadata: {name: twenty}
@@ -12,7 +12,8 @@ spec:
     image: busybox:1.36
     command: ["sh", "-c", 'trap "exit 0" TERM; while :; do sleep 1 & wait $!; done']
 ---
-# The first taint takes nothing of the time that it has with the second.
+# Time spent under the first taint does not count toward the 30 s for which this
+# Pod tolerates the second.
 apiVersion: v1
 kind: Pod
 metadata: {name: forever-then-30s}
@@ -26,7 +27,7 @@ spec:
     image: busybox:1.36
     command: ["sh", "-c", 'trap "exit 0" TERM; while :; do sleep 1 & wait $!; done']
 ---
-# No time is not the same as no limit.
+# A tolerationSeconds of 0 means evict immediately, not tolerate forever.
 apiVersion: v1
 kind: Pod
 metadata: {name: no-time}

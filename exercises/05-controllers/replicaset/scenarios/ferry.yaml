@@ -7,7 +7,7 @@ spec:
   template:
     metadata: {labels: {app: ferry}}
     spec:
-      # It is deaf to SIGTERM, so it takes its time to leave.
+      # The container ignores SIGTERM, so it uses its whole grace period.
       terminationGracePeriodSeconds: 5
       containers:
       - {name: main, image: busybox:1.36, command: [sleep, "3600"]}

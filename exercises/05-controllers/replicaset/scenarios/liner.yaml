@@ -1,4 +1,5 @@
-# A controller of another kind has the set's name, and its Pod the set's labels.
+# A StatefulSet with the same name as the ReplicaSet. Its Pod also matches the
+# ReplicaSet's selector.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: ferry}

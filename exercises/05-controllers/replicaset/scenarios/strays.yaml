@@ -1,4 +1,4 @@
-# Nobody's, with the labels of the set that comes later.
+# An orphan Pod that matches the selector of a ReplicaSet created later.
 apiVersion: v1
 kind: Pod
 metadata: {name: stray, labels: {app: ferry}}
@@ -6,7 +6,7 @@ spec:
   containers:
   - {name: main, image: busybox:1.36, command: [sleep, "3600"]}
 ---
-# It ends by itself, and stays as a finished Pod.
+# This Pod exits after 6 s and remains as a Succeeded Pod.
 apiVersion: v1
 kind: Pod
 metadata: {name: errand, labels: {app: ferry}}
@@ -15,7 +15,7 @@ spec:
   containers:
   - {name: main, image: busybox:1.36, command: [sleep, "6"]}
 ---
-# It is over before the set comes, and stays nobody's.
+# This Pod finishes before the ReplicaSet is created, and must not be adopted.
 apiVersion: v1
 kind: Pod
 metadata: {name: old-errand, labels: {app: ferry}}
@@ -24,7 +24,7 @@ spec:
   containers:
   - {name: main, image: busybox:1.36, command: ["true"]}
 ---
-# Another set's Pods have the labels, too.
+# The Pods of this other ReplicaSet also have the label app=ferry.
 apiVersion: apps/v1
 kind: ReplicaSet
 metadata: {name: tug}

@@ -1,4 +1,4 @@
-# One Pod alone, and whoever wants an ice cream.
+# A single-replica Deployment and its Service.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: kiosk}

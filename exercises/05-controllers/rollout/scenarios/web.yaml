@@ -1,4 +1,5 @@
-# Four Pods that sell tickets, under the usual bounds, and their Service.
+# Four web replicas with the default maxSurge and maxUnavailable, and their
+# Service.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}

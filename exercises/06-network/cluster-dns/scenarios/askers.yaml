@@ -1,4 +1,5 @@
-# Pods that are ready as long as the name server tells them what they ask for.
+# Pods whose readiness probes pass only while their DNS queries get the expected
+# answers.
 apiVersion: v1
 kind: Pod
 metadata: {name: by-name}

@@ -1,5 +1,5 @@
-# Two ledgers behind a Service with an address and a headless one, an alias, and
-# a clerk who asks for their names.
+# Two ledger Pods behind both a ClusterIP Service and a headless Service, an
+# ExternalName Service, and a client Pod that resolves their names.
 apiVersion: v1
 kind: Service
 metadata: {name: tickets}

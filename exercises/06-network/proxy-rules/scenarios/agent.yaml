@@ -1,4 +1,4 @@
-# A Pod on the first machine that is ready as long as the Service web answers it.
+# A Pod on node-1 that is ready only while it can reach the Service web.
 apiVersion: v1
 kind: Pod
 metadata: {name: agent}

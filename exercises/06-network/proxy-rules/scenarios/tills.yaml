@@ -1,5 +1,6 @@
-# Two Services called till. One has two ports, for which its old Pod has other
-# numbers than its new one. The island's keeps connections on their node.
+# Two Services named till. The first has two named target ports, whose numbers
+# differ between its old and new Pod. The one in the namespace island has
+# internalTrafficPolicy: Local.
 apiVersion: v1
 kind: Namespace
 metadata: {name: island}

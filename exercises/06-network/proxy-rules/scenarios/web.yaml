@@ -1,5 +1,5 @@
-# A Service, and a counter on each machine. Each serves for four more seconds
-# when it is deleted.
+# A Service with one Pod on each node. Each Pod keeps serving for four seconds
+# after it is deleted.
 apiVersion: v1
 kind: Service
 metadata: {name: web}
