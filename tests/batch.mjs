@@ -8,7 +8,7 @@
 import { describe } from 'node:test';
 import { pathToFileURL } from 'node:url';
 
-/** Ends a file that hangs. No test is expected to come near it. */
+/** Stops a test file that hangs. No file should come close to this limit. */
 const FILE_TIMEOUT_MS
   = process.env.CLUSTERWRIGHT_LONG === '1' ? Infinity : 1_200_000;
 const PATIENCE_MS = Number(process.env.CLUSTERWRIGHT_PATIENCE_MS ?? 60_000);

@@ -1,4 +1,4 @@
-// What axe has to say about a page.
+// Runs the axe accessibility checker on a page.
 import type { Page } from '@playwright/test';
 import axe from 'axe-core';
 import type { RunOptions } from 'axe-core';
@@ -6,18 +6,20 @@ import { isLong } from './setup.ts';
 
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
-/** Not in the standard, but a page without them is hard to find one's way
- *  in: headings and landmarks that tell their places apart. */
+/** Rules that WCAG does not require, but that make a page easier to navigate:
+ *  meaningful headings and distinct landmarks. */
 const BEST_PRACTICES = [
   'empty-heading', 'heading-order', 'landmark-unique', 'page-has-heading-one',
 ];
 
 const CONTRAST = 'color-contrast';
-/** So many texts of the same colours and size are looked at. */
+/** The number of elements with the same colors and font to check for
+ *  contrast. */
 const ALIKE_MAX = 2;
 
-/** Marks texts to look at the contrast of. Axe asks for each one what lies over
- *  it, which takes longer on a page of a thousand texts than all else. */
+/** Marks a sample of text elements for the contrast check. Axe looks for
+ *  overlapping elements for each one, which would dominate the run time on a
+ *  page with a thousand of them. */
 async function markTexts(page: Page): Promise<void> {
   await page.evaluate((most) => {
     const seen = new Map<string, number>();
@@ -40,7 +42,8 @@ async function markTexts(page: Page): Promise<void> {
   }, ALIKE_MAX);
 }
 
-/** On a shade, axe leaves the contrast of a text undecided. */
+/** Removes gradients, because axe cannot determine the contrast of text on a
+ *  gradient. */
 async function leaveOutShades(page: Page): Promise<void> {
   await page.evaluate(() => {
     const plain = new CSSStyleSheet();
@@ -77,7 +80,8 @@ async function run(
   }, [within, options] as const);
 }
 
-/** 'rule: element: what to do', a line for each element. */
+/** Returns one 'rule: element: how to fix' line for each element that violates
+ *  a rule. */
 export async function violationsOf(page: Page): Promise<string[]> {
   await leaveOutShades(page);
   const rules = Object.fromEntries(BEST_PRACTICES.map((rule) => (

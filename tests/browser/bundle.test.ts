@@ -17,7 +17,8 @@ test('no file of the site imports the entry file of a worker', ({ site }) => {
     [...text.matchAll(/new Worker\(new URL\([`'"]([^`'"]+)/g)]
       .map(([, address]) => posix.basename(address!))
   ));
-  // One for all engines, and that of the editor's language.
+  // One worker runs all simulations, and the other is the editor's language
+  // service.
   expect(new Set(entries).size).toBe(2);
   for (const [name, text] of texts) {
     const [imports] = parse(text);
@@ -33,16 +34,18 @@ test('a rule that an older browser drops takes no other with it', ({
   const folder = `${site}/_astro`;
   const styles = readdirSync(folder).filter((name) => name.endsWith('.css'))
     .map((name) => readFileSync(`${folder}/${name}`, 'utf8')).join('\n');
-  // Firefox has these since 121 and 143; a list of selectors is one rule.
+  // Firefox supports these only since versions 121 and 143, and one unknown
+  // selector invalidates the whole selector list.
   const unknown = /:has\(|::details-content/;
   const selectors = [...styles.matchAll(/[^{}]+(?=\{)/g)].map(([it]) => it)
     .filter((it) => unknown.test(it) && !it.startsWith(':is('));
   expect(selectors.length).toBeGreaterThan(0);
-  // Commas between brackets belong to one selector.
+  // Strip parentheses first, because commas inside them do not separate
+  // selectors.
   let plain = selectors.join('\n');
   while (/\([^()]*\)/.test(plain)) plain = plain.replace(/\([^()]*\)/g, '');
   expect(plain).not.toContain(',');
-  // Where the minifier wrote it in another way, dark themes would cost more.
+  // If the minifier rewrote light-dark(), the dark theme would need more CSS.
   expect(styles).toContain('light-dark(');
 });
 

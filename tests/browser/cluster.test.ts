@@ -1,4 +1,5 @@
-// The page of one's own cluster: type, break, go back, send the moment.
+// Tests the /cluster/ playground: typing commands, injecting faults, rewinding,
+// and sharing a link to a point in time.
 import type { Locator, Page } from '@playwright/test';
 import { violationsOf } from './axe.ts';
 import { watch } from './course.ts';
@@ -6,7 +7,7 @@ import { expect, long, SLOW, test } from './setup.ts';
 import { open } from './waiting.ts';
 import { openSolved } from './without-network.ts';
 
-/** Number of commands that the shop begins with. */
+/** The number of commands that the initial scenario has already run. */
 const SHOP_DEEDS = 4;
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
@@ -22,8 +23,8 @@ async function run(prompt: Locator, line: string): Promise<void> {
   await prompt.press('Enter');
 }
 
-/** Copies a link to the moment, and sees the same moment where it leads. Gives
- *  the link. */
+/** Copies a link to the current point in time, checks that a new tab shows the
+ *  same state, and returns the link. */
 async function sendMoment(page: Page): Promise<string> {
   await page.getByRole('button', { name: 'Copy link' }).click();
   await expect(page.locator('.terminal .notice')).toContainText('is copied');
@@ -49,7 +50,8 @@ long('a decision of the scheduler is explained at its moment', async ({
   await run(prompt, 'kubectl run why --image=nginx');
   await expect(page.locator('.deed').last()).toContainText('pod/why created');
   const why = page.getByRole('button', { name: /^Why node-\d\?$/ });
-  // Ends with the command, which is the moment at which its Pod got a node.
+  // The run is paused where the command ended, which is when its Pod was
+  // scheduled.
   await expect(why).toBeVisible();
   await why.click();
   await expect(page.getByRole('table', { name: /^Filters and scores for why/ }))
@@ -75,7 +77,8 @@ test('who types kubectl sees Pods come to life', async ({ page }) => {
   await prompt.press('Escape');
   await prompt.press('Tab');
   await expect(prompt).not.toBeFocused();
-  // Axe looks at each element for long, and a page that plays changes them.
+  // Pause first, because axe is slow and a playing page changes the elements
+  // under it.
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   expect(await violationsOf(page)).toEqual([]);
   expect(messages).toEqual([]);
@@ -111,7 +114,7 @@ long('who closes a Pod\'s menu is back at the Pod', async ({ page }) => {
   await run(prompt, 'kubectl run web --image=nginx');
   const pod = page.getByRole('button', { name: /^web.* running$/ });
   await pod.focus();
-  // The node is drawn anew each second, and the Pod keeps the focus.
+  // The node is redrawn every second, and the Pod must keep the focus.
   const before = await pod.elementHandle();
   const seconds = async (): Promise<number> => (
     Number.parseFloat(await page.locator('.clock').innerText()));

@@ -1,12 +1,12 @@
-// Checks that a workbench holds a learner's scheduler against a real one, in
-// the terminal's words.
+// Checks that the exercise page compares a learner's scheduler with the real
+// kube-scheduler, in the same words as the CLI.
 import { openExercise, pasteCode, watch } from './course.ts';
 import { expectNoViolation } from './every-page.ts';
 import { expect, SLOW, test } from './setup.ts';
 
 const ENDLESS = 'export const filter = () => { for (;;) {} };';
-/** Errs in the first table and stops in the second, which saves the time of the
- *  other tables. */
+/** Decides wrongly in the first recorded table and throws in the second, so
+ *  that the test need not wait for the remaining tables. */
 const SHORT_LIVED = `export const filter = (pod) => {
   if (pod.metadata.name === 'p12') throw new Error('<img src=x>');
 };`;

@@ -1,4 +1,5 @@
-// The same verdicts in every browser's engine, run after run in one page.
+// Checks that Chromium, Firefox and WebKit produce the same verdicts as the
+// CLI, over repeated runs in one page.
 import { otherBrowser } from '../../scripts/firefox-and-webkit.mjs';
 import { FirefoxPage } from '../harness/firefox.ts';
 import { WebKitPage } from '../harness/webkit.ts';
@@ -7,9 +8,11 @@ import type { Submitted } from './judged-in-node.ts';
 import { expect, long, test } from './setup.ts';
 
 const EXERCISE = 'first-loop';
-/** Asks for all that engines do in ways of their own. */
+/** A submission that exercises the behavior in which JavaScript engines
+ *  differ. */
 const OF_EACH_ENGINE = 'tests/harness/each-engine.ts';
-/** The starter's verdict shows the reference's run beside the learner's. */
+/** The submissions to grade, in order. The starter is included because its
+ *  verdict shows the reference run next to the learner's. */
 const PLAYED = ['starter', 'solution', 'starter', OF_EACH_ENGINE] as const;
 
 type Judge = (submitted: Submitted) => Promise<string>;
@@ -26,7 +29,8 @@ async function expectSameBytes(judge: Judge): Promise<void> {
   }
 }
 
-// In one worker, so that the runner judges once for all browsers.
+// Use one Playwright worker, so that the expected verdicts are computed once
+// for all browsers.
 test.describe.configure({ mode: 'default' });
 
 long('Chromium gives the runner\'s verdicts, run after run', async ({

@@ -1,5 +1,5 @@
-// What every page of the course has to answer for. A page is opened once, and
-// then asked everything.
+// Layout, console and accessibility checks that every page must pass. Each page
+// is opened once for all of them.
 import type { Page } from '@playwright/test';
 import { violationsOf } from './axe.ts';
 import { watch } from './course.ts';
@@ -10,7 +10,8 @@ import { widgetsReady } from './waiting.ts';
 const SHIFT_MAX = 0.02;
 const WIDTHS = [320, 390, 768, 1024, 1100, 1280, 1440, 1920];
 
-/** Notes each shift of the layout from the first paint on. */
+/** Records layout shifts from the first paint on. Returns a function that reads
+ *  their total. */
 export async function countShifts(page: Page): Promise<() => Promise<number>> {
   await page.addInitScript(() => {
     const shifts: number[] = [];
@@ -26,14 +27,16 @@ export async function countShifts(page: Page): Promise<() => Promise<number>> {
       .reduce((total, shift) => total + shift, 0)));
 }
 
-/** Two frames, so that what has changed is painted and noted. */
+/** Waits for two animation frames, so that pending changes are painted and
+ *  observed. */
 export async function painted(page: Page): Promise<void> {
   await page.evaluate(() => new Promise((done) => {
     requestAnimationFrame(() => requestAnimationFrame(done));
   }));
 }
 
-/** Opens a page whose fonts arrive late. Nothing may shift then. */
+/** Opens a page with delayed fonts, and checks that the layout does not shift
+ *  when they arrive. */
 export async function openSlowly(page: Page, path: string): Promise<Watched> {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -62,7 +65,8 @@ export function expectSilence({ messages, foreign, missing }: Watched): void {
   expect.soft(missing, 'what is not there').toEqual([]);
 }
 
-/** What does not fit the window, or its frame, and does not show that. */
+/** Lists the elements that overflow the window or their container without a
+ *  visible scroll hint. */
 function notFitting(): string[] {
   const isCut = (it: Element): boolean => {
     if (it.clientWidth <= 1 || it.scrollWidth <= it.clientWidth + 1) {
@@ -73,13 +77,15 @@ function notFitting(): string[] {
   };
   const sideways = document.documentElement.scrollWidth - window.innerWidth;
   const cut = [...document.querySelectorAll('main, main *')].filter(isCut)
-    // The word in a step's sign is for those who do not see it.
+    // Skip text that is hidden on purpose, such as a step's label for screen
+    // readers.
     .filter((it) => !it.matches('.hidden, .step-state, select, input'))
     .map((it) => `${it.tagName} ${it.className}`);
   return sideways > 0 ? [`the page: ${sideways} px`, ...cut] : cut;
 }
 
-/** Words that stick out of the window, wherever the page hides them. */
+/** Lists text that extends past the window's right edge, even if the page clips
+ *  it. */
 function wordsCutOff(): string[] {
   const scrolls = (element: Element): boolean => (
     element.closest('pre, .pictures, .timeline, .yaml, .hidden, .scrubber,'
@@ -91,7 +97,7 @@ function wordsCutOff(): string[] {
     .map((element) => element.textContent?.slice(0, 60) ?? '');
 }
 
-/** In windows of every width. */
+/** Checks that nothing overflows at any of the tested window widths. */
 export async function expectFits(page: Page): Promise<void> {
   for (const width of WIDTHS) {
     await page.setViewportSize({ width, height: 844 });
@@ -100,27 +106,29 @@ export async function expectFits(page: Page): Promise<void> {
   }
 }
 
-/** The long tier runs axe on each of these. The default tier runs it on one per
- *  page, and the pages take turns. */
+/** Combinations of theme and width. The long test tier runs axe on all of them.
+ *  The default tier uses one per page, in rotation. */
 const LOOKS = [
   ['dark', 390], ['light', 1440], ['dark', 1440], ['light', 390],
 ] as const;
 
-/** Axe finds nothing in this theme and width. */
+/** Checks that axe reports no violations in this theme and at this width. */
 export async function expectNoViolation(
   page: Page, colorScheme: 'light' | 'dark', width = 1440,
 ): Promise<void> {
-  // A colour on its way to the other theme would have too little contrast, and
-  // a table that scrolls while it is played hides half a row at times.
+  // Disable motion: a color in mid-transition has too little contrast, and a
+  // table that scrolls during playback can hide half a row.
   await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
   await page.setViewportSize({ width, height: 844 });
-  // Axe takes what the header lies over for a button that is too small.
+  // Scroll to the top, because axe reports a button that the header partly
+  // covers as too small.
   await page.evaluate(() => scrollTo(0, 0));
   expect.soft(await violationsOf(page), `${colorScheme}, ${width} px`)
     .toEqual([]);
 }
 
-/** Axe finds nothing, in light and in dark, in a wide and a narrow window. */
+/** Checks that axe reports no violations, in light and dark themes and in wide
+ *  and narrow windows. */
 export async function expectAccessible(
   page: Page, index: number,
 ): Promise<void> {

@@ -1,5 +1,5 @@
-// Experiments in lessons: the reader chooses a run by keyboard, nothing around
-// it moves, and without scripts the outcomes stand in a table.
+// Tests the experiment widget in lessons: it works by keyboard, keeps its
+// height, and falls back to a table of outcomes without JavaScript.
 import { expect, test } from './setup.ts';
 import { open } from './waiting.ts';
 

@@ -6,7 +6,7 @@ import { parseDocument } from 'yaml';
 import { FIXTURE_SOURCES } from './folders.ts';
 import { ProjectCopy } from './project-copy.ts';
 
-/** Each exercise, and the fixture lesson that leads to it. */
+/** Maps each exercise to the fixture lesson that links to it. */
 const EXERCISES = {
   '01-state/first-loop': 'panels',
   '01-state/mvcc-store': 'panels',
@@ -24,7 +24,8 @@ function relink(path: string, lesson: string): void {
   writeFileSync(path, exercise.toString({ lineWidth: 0 }));
 }
 
-/** A project that holds the fixture course. The caller removes it. */
+/** Creates a temporary project that contains the fixture course. The caller
+ *  must remove it. */
 export function fixtureProject(): ProjectCopy {
   const project = new ProjectCopy();
   project.add(FIXTURE_SOURCES, '.');

@@ -1,4 +1,4 @@
-// Where the browser tests find the two courses.
+// Locations of the real course and the fixture course, for the browser tests.
 
 export const COURSE_BUILD = 'dist';
 export const FIXTURE_BUILD = 'node_modules/.cache/fixture-course';

@@ -1,4 +1,4 @@
-// Tests the home page: a live shop whose power the reader cuts.
+// Tests the home page's live demo, in which the reader powers off nodes.
 import type { Page } from '@playwright/test';
 import { expect, long, SLOW, test } from './setup.ts';
 import { recordStates } from './waiting.ts';
@@ -15,13 +15,13 @@ long('a node can be powered off by keyboard, and its requests then fail',
     while (!await power(page, 2).evaluate((it) => it.matches(':focus'))) {
       await page.keyboard.press('Tab');
     }
-    // The story plays on by itself, so each sentence is shown only briefly.
+    // The demo keeps playing, so each caption is shown only briefly.
     const told = await recordStates(tells(page));
     const drawn = await recordStates(page.locator('.place'));
     await page.keyboard.press('Enter');
     await expect.poll(told).toMatch(/Machine 2 is dark, and[^]*does not know/);
     await expect.poll(drawn).toContain('in vain at C');
-    // Focus stays on the switch, which has another name now.
+    // Focus stays on the power button, although its label has changed.
     await expect(power(page, 2)).toBeFocused();
     await expect(power(page, 2)).toHaveText('Power on');
     await expect(tells(page)).toContainText('Who noticed?', SLOW);

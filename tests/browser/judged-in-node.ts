@@ -1,4 +1,4 @@
-// The runner's verdicts, which those of a page are compared with.
+// Grades submissions in Node, to get the expected verdicts for browser tests.
 import { execFileSync } from 'node:child_process';
 
 export interface Submitted {
@@ -17,8 +17,8 @@ interface Judged {
 
 const judged = new Map<string, Judged>();
 
-/** As the runner judges, in a process of its own, and once in each worker of
- *  these tests; by default all. */
+/** Grades the named submissions (all by default) in a child process, as the CLI
+ *  would. Results are cached per Playwright worker. */
 export function judgedInNode(slug: string, names: readonly string[]): Judged {
   const key = [slug, ...names].join(' ');
   const known = judged.get(key) ?? judgeInNode(slug, names);

@@ -1,4 +1,5 @@
-// What every lesson has to pass, in the real course and in the fixture course.
+// Checks that every lesson must pass, in the real course and in the fixture
+// course.
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Browser, Locator, Page } from '@playwright/test';
@@ -19,7 +20,8 @@ export function lessonsIn(folder: string): string[] {
     .map((name) => basename(name, '.mdx'));
 }
 
-/** What stands in the window, without the choices of a question. */
+/** Returns the text visible in the viewport, without a question's answer
+ *  choices. */
 async function textInWindow(page: Page): Promise<string> {
   return page.evaluate(() => {
     const range = document.createRange();
@@ -42,7 +44,8 @@ async function textInWindow(page: Page): Promise<string> {
   });
 }
 
-/** Asks a question as a reader meets it, and answers it. */
+/** Checks that a prediction question does not reveal its answer, then answers
+ *  it. */
 async function answer(box: Locator, spoilers: Spoilers): Promise<void> {
   const page = box.page();
   const words = spoilers(await box.getAttribute('data-id') ?? '');
@@ -58,7 +61,8 @@ async function answer(box: Locator, spoilers: Spoilers): Promise<void> {
   await expect(run).toHaveRole('group');
 }
 
-/** Steps a player to its end; its last row is the current one then. */
+/** Steps a player to its end, and checks that its last row becomes the current
+ *  one. */
 async function stepThrough(player: Locator): Promise<void> {
   const rows = await player.locator('.row').count();
   await player.getByRole('slider', { name: 'Time' }).press('Home');
@@ -71,8 +75,8 @@ async function stepThrough(player: Locator): Promise<void> {
   await expect(player.getByRole('status')).not.toBeEmpty();
 }
 
-/** Steps through a player, and says at which steps clock, row and sentence did
- *  not show one moment. */
+/** Steps through a player, and returns the steps at which the clock, current
+ *  row and caption were out of sync. Adds -1 if the story never changed. */
 async function lostSteps(player: Locator): Promise<number[]> {
   return player.evaluate(async (it) => {
     const text = (selector: string): string => (
@@ -100,7 +104,8 @@ async function answerAll(page: Page, spoilers: Spoilers): Promise<void> {
   for (const box of boxes) await answer(box, spoilers);
 }
 
-/** Layout and accessibility, before and after the predictions are answered. */
+/** Checks layout and accessibility, before and after the predictions are
+ *  answered. */
 export async function checkOnDesktop(
   page: Page, slug: string, spoilers: Spoilers, look = 0,
 ): Promise<void> {

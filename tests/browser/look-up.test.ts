@@ -1,5 +1,5 @@
-// What a learner may use can be looked up: in the reference, and in the
-// editor with the same words.
+// Tests API help for learners: the reference pages, and the editor's tooltips
+// with the same text.
 import type { Page } from '@playwright/test';
 import { enterEditor, openExercise, watch } from './course.ts';
 import { expect, long, SLOW, test } from './setup.ts';
@@ -32,7 +32,7 @@ long('who types before TypeScript is there gets the completion then', async ({
   await expect(info).toContainText('Writes a line');
 });
 
-/** Puts lines in the place of all that stands in the editor. */
+/** Replaces the editor's contents with an import line followed by `text`. */
 async function typeAnew(page: Page, text: string): Promise<void> {
   await enterEditor(page);
   await page.keyboard.press('Control+a');
@@ -41,7 +41,7 @@ async function typeAnew(page: Page, text: string): Promise<void> {
   await page.keyboard.type(text);
 }
 
-/** Within the brackets of a call its parameters are shown. */
+/** Checks that the editor shows signature help inside a call's parentheses. */
 async function expectCallHelp(page: Page): Promise<void> {
   await typeAnew(page, 'export const a = (ctx: ComponentContext) => '
     + 'ctx.queue("a").addAfter(');
@@ -63,7 +63,8 @@ async function expectCallHelp(page: Page): Promise<void> {
   await expect(next).toHaveCount(0);
 }
 
-/** What a component lacks is marked, with what to use instead. */
+/** Checks that the editor underlines a feature that components cannot use, and
+ *  suggests an alternative. */
 async function expectMarked(
   page: Page, text: string, marked: string, words: string,
 ): Promise<void> {

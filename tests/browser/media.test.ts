@@ -1,5 +1,5 @@
-// The site where a browser shows it in another way: paper, the system's own
-// colours, an older browser.
+// Tests the site in print, in forced-colors mode, and in a browser without
+// light-dark().
 import { openExercise, pasteCode } from './course.ts';
 import { expect, long } from './setup.ts';
 import { open } from './waiting.ts';
@@ -18,7 +18,7 @@ long('paper holds the task and the whole code of an exercise', async ({
   for (const part of ['.editor', '.result', '.hints-title', '.panel-tabs']) {
     await expect(page.locator(part), part).toBeHidden();
   }
-  // All of it on the page, and not in a panel that scrolls.
+  // All the code must be printed, so the panel must not scroll.
   const rest = await page.locator('.code-panel').evaluate((it) => (
     it.scrollHeight - it.clientHeight));
   expect(rest).toBeLessThanOrEqual(0);

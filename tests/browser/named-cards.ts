@@ -1,4 +1,5 @@
-// Looks for the cards that built pages name: all are there, at whole addresses.
+// Checks the share cards (og:image) of built pages: each must exist and have an
+// absolute URL.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -7,7 +8,7 @@ function contentOf(page: string, property: string): string | undefined {
     .exec(page)?.[1];
 }
 
-/** Width and height, as the head of a PNG file has them. */
+/** Reads the width and height from a PNG file's header. */
 function sizeOf(png: Buffer): string {
   return `${png.readUInt32BE(16)} × ${png.readUInt32BE(20)}`;
 }
@@ -27,8 +28,8 @@ function faultOf(
   return size === '1200 × 630' ? undefined : `names a card of ${size}`;
 }
 
-/** Says what is wrong with the pages of a built course. Without an address,
- *  which only its build can be told, no page may name a card. */
+/** Lists the share card problems of a built course. If the build had no public
+ *  URL (`address`), no page may reference a card. */
 export function cardFaults(
   folder: string, address: string | undefined,
 ): readonly string[] {

@@ -1,5 +1,5 @@
-// What the browser keeps of the course: all of it works without a network, and
-// a page that is open outlives a new deployment, or offers to reload.
+// Tests offline support: the cached course works without a network, and an open
+// page survives a new deployment or offers to reload.
 import type { Page } from '@playwright/test';
 import { withoutReflection } from './course.ts';
 import { ServedCopy } from './served-copy.ts';
@@ -12,9 +12,9 @@ import {
 const SENTENCE
   = 'The course has changed or the network is away. Your code is saved.';
 
-/** What hosts do with a few addresses: nginx does not give its error page to
- *  who asks for it, Cloudflare and others lead to addresses without an ending,
- *  and a page may be closed to strangers, moved, or behind a login. */
+/** Imitates the quirks of web hosts: nginx refuses direct requests for its
+ *  error page, Cloudflare and others redirect to URLs without an extension, and
+ *  a page may be forbidden, moved, or behind a login. */
 const ownWay: OwnWay = ({ url = '', headers: { host = '' } }, response) => {
   const { pathname, search } = new URL(url, 'http://a');
   const lead = (location: string): true => {

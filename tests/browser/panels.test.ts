@@ -1,5 +1,5 @@
-// Works the panels of the store and of the front door by keyboard, and sees
-// that they load late and keep their height.
+// Operates the etcd and API request panels by keyboard, and checks that they
+// load lazily and keep their height.
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from './setup.ts';
 import { open } from './waiting.ts';

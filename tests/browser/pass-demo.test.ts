@@ -1,5 +1,5 @@
-// Checks that a learner's file goes on duty in the ferry shop after its first
-// pass, and not after the next one.
+// Checks that the demo of a learner's code running the example application
+// opens automatically after the first pass, but not after later ones.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { openExercise, pasteCode, startChecks, watch } from './course.ts';
@@ -42,7 +42,7 @@ long('a scheduler that passes sends counters to machines, once by itself',
     await expect(shop).toHaveCount(0);
     await expect(page.getByRole('textbox', { name: /your code/ }))
       .toBeFocused();
-    // Passing also begins the comparison with a real scheduler.
+    // Passing also starts the comparison with the real kube-scheduler.
     await expect(page.locator('.decisions-says'))
       .toHaveText(/^Comparing|of 28 recorded tables/);
 

@@ -1,4 +1,4 @@
-// What a device remembers of a reader's way through the course.
+// Tests how the browser remembers which lessons have been read.
 import { expect, long, test } from './setup.ts';
 import { open } from './waiting.ts';
 
@@ -43,7 +43,7 @@ test('course and home page show what is read, and where one goes on', async ({
   }
   const first = page.locator('.step').first();
   await expect(first.locator('.step-state')).toHaveText('read');
-  // The marks are there at once, and not only when the mouse moves.
+  // Read marks must appear on load, without waiting for the mouse to move.
   await open(page, 'course/player/');
   await expect(page.locator('.course-nav .step-state').first())
     .toHaveText('read');

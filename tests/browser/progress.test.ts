@@ -1,3 +1,6 @@
+// Tests how a learner's code and verdicts are saved, shared between tabs,
+// exported and imported.
+
 import { execFileSync } from 'node:child_process';
 import {
   mkdtempSync, readFileSync, rmSync, writeFileSync,
@@ -22,7 +25,8 @@ async function typeAtEnd(page: Page, text: string): Promise<void> {
   await page.keyboard.insertText(text);
 }
 
-/** A second tab of the exercise, which does not hear the first. */
+/** Opens the exercise in a tab that receives no BroadcastChannel messages from
+ *  other tabs. */
 async function deafTab(context: BrowserContext): Promise<Page> {
   const page = await context.newPage();
   await page.addInitScript(() => {
@@ -82,7 +86,7 @@ long('two tabs that were both typed in ask, and keep both', async ({
   await typeAtEnd(other, '// from the other');
   const question = other.locator('.other-text');
   await expect(question).toContainText('Both are kept');
-  // Nobody has decided yet: what the first tab saved stands.
+  // Until the user resolves the conflict, the first tab's version stays saved.
   await page.reload();
   await expect(codeIn(page)).toContainText('// from one');
   await question.getByRole('button', { name: 'Go on with this one' }).click();
@@ -175,7 +179,7 @@ long('work goes from the page to the runner and back', async ({ page }) => {
   }
 });
 
-/** As version 1 of the page stored it. */
+/** Writes records to IndexedDB in the format of version 1 of the site. */
 function storeOld(records: object): Promise<void> {
   return new Promise((resolve) => {
     const opening = indexedDB.open('clusterwright');

@@ -22,7 +22,8 @@ const ASTRO = resolve('node_modules/astro/bin/astro.mjs');
 export class ProjectCopy {
   readonly root = realpathSync(mkdtempSync(join(tmpdir(), 'clusterwright-')));
   readonly dist = join(this.root, 'dist');
-  /** Without the variables that configure the real course's build. */
+  /** The environment, without the COURSE_ variables that configure the real
+   *  course's build. */
   readonly env = Object.fromEntries(Object.entries(process.env)
     .filter(([name]) => !name.startsWith('COURSE_')));
 

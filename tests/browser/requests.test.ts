@@ -1,4 +1,5 @@
-// Readers find a lost request and follow it, in a lesson and on /cluster/.
+// Tests finding a lost request and tracing its path, in a lesson and on
+// /cluster/.
 import { violationsOf } from './axe.ts';
 import { expect, long, test } from './setup.ts';
 import { open } from './waiting.ts';

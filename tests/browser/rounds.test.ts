@@ -1,5 +1,5 @@
-// What a learner sees of a run before it is over: the first failed check, then
-// a provisional verdict, and the other seeds behind it.
+// Tests the results shown while grading is still running: the first failed
+// check, then a provisional verdict while the remaining seeds run.
 import type { Page } from '@playwright/test';
 import { learnerText } from '../../cli/course/exercise-files.ts';
 import { nearMiss } from '../harness/near-miss.ts';
@@ -11,14 +11,15 @@ const NEVER_CANCELS = nearMiss('node-evict', 'never-cancels');
 
 test.beforeEach(async ({ context, page }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  // The exercise whose other seeds take longest.
+  // This exercise's remaining seeds take the longest, which leaves time to
+  // observe them.
   await openExercise(page, 'node-evict');
 });
 
 async function begin(page: Page, text: string): Promise<void> {
   await pasteCode(page, text);
   await page.keyboard.press('Control+Enter');
-  // It takes the place of what an earlier run has said.
+  // The progress indicator replaces the previous run's result.
   await expect(page.locator('div.running')).toBeVisible();
   await expect(page.locator('.headline.provisional'))
     .toBeVisible(SLOW);
@@ -28,7 +29,7 @@ long('a failure is explained and replayed while other seeds are tried', async ({
   page,
 }) => {
   await begin(page, NEVER_CANCELS);
-  // Which of the two is under way depends on how busy the machine is.
+  // Which phase is running depends on the load of the test machine.
   await expect(page.locator('.running'))
     .toContainText(/Trying (other seeds|the stages before)/);
   const open = page.locator('.check.open');

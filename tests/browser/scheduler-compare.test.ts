@@ -1,4 +1,5 @@
-// One day in two clusters: a handle moves both, and each hour is told.
+// Tests the widget that plays one day in two clusters: one slider moves both,
+// and each hour has a caption.
 import { expect, long, test } from './setup.ts';
 import { open, stopClock } from './waiting.ts';
 

@@ -1,4 +1,4 @@
-// Which result the search puts first.
+// Checks which search result is ranked first for typical queries.
 import { search } from './course.ts';
 import { expect, realCourseIsLong, test } from './setup.ts';
 

@@ -1,4 +1,4 @@
-// The search: by key and button, and by keyboard alone.
+// Tests the search dialog: lazy loading, shortcuts and keyboard-only use.
 import { openWorkbench, search, watch } from './course.ts';
 import { expect, long, test } from './setup.ts';
 import { open } from './waiting.ts';

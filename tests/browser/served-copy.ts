@@ -1,5 +1,5 @@
-// A copy of the built course on a server of its own, which a test can take
-// away, and on which it can put another build.
+// Serves a copy of the built course from its own server, which a test can stop
+// or redeploy.
 import { cpSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
@@ -9,15 +9,16 @@ import { serve } from '../../scripts/serve.mjs';
 import { BUILD_MARK } from '../../site/build/build-id-placeholder.ts';
 import { finishBuild } from '../../site/build/finish-build.ts';
 
-/** Answers a request in a way of its own, or leaves it and says false. */
+/** Handles a request specially and returns true, or returns false to leave it
+ *  to the normal server. */
 export type OwnWay = (
   request: IncomingMessage, response: ServerResponse,
 ) => boolean;
 
 interface Host {
-  /** The path below which it serves the course. */
+  /** The base path under which the course is served. */
   readonly base?: string;
-  /** A policy that it adds to the course's own. */
+  /** A Content Security Policy that the host adds to the course's own. */
   readonly csp?: string;
   readonly way?: OwnWay;
 }
@@ -40,8 +41,8 @@ export class ServedCopy {
   ): Promise<ServedCopy> {
     const folder = mkdtempSync(join(tmpdir(), 'clusterwright-copy-'));
     cpSync(built, folder, { recursive: true });
-    // Takes any free port, because the next test of another worker would take
-    // that of a copy that has stopped, and answer in its place.
+    // Use an ephemeral port. With a fixed range, another worker's test could
+    // take over the port of a stopped copy and answer its requests.
     const { server, url } = await serve({ folder, port: 0, ...host });
     const [answer] = server.listeners('request');
     server.removeAllListeners('request');
@@ -51,15 +52,15 @@ export class ServedCopy {
     return new ServedCopy(url, server, folder);
   }
 
-  /** From now on nobody answers. */
+  /** Stops the server and closes all connections, to simulate being offline. */
   async stop(): Promise<void> {
     const closed = new Promise((resolve) => this.#server.close(resolve));
     this.#server.closeAllConnections();
     await closed;
   }
 
-  /** Puts another build of the same course in the place of this one: each
-   *  file that is named by its content has another name. */
+  /** Simulates a new deployment of the same course by renaming every
+   *  content-hashed file. */
   deployNext(): void {
     const hashed = join(this.#folder, '_astro');
     const names = readdirSync(hashed);

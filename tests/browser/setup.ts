@@ -31,8 +31,8 @@ export const test = base.extend<object, { site: string; siteUrl: string }>({
 
 export const long = isLong ? test : test.skip;
 
-/** For a file that both projects run: the default tier runs it on the fixture
- *  course only. */
+/** Skips a test file on the real course unless the long tier is running. It
+ *  still runs on the fixture course. */
 export function realCourseIsLong(): void {
   test.skip(({ site }) => site === COURSE_BUILD && !isLong, 'long tier');
 }

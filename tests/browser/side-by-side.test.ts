@@ -1,5 +1,5 @@
-// Checks that a pass is followed by the same scenario on the learner's part and
-// on the engine's.
+// Checks that a pass is followed by a side-by-side run of one scenario with the
+// learner's component and the engine's.
 import { readFileSync } from 'node:fs';
 import { openExercise, pasteCode, watch } from './course.ts';
 import { expectNoViolation } from './every-page.ts';

@@ -1,4 +1,5 @@
-// Cards on terms, by mouse, keyboard and touch, and without scripts.
+// Tests glossary tooltips with mouse, keyboard and touch, and without
+// JavaScript.
 import type { Page } from '@playwright/test';
 import { openWorkbench, withoutReflection } from './course.ts';
 import { expect, long, test } from './setup.ts';

@@ -26,7 +26,8 @@ export async function firstTouch(page: Page): Promise<void> {
     .toHaveCount(0);
 }
 
-/** From now on, the page's timers fire only in `page.clock.runFor`. */
+/** Freezes the page's clock, so that timers fire only during
+ *  `page.clock.runFor`. */
 export async function stopClock(page: Page): Promise<void> {
   const DAY_MS = 86_400_000;
   await page.clock.install({ time: 0 });

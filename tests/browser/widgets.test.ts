@@ -1,5 +1,5 @@
-// The checks of lessons.test.ts on the fixture course, whose lessons together
-// hold every widget.
+// Runs the checks of lessons.test.ts on the fixture course, whose lessons
+// together use every widget.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { FIXTURE_SOURCES } from './folders.ts';

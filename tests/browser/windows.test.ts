@@ -1,5 +1,5 @@
-// Windows of every size: narrow ones, and low ones as at 400 % zoom. What
-// every page has to do in them is asked in pages.test.ts and lessons.test.ts.
+// Tests the exercise page in narrow windows, and in short ones as at 400% zoom.
+// Checks for all pages are in pages.test.ts and lessons.test.ts.
 import { openExercise, openWorkbench } from './course.ts';
 import { expect, long } from './setup.ts';
 
@@ -32,7 +32,7 @@ long('at 400 % zoom the page scrolls, and many lines are seen', async ({
   await page.getByRole('button', { name: 'Code', exact: true }).click();
   const line = page.locator('.cm-line').nth(10);
   await line.scrollIntoViewIfNeeded();
-  // A line of the file that has no room goes on in the next row.
+  // Count visual rows, because long lines wrap.
   const rows = await page.locator('.cm-line').evaluateAll((lines) => (
     lines.reduce((sum, it) => {
       const { top, bottom } = it.getBoundingClientRect();

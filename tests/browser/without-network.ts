@@ -1,4 +1,4 @@
-// What a reader may do without a network after one visit.
+// Steps and assertions for using the course offline after one visit.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { leaveShop, showRuns, startChecks, watch } from './course.ts';
@@ -7,12 +7,14 @@ import { open } from './waiting.ts';
 
 const EXERCISE = 'first-loop';
 
-/** The solution as a learner would have it, in the exercise's own folder. */
+/** The solution, with its import path adjusted to a learner's exercise
+ *  folder. */
 export const SOLUTION = readFileSync(
   `exercises/01-state/${EXERCISE}/solution.ts`, 'utf8',
 ).replaceAll('../contract.ts', './contract.ts');
 
-/** Waits until the browser keeps the course and answers for this page. */
+/** Waits until the service worker has cached the course and controls this
+ *  page. */
 export async function untilKept(page: Page): Promise<void> {
   await page.waitForFunction(() => (
     navigator.serviceWorker.controller !== null
@@ -27,7 +29,7 @@ export async function openSolved(page: Page, url: string): Promise<void> {
   await page.keyboard.insertText(SOLUTION);
 }
 
-/** Runs what stands in the editor; all its checks hold. */
+/** Grades the code in the editor and expects full points. */
 export async function expectPass(page: Page): Promise<void> {
   const run = page.locator('.file-tabs .run-button');
   await startChecks(page, () => run.click());
@@ -49,9 +51,10 @@ export async function expectWorks(page: Page, url: string): Promise<void> {
   await expectPass(page);
   await leaveShop(page);
   await expectPass(page);
-  // Short addresses are not kept, and lead on all the same.
+  // Short URLs are not cached, but must still redirect.
   await page.goto(`${url}x/${EXERCISE}/quiet-when-right/#keep`);
-  // Browsers remember hosts that lead to addresses without the last slash.
+  // The trailing slash is optional, because browsers cache a host's redirects
+  // that remove it.
   await expect(page).toHaveURL(new RegExp(`/exercises/${EXERCISE}/?#keep$`));
   await page.goto(`${url}cluster/`);
   await expect(page.locator('.live [data-object^=node]')).toHaveCount(3);

@@ -1,3 +1,6 @@
+// Checks that the CLI reads a learner's files in any common encoding and with
+// any line endings.
+
 import assert from 'node:assert/strict';
 import {
   mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync,
@@ -15,7 +18,8 @@ const PROGRESS = readFileSync(join(ROOT, 'tests', 'unit', 'grader',
   'progress', 'saved', 'page-1.json'), 'utf8');
 const FILE = join('work', 'first-loop', 'keep-one.ts');
 
-/** As Notepad, PowerShell and editors on Windows save a text. */
+/** Encoders for the formats in which Notepad, PowerShell and other Windows
+ *  editors save text. */
 const SAVED: Readonly<Record<string, (text: string) => Buffer>> = {
   'UTF-8 with a mark': (text) => Buffer.from(`\ufeff${text}`),
   'UTF-16': (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
@@ -57,7 +61,8 @@ test('a file gets one verdict, however an editor saved it', async () => {
   assert.equal(JSON.parse(expected).checks[0].status, 'pass');
   for (const [how, saved] of Object.entries(SAVED)) {
     writeFileSync(FILE, saved(SOLUTION));
-    // What is judged is what is exported; so not each needs a verdict.
+    // Grading and export read the file the same way, so only some encodings
+    // need the slow grading step.
     if (how.startsWith('UTF-8') || how.endsWith('line ends')) {
       assert.equal(await verdict(), expected, how);
     }

@@ -1,5 +1,5 @@
-// A grading that was ended goes on where it stopped, and one in parts comes to
-// the same files as one at once.
+// Checks that interrupted grading resumes where it stopped, and that sharded
+// grading produces the same files as a single run.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import {
@@ -39,7 +39,8 @@ function started(out: string, ...more: readonly string[]) {
   return { child, ended };
 }
 
-/** Without the record, whose lines come as the verdicts do. */
+/** Reads the result files, except grading.jsonl, whose line order depends on
+ *  when each verdict finished. */
 function resultsIn(out: string): Record<string, string> {
   return Object.fromEntries(readdirSync(join(folder, out), { recursive: true })
     .map(String).sort()
@@ -73,7 +74,7 @@ test('a class judged in two parts and merged has the same files', async () => {
   assert.deepEqual(resultsIn('merged'), resultsIn('whole'));
 });
 
-/** All processes below one, as Linux tells them. */
+/** Lists all descendants of a process, using Linux's /proc. */
 function below(pid: number): number[] {
   const parents = readdirSync('/proc').filter((name) => /^\d+$/.test(name))
     .flatMap((name) => {
@@ -102,7 +103,7 @@ test('whoever is killed leaves verdicts and no process, and goes on', {
   skip: !isLinux,
 }, async () => {
   const { child, ended } = started('killed');
-  // The first is fay's, who handed in nothing.
+  // The first verdict is for fay, who submitted nothing.
   while (verdictsIn('killed') < 3 && child.exitCode === null) await passed(20);
   const processes = below(child.pid!);
   assert.ok(processes.length > 0);
@@ -133,7 +134,8 @@ test('whoever stops it hears that it goes on from there', {
   skip: !isLinux,
 }, async () => {
   const { child, ended } = started('stopped');
-  // The record exists before the signal handler does, but no verdict does.
+  // Wait for a verdict, not just the file: grading.jsonl is created before the
+  // signal handler is installed.
   while (verdictsIn('stopped') < 1 && child.exitCode === null) await passed(20);
   child.kill('SIGINT');
   const { complained } = await ended;

@@ -1,5 +1,5 @@
-// What a teacher copies out of kits/ is run as it stands, on a class made
-// here. Only what installs the grader is left out: its command is ours.
+// Runs the templates in kits/ unchanged on a sample class. Only the
+// installation step is replaced, so that they use this checkout's CLI.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
@@ -25,7 +25,7 @@ put('bin/clusterwright', `#!/bin/sh
 exec '${process.execPath}' '${resolve('cli', 'bin.mjs')}' "$@"
 `, 0o755);
 
-/** What begins as each .tgz does. */
+/** Writes a fake package that has only the gzip magic number. */
 function putPacked(): string {
   const path = put('clusterwright-0.tgz', '');
   writeFileSync(path, Buffer.from([0x1f, 0x8b]));
@@ -64,7 +64,7 @@ interface Step {
   readonly run?: string;
 }
 
-/** A step of a workflow, as GitHub's runner would call it. */
+/** Runs one step of a workflow, as the GitHub Actions runner would. */
 function playStep(
   file: string, job: string, name: string, cwd: string,
   env: NodeJS.ProcessEnv = {},
@@ -99,7 +99,8 @@ test('a class\'s workflow collects, judges in parts, and merges', () => {
   git('init');
   git('add', '.');
   git('commit', '-m', 'mine');
-  // As an editor on Windows saves it, the last line without its end.
+  // Save the list as a Windows editor might: UTF-16, CRLF, and no final
+  // newline.
   const list = `\ufeff# 2026\r\n\r\nbob\t${join(folder, 'nowhere')}\r\n`
     + `ada ${join(folder, 'ada')}/`;
   writeFileSync(put('class/learners.txt', ''), list, 'utf16le');
@@ -131,7 +132,8 @@ interface RunnerTest {
   readonly points: number;
 }
 
-/** Points, and which tests failed, as the runner of Classroom 50 counts. */
+/** Runs the tests as the Classroom 50 runner does. Returns the points and the
+ *  names of the failed tests. */
 function playTests(text: string, cwd: string): [number, string[]] {
   const env = { RUNNER_TEMP: join(folder, 'temp') };
   const all = (JSON.parse(text) as RunnerTest[]).map(({ run, ...rest }) =>
@@ -143,12 +145,12 @@ function playTests(text: string, cwd: string): [number, string[]] {
 }
 
 test('tests.json installs the grader and judges a fresh checkout', () => {
-  // In the place of the real one: the command becomes ours.
+  // A fake npm that installs a link to this checkout's CLI.
   put('bin/npm', `#!/bin/sh
 while [ "$1" != --prefix ]; do shift; done
 mkdir -p "$2/bin" && ln -sf '${join(bin, 'clusterwright')}' "$2/bin"
 `, 0o755);
-  // What a learner puts there has no say.
+  // A binary that a learner commits under the same name must not be used.
   put('eve/node_modules/.bin/clusterwright', '#!/bin/sh\n', 0o755);
   put(join('eve', WORK, 'first-loop', 'keep-one.ts'), readFileSync(
     'exercises/01-state/first-loop/solution.ts', 'utf8'));
@@ -179,7 +181,8 @@ test('autograder.py leaves the result that Classroom 50 reads', {
   assert.equal(result.schema, 'classroom50/result/v1');
   assert.equal(result['max-score'], 10);
   rmSync(path);
-  // Not in a workflow of Classroom 50: nobody can say whose result it is.
+  // Outside a Classroom 50 workflow the submitter is unknown, so no result is
+  // written.
   assert.equal(play(['python3', script], 'ada').code, 1);
   assert.ok(!existsSync(path));
 });

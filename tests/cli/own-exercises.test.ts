@@ -1,4 +1,5 @@
-// An exercise that a teacher makes outside the project is one like ours.
+// Checks that an exercise that a teacher creates outside the repository works
+// like a built-in one.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import {

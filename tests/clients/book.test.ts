@@ -1,5 +1,5 @@
-// Three exercises as the first chapters of books on Kubernetes have them, done
-// with a real kubectl and this server alone.
+// Works through three typical beginner tutorials with a real kubectl against
+// the simulated API server.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// Kubernetes' own client for JavaScript, with nothing but the kubeconfig.
+// Tests the official Kubernetes JavaScript client against the simulated API
+// server, configured only by the kubeconfig.
 
 import assert from 'node:assert/strict';
 import { PassThrough } from 'node:stream';
@@ -70,8 +71,9 @@ test('each of the four patches merges in its own way', async () => {
     [{ op: 'replace', path: '/spec/ports/0/port', value: 4 }]), [4]);
 });
 
-/** Makes an elector, since the library has none. By client-go's rules, whoever
- *  has seen a Lease unchanged for its duration may take it. */
+/** Creates a leader election candidate, since the library has none. As in
+ *  client-go, a candidate may take a Lease after seeing it unchanged for its
+ *  full duration. */
 function candidate(identity: string): (now: number) => Promise<boolean> {
   const leases = config.makeApiClient(k8s.CoordinationV1Api);
   const name = 'captain';
@@ -131,7 +133,8 @@ test('streams reach into a Pod', async (t) => {
   const [input, output] = [new PassThrough(), new PassThrough()];
   let screen = '';
   output.on('data', (bytes: Buffer) => { screen += bytes.toString(); });
-  /** Types, and gives what is shown from then on until it ends so. */
+  /** Sends keystrokes, and returns the terminal's output once it ends with
+   *  `end`. */
   const type = async (keys: string, end: string): Promise<string> => {
     screen = '';
     input.write(keys);

@@ -1,3 +1,5 @@
+// Runs a real kube-scheduler against the simulated API server.
+
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -26,8 +28,8 @@ test('an upstream kube-scheduler places the Pods', { skip }, async (t) => {
     (await ask<List<v1.Pod>>(server, PODS)).json.items;
   assert.ok((await pods()).every(({ spec }) => spec.nodeName === undefined));
 
-  // Port 0 keeps it from listening. Its Lease is long, since it ends when a
-  // busy machine lets that run out.
+  // Port 0 disables the scheduler's own server. The Lease is long because the
+  // scheduler exits if it expires on a busy test machine.
   const scheduler = spawn('kube-scheduler', [
     `--kubeconfig=${server.kubeconfig}`, '--secure-port=0',
     '--leader-elect-lease-duration=5m', '--leader-elect-renew-deadline=4m',

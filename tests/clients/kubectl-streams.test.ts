@@ -1,3 +1,6 @@
+// Tests a real kubectl's streaming commands (exec, cp, port-forward, logs)
+// against the simulated API server.
+
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -5,7 +8,8 @@ import { test } from 'node:test';
 import { RealKubectl, WITH_KUBECTL } from '../harness/real-kubectl.ts';
 import { until } from '../harness/served.ts';
 
-/** kubectl takes SPDY if a WebSocket fails, and says so at this level. */
+/** At this verbosity, kubectl logs when it falls back from WebSocket to
+ *  SPDY. */
 const TELLING = '-v=4';
 const FALLBACK = /fallback/i;
 const EVERY_BYTE = Buffer.from(Array.from({ length: 70_000 }, (_, i) => i * 7));

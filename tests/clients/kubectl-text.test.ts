@@ -1,5 +1,5 @@
-// Asks a real kubectl and the engine's own the same at the same cluster, line
-// by line: both have to print the same and end alike.
+// Runs the same commands with a real kubectl and the simulated one against one
+// cluster. Their output and exit codes must match.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -51,7 +51,8 @@ spec:
               seats: {type: integer, description: People on board.}
 `;
 
-/** Lines, with their input, that each kubectl runs in its own namespace. */
+/** Commands that write, with their stdin. Each kubectl runs them in its own
+ *  namespace. */
 const WRITES: readonly (readonly [string, string?])[] = [
   ['apply -f -', shop(`${A}, ${B}`)],
   ['apply -f -', shop(`${A}, ${B}`)],
@@ -81,7 +82,7 @@ const WRITES: readonly (readonly [string, string?])[] = [
   ['delete configmap fares'],
 ];
 
-/** Lines that both run in the same namespace. */
+/** Read-only commands, which both kubectls run in the same namespace. */
 const READS = [
   'get nodes -o wide', 'get all', 'get pods -o wide --show-labels',
   'get deployment web -o yaml', 'get pod nobody', 'get ferries -A',
@@ -94,8 +95,8 @@ const READS = [
   'explain ferry.spec.seats',
 ];
 
-/** Ages differ, and with them the width of their columns: a real kubectl counts
- *  them by this machine's clock, behind the cluster's. */
+/** Masks ages and column widths. They differ because a real kubectl uses the
+ *  wall clock, which lags behind the simulated one. */
 function withoutAges(result: KubectlResult): KubectlResult {
   const stdout = result.stdout
     .replace(/(?<=\s)((\d+[smh]){1,2}|<invalid>)(?=[\s)])/g, 'AGE');
@@ -129,7 +130,8 @@ test('both kubectls say the same', WITH_KUBECTL, async (t) => {
   }
   for (const line of READS) {
     await t.test(line, async () => {
-      // Answers differ in earnest only if the cluster stood still meanwhile.
+      // A difference counts only if the cluster did not change between the
+      // calls. Otherwise, retry.
       for (;;) {
         const before = withoutAges(await ours(line));
         const theirs = withoutAges(await real.run(line));

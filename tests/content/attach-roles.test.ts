@@ -1,5 +1,5 @@
-// docs/attach.md has a role for each exercise, with the rights that attach
-// asks for. `GOLDEN_REWRITE=1` writes them anew.
+// Checks that docs/attach.md has an RBAC role for each exercise, with the
+// permissions that `attach` needs. `GOLDEN_REWRITE=1` regenerates the roles.
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -23,8 +23,8 @@ function ruleOf(right: Right): string {
     + `verbs: [${verbs.join(', ')}]}`;
 }
 
-/** A ClusterRole for what is needed everywhere, and a Role for each namespace
- *  where more is. */
+/** Renders a ClusterRole for cluster-wide permissions, and a Role for each
+ *  namespace that needs more. */
 function manifestOf({ slot, schedulerName, ...choice }: SlotChoice): string {
   const rights = neededRights(slot, schedulerName, choice.rights);
   const namespaces = [...new Set(rights.map(({ namespace }) => namespace))];

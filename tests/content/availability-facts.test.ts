@@ -1,5 +1,5 @@
-// Holds the numbers of the lessons on quorum and leaders to their runs, to the
-// recordings and to the goldens.
+// Checks the numbers in the lessons on quorum and leader election against their
+// simulated runs, the recordings and the goldens.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';

@@ -1,5 +1,5 @@
-// Finds what became of requests and Pods in the runs of the lessons on quorum
-// and leaders, in the words of the choice that says so.
+// Computes the correct answers to the prediction questions in the lessons on
+// quorum and leader election, by running their scenarios.
 import type { EntryOf } from '@clusterwright/engine';
 import { lostOf, requestsOf } from './network-outcomes.ts';
 import { crashOf, lessonRun, writes } from './runs.ts';
@@ -14,7 +14,7 @@ export function failed(
       actor === 'kubectl' && request.verb === verb && code >= 400));
 }
 
-/** Gives the creations of Pods after so many seconds. */
+/** Returns the Pod creations that happened after `seconds`. */
 export function createdAfter(
   run: Run, seconds: number,
 ): ReturnType<typeof writes> {

@@ -1,5 +1,5 @@
-// Holds the lessons on writers and watches to their runs, and checks that each
-// step of their experiments can be told and drawn.
+// Checks the lessons on concurrent writes and watches against their runs, and
+// that every step of their experiments has a caption and a picture.
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import assert from 'node:assert/strict';

@@ -1,5 +1,5 @@
-// Finds what became of writes and watches in the runs of the lessons on them,
-// in the words of the choice that says so.
+// Computes the correct answers to the prediction questions in the lessons on
+// writes and watches, by running their scenarios.
 import type { appsv1 } from '@clusterwright/engine';
 import { gap } from '../../site/widgets/experiments/watch-gap/steps.ts';
 import { storm } from '../../site/widgets/experiments/workqueue-burst/steps.ts';
@@ -7,7 +7,8 @@ import { turnstiles }
   from '../../site/widgets/experiments/lost-update/steps.ts';
 import { lessonRun, writes } from './runs.ts';
 
-/** Reads B's first write in the run with which the page begins. */
+/** Describes the result of writer B's first write in the experiment's default
+ *  variant. */
 export async function secondWriter(): Promise<string | undefined> {
   const deed = turnstiles().variants[0]!.moments.map(({ scene }) => scene.deed)
     .find((each) => each?.who === 'B' && each.what !== 'read');

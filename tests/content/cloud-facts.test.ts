@@ -1,5 +1,4 @@
-// Holds the numbers and claims of the lesson on the cloud to runs of the
-// engine.
+// Checks the numbers and claims in the cloud lesson against simulated runs.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { EntryOf, v1 } from '@clusterwright/engine';
@@ -19,7 +18,8 @@ function says(words: string): void {
   assert.ok(body.replace(/\s+/g, ' ').includes(words), words);
 }
 
-/** Allows half a second beyond the range for the requests themselves. */
+/** Asserts that `ms` is between `least` and `most` seconds, plus half a second
+ *  for request latency. */
 function within(ms: number, least: number, most: number): void {
   assert.ok(ms >= least * 1_000 && ms <= most * 1_000 + 500, `${ms} ms`);
 }

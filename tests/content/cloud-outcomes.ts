@@ -1,5 +1,5 @@
-// Finds what became of Pods and of a Service in the runs of the lesson on the
-// cloud, in the words of the choice that says so.
+// Computes the correct answers to the prediction questions in the cloud lesson,
+// by running its scenarios.
 import type { v1 } from '@clusterwright/engine';
 import { playLoss } from '../../site/widgets/experiments/vm-loss/run.ts';
 import { requestsOf } from './network-outcomes.ts';

@@ -1,5 +1,5 @@
-// Finds what became of Pods in the runs of the lessons on controllers, in the
-// words of the choice that says so.
+// Computes the correct answers to the prediction questions in the lessons on
+// controllers, by running their scenarios.
 import type { v1 } from '@clusterwright/engine';
 import { lessonRun, writes } from './runs.ts';
 
@@ -14,7 +14,8 @@ export async function oldOnesLeft(): Promise<string | undefined> {
   return ['none', 'one', 'two', 'all three'][left];
 }
 
-/** Finds what the cluster writes after ten minutes, until somebody acts. */
+/** Describes what the cluster writes after ten minutes, before the user
+ *  intervenes. */
 export async function afterTenMinutes(): Promise<string | undefined> {
   const run = await lessonRun('bad-update');
   const isThen = ({ s }: { readonly s: number }): boolean => s > 600 && s < 659;
@@ -32,21 +33,23 @@ export async function afterTenMinutes(): Promise<string | undefined> {
   return deployments.length === 1 ? 'a note about it is written' : undefined;
 }
 
-/** Bindings are created, too. */
+/** Whether a write creates the object itself. Bindings also use the verb
+ *  `create`. */
 function isNew(
   { verb, subresource }: { verb: string; subresource?: string | undefined },
 ): boolean {
   return verb === 'create' && subresource === undefined;
 }
 
-/** Counts the Pods that the controller with the late news creates. */
+/** Counts the Pods that a controller creates when its watch events are
+ *  delayed. */
 export async function askedForThree(): Promise<string | undefined> {
   const run = await lessonRun('hears-late');
   const made = writes(run, 'pods').filter(isNew).length;
   return ({ 2: 'two', 3: 'three', 6: 'six' } as Record<number, string>)[made];
 }
 
-/** Counts the Pods that run ten seconds after one got another label. */
+/** Counts the running Pods ten seconds after one Pod was relabeled. */
 export async function afterTheLabel(): Promise<string | undefined> {
   const run = await lessonRun('one-aside');
   const last = new Map(writes(run, 'pods').filter(({ s }) => s < 30)
@@ -56,7 +59,7 @@ export async function afterTheLabel(): Promise<string | undefined> {
   return ['none', undefined, 'two', 'three', 'four'][there];
 }
 
-/** Measures from the last passenger until there are fewer Pods. */
+/** Measures the time from the end of the traffic until the scale-down. */
 export async function stayAfterTheRush(): Promise<string | undefined> {
   const run = await lessonRun('more-passengers');
   const home = 240;
@@ -69,7 +72,7 @@ export async function stayAfterTheRush(): Promise<string | undefined> {
   return stays > 270 && stays < 330 ? 'about five minutes' : undefined;
 }
 
-/** Counts the Pods that have to go before any other is ready in their place. */
+/** Counts the Pods that a drain evicts before any replacement is ready. */
 export async function toldToLeave(): Promise<string | undefined> {
   const run = await lessonRun('machine-to-empty');
   const first = writes(run, 'pods').filter(({ s, after }) => (
@@ -78,7 +81,8 @@ export async function toldToLeave(): Promise<string | undefined> {
   return ['none', 'one', 'two', 'all three'][gone];
 }
 
-/** Finds the programs that got a running Pod elsewhere after the crash. */
+/** Finds the workloads that got a running replacement Pod after the node
+ *  crashed. */
 export async function whichOfFour(): Promise<string | undefined> {
   const run = await lessonRun('four-shapes');
   const all = writes(run, 'pods').filter(({ s }) => s < 459);
@@ -95,7 +99,7 @@ export async function whichOfFour(): Promise<string | undefined> {
   return choices[running.join(' ')];
 }
 
-/** Finds what came right before the second Pod of the name ledger-0. */
+/** Finds what happened just before the Pod ledger-0 was recreated. */
 export async function ledgerReturns(): Promise<string | undefined> {
   const run = await lessonRun('four-shapes');
   const own = writes(run, 'pods').filter(({ key }) => (

@@ -1,4 +1,5 @@
-// Holds the coverage page's topics against a course, and names each gap.
+// Compares the coverage page's topics with the course, and lists every claim
+// that the course does not back up.
 import {
   bestPassage, passagesOf, speaksOf,
 } from '../../site/coverage/find-terms.ts';
@@ -7,7 +8,7 @@ import type {
 } from '../../site/coverage/topics.ts';
 
 export interface Course {
-  /** Maps a lesson's slug to all that stands below its front matter. */
+  /** Maps a lesson's slug to its text, without the front matter. */
   readonly lessons: ReadonlyMap<string, string>;
   readonly exercises: ReadonlySet<string>;
   /** Folders below engine/. */

@@ -1,4 +1,4 @@
-// Lessons say what the coverage page promises of them.
+// Checks that the lessons cover what the coverage page says they do.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { globSync } from 'node:fs';
@@ -37,7 +37,8 @@ test('every lesson and exercise is named for some subject', () => {
     !subjects.some(({ exercises }) => exercises.includes(slug)))), []);
 });
 
-/** Lists the gaps that arise when a lesson says something else for a word. */
+/** Lists the new coverage gaps that appear when `word` is replaced with
+ *  `instead` in a lesson. */
 function gapsAfter(slug: string, word: string, instead: string): string[] {
   const body = COURSE.lessons.get(slug)!.replaceAll(word, instead);
   const lessons = new Map([...COURSE.lessons, [slug, body]]);

@@ -1,11 +1,13 @@
-// What graceful-end says of deadlines, signals, requests and records.
+// Checks the claims of the graceful-end lesson about deadlines, signals,
+// requests and Pod objects.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import type { v1 } from '@clusterwright/engine';
 import { lessonRun, play, secondsOf, writes } from './runs.ts';
 import type { Run } from './runs.ts';
 
-/** 'web SIGTERM', 'web exited': what happened to programs, in order. */
+/** Lists the signals and exits of containers in order, such as 'web SIGTERM'
+ *  and 'web exited'. */
 function endsOf({ entries }: Run): string[] {
   return entries.flatMap((entry) => (
     entry.kind === 'process' && entry.what !== 'started'

@@ -1,5 +1,5 @@
-// Steps of all lessons' runs show their own moment: picture, clock and row
-// agree, and what the picture says is what was written and what ran then.
+// Checks every step of every lesson's figure: the picture, clock and event row
+// must agree, and the picture must match the cluster's state at that time.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { stopsOf } from '../../engine/entry/drawing.ts';
@@ -10,7 +10,7 @@ import { cardsOf, sceneAt } from '../../site/widgets/figure/state-at-step.ts';
 import { all, strings } from './lessons.ts';
 import { SCENARIOS } from './runs.ts';
 
-/** Words of a sentence above a picture, at most. */
+/** The maximum number of words in a picture's caption. */
 const WORDS_MAX = 16;
 
 for (const { props, lesson } of all('Cluster')) {
@@ -38,8 +38,8 @@ for (const { props, lesson } of all('Cluster')) {
         for (const [name, card] of cardsOf(scene)) {
           const isKnown = states.some(({ object }) => object === name);
           if (!isKnown || !/^(pod|node)\//.test(name)) continue;
-          // Several writes may share a moment; the picture has the last one
-          // that its event knows.
+          // Several writes can share a timestamp. The picture shows the last
+          // one up to its own event, so accept either of the last two.
           const written = states.filter(({ object, t }) => (
             object === name && t <= step.t)).slice(-2);
           const texts = written.flatMap(({ value }) => (value === null ? []

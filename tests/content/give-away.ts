@@ -1,6 +1,6 @@
-// Words that would answer a prediction before the reader does. They stand in
-// no title, in no sentence above the question, in no heading of its run and not
-// in the first paragraph below that, which the page shows from the beginning.
+// Words that would spoil each prediction question. They must not appear in text
+// that is visible before the reader answers: titles, sentences above the
+// question, its run's heading, and the first paragraph below the run.
 export const GIVE_AWAY: Readonly<Record<string, RegExp>> = {
   'first-of-all': /\b(?:stor|writ|record|databas)\w*/i,
   'no-scheduler': /\bPending\b|\bwaits there\b|\bsilence\b|\bcomplains\b/,

@@ -1,4 +1,5 @@
-// The glossary: its own sentences and links, and what lessons ask of it.
+// Checks the glossary's definitions and links, and that it has every term that
+// lessons use.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { TERMS, termNamed } from '../../site/glossary/terms.ts';

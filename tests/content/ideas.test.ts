@@ -1,4 +1,5 @@
-// Ideas are numbered as they come, because hints name them by number.
+// Checks that each lesson numbers its ideas consecutively, because hints refer
+// to them by number.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { LESSONS } from './lessons.ts';

@@ -1,4 +1,5 @@
-// What what-a-kubelet-does says of times, writes and refusals.
+// Checks the claims of the what-a-kubelet-does lesson about timing, status
+// writes and rejected Pods.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

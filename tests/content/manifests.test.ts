@@ -1,4 +1,5 @@
-// Manifests that lessons print are accepted, and do what the text says.
+// Checks that the manifests shown in lessons are valid and behave as the text
+// says.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import type { v1 } from '@clusterwright/engine';
@@ -6,8 +7,8 @@ import { lessonFile } from '../../site/lesson-parts/scenario-files.ts';
 import { LESSONS } from './lessons.ts';
 import { play, secondsOf, writes } from './runs.ts';
 
-/** Texts between ```yaml and ``` in a lesson, without files that are for a
- *  component and not for the API server. */
+/** Returns a lesson's YAML code blocks, except scheduler configuration files,
+ *  which are not API objects. */
 function manifestsOf(slug: string): string[] {
   const { body } = LESSONS.find((lesson) => lesson.slug === slug)!;
   return [...body.matchAll(/^```yaml\n([^]*?)^```$/gm)]

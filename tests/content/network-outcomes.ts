@@ -1,5 +1,5 @@
-// Finds what became of requests in the runs of the lessons on the network, in
-// the words of the choice that says so.
+// Computes the correct answers to the prediction questions in the networking
+// lessons, by running their scenarios.
 import { isPodReady } from '@clusterwright/engine';
 import type { EntryOf, v1 } from '@clusterwright/engine';
 import { crashOf, lessonRun, writes } from './runs.ts';
@@ -13,7 +13,7 @@ export function lostOf(run: Run): readonly EntryOf<'routed'>[] {
   return requestsOf(run).filter(({ outcome }) => outcome !== 'ok');
 }
 
-/** Finds which of the guest's two requests are answered. */
+/** Finds which of the client Pod's two requests succeed. */
 export async function withoutKubeProxy(): Promise<string | undefined> {
   const answered = requestsOf(await lessonRun('no-proxy'))
     .map(({ outcome }) => outcome === 'ok');
@@ -33,7 +33,8 @@ export async function wrongRange(): Promise<string | undefined> {
   return isPodReady(pod) ? 'running and ready' : 'running, and not ready';
 }
 
-/** Places the first lost request among the crash and the deletion. */
+/** Finds when the first request is lost, relative to the kube-proxy crash and
+ *  the Pod deletion. */
 export async function firstOneLost(): Promise<string | undefined> {
   const run = await lessonRun('proxy-dies');
   const [first] = lostOf(run);
@@ -47,7 +48,7 @@ export async function firstOneLost(): Promise<string | undefined> {
     ? 'with the crash, and all others after it' : undefined;
 }
 
-/** Names the shops whose clients lose nothing. */
+/** Names the applications that lose no requests during their update. */
 export async function whoLosesNone(): Promise<string | undefined> {
   const lost = lostOf(await lessonRun('three-updates'));
   const whole = ['bare', 'probed', 'patient'].filter((name) =>
@@ -59,7 +60,7 @@ export async function whoLosesNone(): Promise<string | undefined> {
   }[whole.join(' ')];
 }
 
-/** Counts the questions that the first request's name takes. */
+/** Counts the DNS queries needed to resolve the first request's host name. */
 export async function questionsForOneName(): Promise<string | undefined> {
   const [first] = requestsOf(await lessonRun('one-name'));
   const asks = first?.hops?.find((hop) => hop.hop === 'asks');
@@ -67,7 +68,8 @@ export async function questionsForOneName(): Promise<string | undefined> {
     asks?.questions?.length ?? 0];
 }
 
-/** Finds who loses requests once CoreDNS is scaled to zero, and how soon. */
+/** Finds which clients lose requests once CoreDNS is scaled to zero, and how
+ *  soon. */
 export async function withoutNames(): Promise<string | undefined> {
   const run = await lessonRun('no-names');
   const lost = lostOf(run);

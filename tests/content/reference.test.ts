@@ -1,5 +1,5 @@
-// The API reference: every name has an example, and every example compiles
-// as a learner's file does and says in a small cluster what it promises.
+// Checks the API reference: every name has an example, and every example
+// compiles like a learner's file and logs what its comments promise.
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { test } from 'node:test';
@@ -30,7 +30,7 @@ const EXAMPLES: Examples = {
 };
 const LINES_MAX = 3;
 
-/** What the examples mean by `pod`. */
+/** The Pod that examples receive as `pod`. */
 const WEB = `
 apiVersion: v1
 kind: Pod
@@ -49,7 +49,8 @@ spec:
     resources: {requests: {cpu: 100m, memory: 64Mi}}
 `;
 
-/** Runs examples beside one another, each as a component of its own. */
+/** Runs examples concurrently, each as its own component, and returns their log
+ *  lines by name. */
 async function run(
   examples: readonly (readonly [string, Example])[],
 ): Promise<Map<string, string[]>> {
@@ -115,7 +116,8 @@ test('every example says in a cluster what stands in its comments',
   async () => {
     const texts = new Map(exampleTexts().map((text) => [text.name, text]));
     assert.deepEqual([...texts.keys()].sort(), Object.keys(EXAMPLES).sort());
-    // What asks nobody and changes nothing can share a cluster.
+    // Examples that use `ctx` only for logging can share a cluster. The others
+    // each get their own.
     const isAlone = ([name]: readonly [string, Example]): boolean => (
       texts.get(name)!.lines.some((line) => /ctx(?!\.log\()/.test(line))
     );
@@ -147,8 +149,9 @@ test(`an example has at most ${LINES_MAX} lines`, () => {
   assert.deepEqual(long.map(({ name }) => name), []);
 });
 
-/** What is looked up: of the many types of the API only the kinds of
- *  objects, and the members of what a component holds, such as its ctx. */
+/** The names that the reference must document: exports (of the API types, only
+ *  object kinds), and members of objects that a component receives, such as
+ *  `ctx`. */
 const LOOKED_UP: readonly Member[] = doorEntries().flatMap((entry) => {
   const { name, isExported, members, declaredAs } = entry;
   const isHeld = HELD_AS[declaredAs] !== undefined;
@@ -168,7 +171,7 @@ test('every name that a component may use has an example', () => {
 
 test('every name that a component may use has a sentence', () => {
   const missing = LOOKED_UP.filter(({ words, signature }) => (
-    // `ctx.client.nodes` says all by its name and its type.
+    // Resource clients such as `ctx.client.nodes` need no description.
     words.length === 0 && !signature.some(({ to }) => to === 'ResourceClient')
   ));
   assert.deepEqual(missing.map(({ name }) => name), []);

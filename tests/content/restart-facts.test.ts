@@ -1,4 +1,5 @@
-// What restarts-and-probes says of phases, waits, thresholds and policies.
+// Checks the claims of the restarts-and-probes lesson about phases, backoff,
+// probe thresholds and restart policies.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -11,7 +12,7 @@ import type { Run } from './runs.ts';
 interface RecordedLine {
   readonly t: number;
   readonly event?: { readonly reason: string };
-  /** A field's path to what it was and what it is. */
+  /** Maps the path of each changed field to its old and new values. */
   readonly changed?: Readonly<Record<string, readonly unknown[]>>;
 }
 
@@ -38,7 +39,8 @@ test('a crash loop changes its phase once, and says why it waits', async () => {
   assert.ok(reasons.includes('CrashLoopBackOff'));
 });
 
-/** Seconds of the first 300 in which a container's state had each reason. */
+/** Sums the seconds that a container spent with each state reason during the
+ *  first 300 seconds. */
 function timeWith(
   states: readonly (readonly [number, v1.ContainerState | undefined])[],
 ): Map<string, number> {
@@ -51,7 +53,8 @@ function timeWith(
   return sums;
 }
 
-/** Each state that a recorded Pod's only container was said to be in. */
+/** Returns the states reported for a recorded Pod's only container, with their
+ *  times. */
 function recordedStates(name: string): [number, v1.ContainerState][] {
   return recorded(name).flatMap(({ t, changed = {} }) => (
     Object.entries(changed).flatMap(([path, [, now]]) => {
@@ -117,7 +120,8 @@ test('recorded waits are that long, and up to half as much longer', () => {
     const waits = starts.slice(2).map((t, at) => t - starts[at + 1]!);
     waits.forEach((wait, at) => {
       const least = 10 * 2 ** at;
-      // The end is told in whole seconds, and a start takes a moment.
+      // Allow a second either way: exit times are rounded to whole seconds, and
+      // starting takes a moment.
       assert.ok(wait > least - 1 && wait < least * 1.5 + 1, `${wait} s`);
     });
   }

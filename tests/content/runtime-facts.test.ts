@@ -1,4 +1,5 @@
-// What images-and-runtimes says of runtimes, classes and pulls.
+// Checks the claims of the images-and-runtimes lesson about container runtimes,
+// RuntimeClasses and image pulls.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -11,10 +11,12 @@ import { COMMAND_FORMS, readScenario, Session }
 import { parseYaml } from '../../grader/base/yaml.ts';
 
 const PAGE = join(import.meta.dirname, '../../docs/scenarios.md');
-/** A row of a command table: the command's name, and its description. */
+/** Matches a row of a command table, capturing the command's name and its
+ *  description. */
 const ROW = /^\| `([a-z]+)[^`]*`.*? \| ((?:[^|\n]|\\\|)+) \|$/gm;
 
-/** Escapes bars, which would end the cell. */
+/** Formats a command's syntax as a Markdown table cell. Pipes are escaped,
+ *  because they would end the cell. */
 function formsCell(name: string, forms: readonly string[]): string {
   const shown = forms.length > 0 ? forms : [`${name} …`];
   return shown.map((form) => `\`${form.replaceAll('|', '\\|')}\``)

@@ -1,5 +1,5 @@
-// Holds what score, queue-and-bind and preemption-and-profiles say of points,
-// of who is tried when, and of who has to leave.
+// Checks the claims of the lessons score, queue-and-bind and
+// preemption-and-profiles about scores, queue order and preemption victims.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -9,7 +9,8 @@ import { readEntries } from '../../grader/parity/recording/index.ts';
 import { SCENARIOS, lessonRun, play, writes } from './runs.ts';
 import type { Run } from './runs.ts';
 
-/** Total of each node for a Pod, and its points for room. */
+/** Returns each node's total score for a Pod, and its NodeResourcesFit
+ *  score. */
 function pointsFor({ entries }: Run, name: string) {
   return new Map(explainPod(entries, name).nodes
     .map(({ nodeName, total, scores }) => [nodeName, {

@@ -1,5 +1,5 @@
-// Finds what the scheduler did in the runs of its lessons, in the words of the
-// choice that says so.
+// Computes the correct answers to the prediction questions in the scheduler
+// lessons, by running their scenarios.
 import assert from 'node:assert/strict';
 import type { v1 } from '@clusterwright/engine';
 import { dayOf }
@@ -11,7 +11,7 @@ import {
 } from './runs.ts';
 import type { Run, Stored } from './runs.ts';
 
-/** Write by which a Pod gets its node. */
+/** Finds the write that binds a Pod to its node. */
 function bindingOf(
   run: Run, pod: string,
 ): (Stored & { readonly s: number }) | undefined {
@@ -28,7 +28,7 @@ export async function emptiest(): Promise<string | undefined> {
   return nodeOf(await lessonRun('emptiest-node'), 'guest');
 }
 
-/** Finds the cluster in which nobody waits when the large Pod has come. */
+/** Finds which of the two clusters can schedule the large Pod. */
 export async function wholeMachine(): Promise<string | undefined> {
   const title = 'one-day';
   const scenario = SCENARIOS.get(title)!;
@@ -45,7 +45,7 @@ export async function wholeMachine(): Promise<string | undefined> {
   return choices[has.join(' ')];
 }
 
-/** Measures from the fourth machine's start until the Pod is bound. */
+/** Measures the time from the fourth node joining until the Pod is bound. */
 export async function latePod(): Promise<string | undefined> {
   const run = await lessonRun('one-more-node');
   const joined = secondsOf(run, (entry) => (
@@ -64,7 +64,7 @@ export async function onePlace(): Promise<string | undefined> {
   return `\`${bound[0]}\``;
 }
 
-/** Finds the Pods that the scheduler asks to end. */
+/** Finds the Pods that the scheduler preempts. */
 function victimsIn(run: Run): readonly string[] {
   return writes(run, 'pods')
     .filter(({ by, verb }) => by === 'kube-scheduler' && verb === 'delete')

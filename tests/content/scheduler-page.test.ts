@@ -1,5 +1,5 @@
-// Files that docs/scheduler.md shows do what the page says: each is written
-// beside the others, and a script prints what its comments promise.
+// Checks that the example files in docs/scheduler.md work: they are written to
+// one folder, and each script must print what its comments promise.
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -15,7 +15,8 @@ const ROOT = join(import.meta.dirname, '../..');
 const PAGE = readFileSync(join(ROOT, 'docs/scheduler.md'), 'utf8');
 const DOOR = pathToFileURL(join(ROOT, 'engine/index.ts')).href;
 
-/** Texts of the page that begin with their file's name, by that name. */
+/** The page's code blocks that start with a file name comment, keyed by that
+ *  name. */
 const FILES = new Map([...PAGE.matchAll(
   /```\w+\n((?:#|\/\/) (\S+\.\w+)\n.*?)```/gs,
 )].map(([, text, name]) => [name!, text!]));

@@ -1,5 +1,5 @@
-// Holds the panels and sentences of the lessons on Pods, the store and the
-// front door against the clusters that they tell of.
+// Checks the panels and claims of the lessons on Pods, etcd and API request
+// handling against their simulated clusters.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import type { v1 } from '@clusterwright/engine';

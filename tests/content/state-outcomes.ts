@@ -1,5 +1,5 @@
-// Finds what happens in the runs of the lessons on Pods, the store and the
-// front door, in the words of the choice that says so.
+// Computes the correct answers to the prediction questions in the lessons on
+// Pods, etcd and API request handling, by running their scenarios.
 import assert from 'node:assert/strict';
 import { isPodReady } from '@clusterwright/engine';
 import type { v1 } from '@clusterwright/engine';
@@ -14,7 +14,8 @@ type Outcome = () => Promise<string | undefined>;
 
 export const TIMETABLE = '/registry/configmaps/default/timetable';
 
-/** Holds the new timetable's number against that of the write before it. */
+/** Compares the resourceVersion of the recreated ConfigMap with those of
+ *  earlier writes. */
 async function numberOfTheNew(): Promise<string | undefined> {
   const run = await lessonRun('one-timetable');
   const own = writes(run, 'configmaps')
@@ -32,7 +33,8 @@ async function numberOfTheNew(): Promise<string | undefined> {
   }[number];
 }
 
-/** Asks etcd at the end of the run, and ten minutes later. */
+/** Reads an old revision from etcd at the end of the run, and again ten minutes
+ *  later. */
 async function readThePast(): Promise<string | undefined> {
   const cluster = await lessonCluster(SCENARIOS.get('one-timetable')!);
   const isKnown = async (): Promise<boolean> => {
@@ -45,7 +47,7 @@ async function readThePast(): Promise<string | undefined> {
   return await isKnown() ? 'yes, for ever' : 'yes, for some minutes';
 }
 
-/** Counts the databases, and the different things that they hold. */
+/** Counts the databases, and how many distinct data sets they hold. */
 async function howManyDatabases(): Promise<string | undefined> {
   const books = (await shopOf(SCENARIOS.get('shop-with-database')!))
     .flatMap(({ kept }) => (kept ? [JSON.stringify(kept)] : []));
@@ -56,7 +58,8 @@ async function howManyDatabases(): Promise<string | undefined> {
   return choices[`${books.length} ${new Set(books).size}`];
 }
 
-/** Counts the shops that become ready while they ask at localhost. */
+/** Counts the application Pods that become ready when they look for the
+ *  database at localhost. */
 async function whoFindsLocalhost(): Promise<string | undefined> {
   const pods = writes(await lessonRun('shop-apart'), 'pods')
     .flatMap(({ after }) => (after as v1.Pod | undefined) ?? []);

@@ -1,11 +1,10 @@
-// kubectl in a cluster of the engine, as a test uses it: one command after the
-// other, each to its end.
+// Runs kubectl commands synchronously in a simulated cluster.
 
 import assert from 'node:assert/strict';
 import type { Cluster } from '@clusterwright/engine';
 
-/** Runs a command to its end and returns all that it printed. `args` are its
- *  words, or one text that is split at spaces. */
+/** Runs a command to completion and returns its stdout and stderr. If `args` is
+ *  a string, it is split at spaces. */
 export function kubectl(
   cluster: Cluster,
   args: string | readonly string[],

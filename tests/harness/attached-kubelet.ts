@@ -1,5 +1,5 @@
-// A kubelet exercise's file attached to the engine's own API server, with a
-// virtual node in a cluster that has another node and controllers of its own.
+// Attaches a kubelet exercise's code to the simulated API server as a virtual
+// node, in a cluster that has one other node and its own controllers.
 
 import { conditionOf } from '#cluster';
 import type { Cluster, v1 } from '#cluster';
@@ -13,7 +13,8 @@ import type { Attached } from './attached.ts';
 const patient = new ChildSandboxes({ turnMs: 60_000, loadMs: 60_000 });
 export const hasty = new ChildSandboxes({ turnMs: 1_000, loadMs: 60_000 });
 
-/** Each test file does so at its end. */
+/** Closes the sandbox processes. Every test file must call this when it
+ *  finishes. */
 export function closeSandboxes(): void {
   patient.close();
   hasty.close();
@@ -24,12 +25,12 @@ export const LEASES = 'leases.coordination.k8s.io';
 
 interface Course {
   readonly slug?: string;
-  /** By default the solution. */
+  /** The source code to attach. Defaults to the exercise's solution. */
   readonly text?: string;
   readonly isDry?: boolean;
   readonly identity?: string;
   readonly sandboxes?: ChildSandboxes;
-  /** What is there before. */
+  /** Sets up the cluster before the test body runs. */
   readonly prepare?: (cluster: Cluster) => void;
 }
 
@@ -59,7 +60,7 @@ export function create(cluster: Cluster, object: object): void {
   cluster.kubectl(['create', '-f', '-'], JSON.stringify(object));
 }
 
-/** A Pod that a kubelet is given without a scheduler. */
+/** Builds a Pod that is already bound to a node, so it needs no scheduler. */
 export function podOn(
   nodeName: string,
   name: string,

@@ -1,4 +1,5 @@
-// A class on the disk, and what a grading finds in it.
+// Creates temporary folders of class submissions, and lists what the grader
+// finds in them.
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,7 +26,8 @@ export function folderWith(
   return folder;
 }
 
-/** 'ada first-loop text', with its note, and what was left out. */
+/** Returns one row per submission, such as 'ada first-loop text (note)', and
+ *  the messages about skipped files. */
 export function found(
   folder: string, options?: ClassOptions,
 ): { rows: string[]; skipped: string[] } {

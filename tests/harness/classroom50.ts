@@ -1,4 +1,4 @@
-// What the workflow of Classroom 50 puts into a grader's environment.
+// The environment variables that a Classroom 50 workflow passes to a grader.
 
 export const WORKFLOW_ENVIRONMENT = {
   CLASSROOM: 'k8s', ASSIGNMENT: 'one', USERNAME: 'ada',

@@ -1,11 +1,13 @@
-// Cluster in a cloud with the Service web before three Pods, one on each node.
+// A test cluster with a cloud provider, and a Service `web` backed by three
+// Pods, one on each node.
 
 import type { EntryOf, v1 } from '@clusterwright/engine';
 import { WebCluster } from './web-cluster.ts';
 import type { Web } from './web-cluster.ts';
 
 export class CloudCluster extends WebCluster {
-  /** Waits for the balancer, unless `service` asks for another type. */
+  /** Creates the cluster and waits for the load balancer. `service` can
+   *  override the Service's type. */
   constructor({ service, ...web }: Web = {}) {
     super({
       cloud: 'cumulus', service: { type: 'LoadBalancer', ...service }, ...web,
@@ -31,21 +33,22 @@ export class CloudCluster extends WebCluster {
     return first?.ip ?? first?.hostname;
   }
 
-  /** Gives the provider's answers to one operation, since t = 0. */
+  /** Returns the cloud provider's responses to one operation, since t = 0. */
   answers(op: string): readonly EntryOf<'cloud'>[] {
     return [...this.cluster.entries()].flatMap((entry) =>
       (entry.kind === 'cloud' && entry.op === op && entry.at >= 0
         ? [entry] : []));
   }
 
-  /** Gives each Event about an object as "Reason: message". */
+  /** Returns each Event about an object as "Reason: message". */
   events(name: string): readonly string[] {
     return this.cluster.objects<v1.Event>('events')
       .filter(({ involvedObject }) => involvedObject.name === name)
       .map(({ reason, message }) => `${reason}: ${message}`);
   }
 
-  /** Lets time pass until a Pod is made, and gives the seconds that it took. */
+  /** Advances time until a new Pod is created, and returns the elapsed
+   *  seconds. */
   secondsUntilNewPod(): number {
     const { cluster } = this;
     const from = cluster.now;

@@ -1,7 +1,7 @@
-// A file for first-loop that meets what engines of JavaScript do in different
-// ways: their own errors and the lines of these, calls without an end, last
-// calls, and members that only new browsers have. It fails, in the same words
-// everywhere.
+// A first-loop submission that exercises the differences between JavaScript
+// engines: built-in errors and their line numbers, infinite recursion, tail
+// calls, and members that only new browsers have. It must fail with the same
+// verdict everywhere.
 
 import { isNotFound, keyOf } from '#engine';
 import type { ComponentContext, v1 } from '#engine';
@@ -12,7 +12,8 @@ const parsed = (text: string): unknown => JSON.parse(text);
 const above = (depth: number): number => below(depth + 1);
 const below = (depth: number): number => above(depth + 1);
 
-/** Calls each one, and logs in several ways what comes of it. */
+/** Triggers each engine-specific behavior and logs the result in several
+ *  forms. */
 async function tell(ctx: ComponentContext): Promise<void> {
   const ways: readonly (() => unknown)[] = [
     () => (ctx as unknown as Loose)['nothing']!['at'],

@@ -1,5 +1,5 @@
-// Folders outside the checkout, where npm installs the package and commands
-// run as somebody types them there.
+// Installs the package and runs commands in folders outside the checkout, as a
+// user would.
 
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
@@ -15,12 +15,14 @@ export interface Ended {
   readonly stderr: string;
 }
 
-/** Blanks and letters of other alphabets are common in people's folders. */
+/** Creates a temporary folder. Its name has spaces and non-ASCII letters, as
+ *  users' folders often do. */
 export function scratchFolder(): string {
   return mkdtempSync(join(tmpdir(), 'clusterwright für José '));
 }
 
-/** Runs a command to its end, whatever that is. */
+/** Runs a command to completion and returns its exit code and output, even if
+ *  it fails. */
 export function run(
   folder: string, command: string, ...args: string[]
 ): Promise<Ended> {
@@ -35,7 +37,8 @@ export function run(
   });
 }
 
-/** What it printed. Throws all of it unless the command ends well. */
+/** Runs a command and returns its stdout. Throws with all output if the exit
+ *  code is not 0. */
 export async function output(
   folder: string, command: string, ...args: string[]
 ): Promise<string> {
@@ -45,8 +48,8 @@ export async function output(
     stdout}${stderr}`);
 }
 
-/** Without what npm and the test runner say to their children, and with the
- *  machine's own Node. */
+/** Returns the environment without the variables and PATH entries that npm and
+ *  the test runner add, so that commands use the system's Node. */
 function plainEnvironment(): NodeJS.ProcessEnv {
   const kept = Object.entries(process.env).filter(([name]) =>
     !/^(npm_(?!config_(cache|registry))|NODE_(?!EXTRA)|INIT_CWD)/i.test(name));
@@ -55,14 +58,14 @@ function plainEnvironment(): NodeJS.ProcessEnv {
   return { ...Object.fromEntries(kept), PATH: folders.join(delimiter) };
 }
 
-/** Installs into a folder: from npm's cache as far as it has the packages. */
+/** Runs `npm install` in a folder, preferring npm's cache. */
 export function install(folder: string, ...what: string[]): Promise<string> {
   return output(folder, 'npm', 'install', '--prefer-offline', '--no-audit',
     '--no-fund', '--loglevel=error', ...what);
 }
 
-/** Writes the examples of a page, each of which begins with its file's name in
- *  a comment, and gives these names. */
+/** Writes a docs page's code blocks that start with a file name comment to
+ *  `folder`, and returns the file names. */
 export function writeExamples(page: string, folder: string): string[] {
   const text = readFileSync(join(ROOT, page), 'utf8');
   const named = /^```\w+\n((?:\/\/|#) (\S+\.\w+)\n[^]*?)^```$/gm;

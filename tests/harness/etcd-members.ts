@@ -1,5 +1,5 @@
-// Members of etcd on machines of their own, and clients that ask them: the
-// engine's kernel, disks and network, without Kubernetes.
+// A standalone etcd cluster and a client for tests. It uses the simulation
+// kernel, disks and network, without Kubernetes.
 
 import { MemoryDisk } from '../../engine/cluster/memory-disk.ts';
 import { storageOverMembers } from
@@ -36,7 +36,7 @@ export class EtcdMembers {
   readonly names: string[];
   readonly kernel: Kernel<object>;
   readonly disks = new Map<string, MemoryDisk>();
-  /** Holds what each member that runs has said of itself last. */
+  /** The latest Raft state that each running member has reported. */
   readonly views = new Map<string, RaftEntry>();
   readonly said: string[] = [];
   readonly #options: Options;
@@ -79,7 +79,8 @@ export class EtcdMembers {
     return this.kernel.now / 1000;
   }
 
-  /** Starts a member; one that joins knows no others. */
+  /** Adds and starts a member. Leave `members` empty for one that joins an
+   *  existing cluster. */
   add(name: string, members: readonly string[] = []): void {
     const { seed, snapshotCount = 10_000 } = this.#options;
     const disk = new MemoryDisk(createRandom(`${seed}/${name}`), this.kernel);
@@ -102,13 +103,14 @@ export class EtcdMembers {
     this.kernel.run(this.kernel.now + microsOf(ms), until);
   }
 
-  /** Names the member that leads in the latest term, if it runs. */
+  /** The name of the running leader with the highest term, if there is one. */
   get leader(): string | undefined {
     return [...this.views].filter(([, { role }]) => role === 'leader')
       .sort(([, a], [, b]) => b.term - a.term)[0]?.[0];
   }
 
-  /** Waits for a leader, and until all have heard of it. */
+  /** Waits until a leader is elected and all members know it, then returns its
+   *  name. */
   settle(): string {
     this.run(30_000, () => this.leader !== undefined);
     this.run(300);
@@ -130,13 +132,13 @@ export class EtcdMembers {
     this.views.delete(name);
   }
 
-  /** Starts a member again, or lets a paused one go on. */
+  /** Restarts a stopped member, or resumes a paused one. */
   start(name: string): void {
     if (!this.kernel.machine(name).isUp) this.kernel.powerOn(name);
     void this.kernel.start(name);
   }
 
-  /** Cuts members off from their peers; clients reach them still. */
+  /** Partitions members from their peers. The client can still reach them. */
   isolate(names: readonly string[], oneWay = false): void {
     this.kernel.cut({
       a: ({ name }) => names.includes(name),
@@ -149,19 +151,20 @@ export class EtcdMembers {
     this.kernel.network.heal();
   }
 
-  /** Gives the store at one member, or at any of several. */
+  /** Returns a storage client for one member, or for any of several. */
   at(members: string | readonly string[]): Storage {
     const network = this.#network!;
     return typeof members === 'string' ? storageOver(network, members)
       : storageOverMembers({ network }, members);
   }
 
-  /** Runs a function in a turn of the client's. */
+  /** Runs a function inside the simulated client process. */
   act(turn: () => void): void {
     void this.kernel.ask('client', turn, () => {});
   }
 
-  /** Runs until the answer is there, and throws a refusal. */
+  /** Runs the simulation until the call completes. Returns its result or throws
+   *  its error. */
   ask<T>(ask: () => Call<T>): T {
     let outcome: (() => T) | undefined;
     this.act(() => {

@@ -1,5 +1,5 @@
-// A page in the machine's own Firefox. It speaks WebDriver BiDi itself;
-// Playwright does too, but asks for commands that the ESR does not have yet.
+// Drives a page in the system's Firefox by speaking WebDriver BiDi directly.
+// Playwright's BiDi client needs commands that Firefox ESR does not have yet.
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -68,8 +68,8 @@ export class FirefoxPage {
     });
   }
 
-  /** Calls a global function of the page and waits for the text that it
-   *  promises. */
+  /** Calls an async global function in the page and returns its string
+   *  result. */
   async call(name: string, argument: object): Promise<string> {
     const answer = await this.#ask<Evaluated>('script.callFunction', {
       functionDeclaration: `(text) => ${name}(JSON.parse(text))`,
@@ -99,12 +99,12 @@ export class FirefoxPage {
   }
 }
 
-/** Firefox picks a free port and says which. */
+/** Reads the WebSocket URL that Firefox prints after picking a free port. */
 async function addressOf({ stderr }: ChildProcess): Promise<string> {
   for await (const line of createInterface({ input: stderr! })) {
     const [address] = /ws:\/\/\S+/.exec(line) ?? [];
     if (address === undefined) continue;
-    // A full pipe that nobody reads would stop Firefox.
+    // Keep draining stderr, because a full pipe would block Firefox.
     stderr!.resume();
     return address;
   }

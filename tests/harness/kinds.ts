@@ -1,4 +1,4 @@
-// The kinds that every server serves, for tests of what lies behind its doors.
+// The built-in kinds, for tests that call API server internals directly.
 import type { Kind } from
   '../../engine/control-plane/apiserver/kinds/kind.ts';
 import { BUILT_IN_KINDS } from

@@ -1,19 +1,19 @@
-// Says whether a history of one register is linearizable: whether each
-// operation can be given one instant between its call and its answer, so that
-// all answers are those of a plain variable. It searches as Wing and Gong do,
-// and remembers what it has tried, as Lowe does.
+// Checks whether a history of operations on one register is linearizable: each
+// operation must appear to take effect at one instant between its call and its
+// response. Uses Wing and Gong's search with Lowe's memoization.
 
 export interface Operation {
   readonly calledAt: number;
-  /** Infinity where no answer came: it may take effect at any time, or
-   *  never. */
+  /** The time of the response, or Infinity if none arrived. Such an operation
+   *  may take effect at any later time, or never. */
   readonly answeredAt: number;
-  /** Gives the register afterwards, or undefined if the answer cannot have come
-   *  from this value. */
+  /** Returns the register's new value, or undefined if the observed response is
+   *  impossible for `value`. */
   readonly step: (value: number) => number | undefined;
 }
 
-/** Takes a register that begins with 0. */
+/** Whether the history is linearizable, for a register whose initial value is
+ *  0. */
 export function isLinearizable(history: readonly Operation[]): boolean {
   const all = [...history].sort((a, b) => a.calledAt - b.calledAt);
   const tried = new Set<string>();

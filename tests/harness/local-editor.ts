@@ -1,15 +1,15 @@
-// What a local editor says of a file: TypeScript's language service with the
-// tsconfig.json that is nearest to it, as tsserver would have it.
+// Simulates a learner's local editor: TypeScript's language service with the
+// nearest tsconfig.json, as tsserver would set it up.
 
 import { dirname, resolve } from 'node:path';
 import ts from 'typescript';
 
 export class LocalEditor {
   readonly #service: ts.LanguageService;
-  /** Open files, which may differ from what is on the disk. */
+  /** The open files, whose text may differ from what is on disk. */
   readonly #open = new Map<string, { text: string; version: number }>();
 
-  /** Finds its tsconfig.json from this folder upwards. */
+  /** Uses the nearest tsconfig.json in `folder` or its parents. */
   constructor(folder: string) {
     const config = ts.findConfigFile(resolve(folder), ts.sys.fileExists);
     if (config === undefined) throw new Error(`no tsconfig.json at ${folder}`);
@@ -38,7 +38,7 @@ export class LocalEditor {
     });
   }
 
-  /** The errors of a file that holds this text. */
+  /** Returns the errors that the file would have with this text. */
   errors(path: string, text: string): string[] {
     this.#type(path, text);
     return [
@@ -47,7 +47,8 @@ export class LocalEditor {
     ].map(textOf);
   }
 
-  /** What may follow the text, name -> its documentation. */
+  /** Returns the completions at the end of the text, mapping each name to its
+   *  documentation. */
   completions(path: string, text: string): ReadonlyMap<string, string> {
     this.#type(path, text);
     const at = text.length;
@@ -70,7 +71,8 @@ function textOf({ messageText }: ts.Diagnostic): string {
   return ts.flattenDiagnosticMessageText(messageText, ' ');
 }
 
-/** The path that editors know a file of the current folder by. */
+/** Converts a relative path to the absolute, forward-slash form that the
+ *  language service uses. */
 export function editorPath(path: string): string {
   return resolve(path).replaceAll('\\', '/');
 }

@@ -1,5 +1,5 @@
-// A server on loopback that notes who came, by what way and with what
-// credential; and two proxies that lead to it and nowhere else.
+// A loopback server that records each request and its credentials, plus HTTP
+// and SOCKS proxies that forward only to that server.
 
 import { createServer as createHttpServer } from 'node:http';
 import type {
@@ -12,22 +12,23 @@ import { text } from 'node:stream/consumers';
 import type { TLSSocket } from 'node:tls';
 import { LoopbackServer, loopback } from './loopback-server.ts';
 
-/** One request, without what every client says. */
+/** A recorded request, without the headers that every client sends. */
 export interface Heard {
-  /** Without its query. */
+  /** The request path, without the query string. */
   readonly path: string;
-  /** Whose certificate came with it. */
+  /** The common name of the client certificate, if one was presented. */
   readonly peer?: string;
-  /** 'authorization' and 'impersonate-…', as UTF-8. */
+  /** The 'authorization' and 'impersonate-…' headers, decoded as UTF-8. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string;
 }
 
 export class Witness {
   readonly heard: Heard[] = [];
-  /** What the proxies were asked for: 'http kube.localhost:443'. */
+  /** The tunnels requested from the proxies, such as 'http
+   *  kube.localhost:443'. */
   readonly tunnels: string[] = [];
-  /** The answer's code, by default 200. */
+  /** Chooses the response's status code. The default is 200. */
   code: (heard: Heard) => number = () => 200;
   readonly #closers: (() => void)[] = [];
   readonly #sockets = new Set<Duplex>();
@@ -45,7 +46,7 @@ export class Witness {
     return witness;
   }
 
-  /** 'https://127.0.0.1:34567' */
+  /** The HTTPS server's URL, such as 'https://127.0.0.1:34567'. */
   get url(): string {
     return this.#secure.url;
   }
@@ -54,7 +55,7 @@ export class Witness {
     return this.#plain.url.replace('https:', 'http:');
   }
 
-  /** Returns the address of a new HTTP proxy. */
+  /** Starts an HTTP proxy and returns its URL. */
   async httpProxy(): Promise<string> {
     const server = createHttpServer();
     server.on('connect', ({ url }: IncomingMessage, socket: Duplex) => {
@@ -64,7 +65,7 @@ export class Witness {
     return `http://127.0.0.1:${await this.#listen(server)}`;
   }
 
-  /** Returns the address of a new SOCKS 5 proxy, which wants no password. */
+  /** Starts a SOCKS5 proxy without authentication and returns its URL. */
   async socksProxy(): Promise<string> {
     const server = createServer((socket) => {
       socket.once('data', () => {
@@ -106,7 +107,7 @@ export class Witness {
     return (server.address() as AddressInfo).port;
   }
 
-  /** Whatever name was asked for, to this server alone. */
+  /** Connects a tunnel to this server, whichever host the client asked for. */
   #lead(from: Duplex, answer: () => void): void {
     const to = connect(Number(new URL(this.url).port), '127.0.0.1', () => {
       answer();
@@ -133,7 +134,8 @@ function heardOf({ url = '', headers, socket }: IncomingMessage): Heard {
   };
 }
 
-/** 'kube.localhost:443': of a request to connect, by name or IPv4 address. */
+/** Parses the target of a SOCKS connect request (a name or an IPv4 address),
+ *  such as 'kube.localhost:443'. */
 function askedOfSocks(request: Buffer): string {
   const isName = request[3] === 3;
   const end = isName ? 5 + request[4]! : 8;

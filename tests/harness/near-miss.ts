@@ -1,4 +1,5 @@
-// A near-miss as a learner would have it, for tests that hand one in.
+// Returns the source of an exercise's near-miss (a known wrong answer), for
+// tests that submit one.
 import { learnerText } from '../../cli/course/exercise-files.ts';
 import { folderNamed } from '../../cli/course/load-exercise.ts';
 import { readText, ROOT } from '../../cli/course/files.ts';

@@ -1,6 +1,5 @@
-// Judges placements without the scheduler's own code: what stands in the store
-// says whether a node may take a Pod. Amounts of CPU are whole numbers of cores
-// here, and Pods have one container.
+// Checks Pod placements independently of the scheduler's code, using only the
+// stored objects. Assumes whole CPU cores and one container per Pod.
 
 import type { ApiObject, Cluster, EntryOf, v1 } from '../../engine/index.ts';
 
@@ -26,7 +25,8 @@ const TOO_FAR = 'too far from others';
 
 type Side = 'podAffinity' | 'podAntiAffinity';
 
-/** Gives the one required term that a Pod may have: topology key and app. */
+/** Returns the topology key and app label of a Pod's required affinity term.
+ *  Pods in these tests have at most one. */
 function termOf(
   { spec }: v1.Pod, side: Side,
 ): readonly [key: string, app: string] | undefined {
@@ -36,7 +36,8 @@ function termOf(
     : [term.topologyKey, term.labelSelector!.matchLabels!['app']!];
 }
 
-/** Says what is against a Pod on a node, beside the Pods that are there. */
+/** Returns the reason why a Pod cannot run on a node given the other Pods, or
+ *  undefined if it fits. */
 export function obstacle(
   pod: v1.Pod, node: v1.Node, { nodes, pods }: Moment,
 ): string | undefined {
@@ -78,10 +79,10 @@ export function obstacle(
   return isFirst ? undefined : TOO_FAR;
 }
 
-/** Reads the whole journal, and names each binding that broke a rule when it
- *  was written. Nodes may have vanished just before, and so may Pods near which
- *  another wants to be, or their own binding may have failed: no scheduler can
- *  know that. */
+/** Replays the run's journal and lists each binding that broke a scheduling
+ *  rule when it was written. Missing nodes and unmet Pod affinity are ignored:
+ *  a node or peer Pod may just have been deleted, or the peer's binding may
+ *  have failed, and no scheduler can know that. */
 export function brokenBindings(cluster: Cluster): readonly string[] {
   const nodes = new Map<string, v1.Node>();
   const pods = new Map<string, v1.Pod>();
@@ -106,7 +107,7 @@ export function brokenBindings(cluster: Cluster): readonly string[] {
   return found;
 }
 
-/** Names Pods that wait, with a node that would take them. */
+/** Lists the pending Pods that would fit on some node. */
 export function needlessWaits(cluster: Cluster): readonly string[] {
   const byName = <T extends v1.Node | v1.Pod>(name: string) =>
     new Map(cluster.objects<T>(name).map((each) => [each.metadata.name, each]));

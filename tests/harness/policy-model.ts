@@ -1,5 +1,5 @@
-// Model of upstream's tests for NetworkPolicies: the Pods a, b and c in each of
-// the namespaces x, y and z, of which each tries to reach all others.
+// The test model of upstream's NetworkPolicy e2e tests: Pods a, b and c in each
+// of the namespaces x, y and z, all trying to reach one another.
 
 import assert from 'node:assert/strict';
 import { createCluster } from '@clusterwright/engine';
@@ -41,7 +41,8 @@ export class PolicyModel {
     assert.ok(this.cluster.runUntil('converged'));
   }
 
-  /** Runs kubectl, and lets the agents hear of what it did. */
+  /** Runs kubectl, then gives the network policy agents time to observe the
+   *  change. */
   kubectl(line: string, input = ''): void {
     const run = this.cluster.kubectl(line.split(' '), input);
     this.cluster.runUntil(() => run.result !== undefined);
@@ -54,7 +55,7 @@ export class PolicyModel {
       JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
   }
 
-  /** Puts these policies in the place of all that there are. */
+  /** Replaces all NetworkPolicies with the given ones. */
   enforce(policies: readonly Policy[]): void {
     this.kubectl('delete networkpolicies --all --all-namespaces');
     if (policies.length === 0) return;
@@ -68,7 +69,8 @@ export class PolicyModel {
     return this.cluster.object<v1.Pod>('pods', key)!;
   }
 
-  /** Gives 'x/a y/b' for each pair whose connection is dropped. */
+  /** Returns the pairs of Pods whose connections are dropped, such as 'x/a
+   *  y/b'. */
   dropped(port: number, protocol = 'TCP', pods = PODS): readonly string[] {
     const { kernel } = this.cluster;
     const outcomes = new Map<string, string>();

@@ -1,5 +1,5 @@
-// Starts a real etcd on loopback, and asks it over its JSON gateway in the
-// words of our store.
+// Starts a real etcd on loopback, and wraps its JSON gateway in our store's
+// request and result types.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -83,7 +83,8 @@ export class RealEtcd {
     };
   }
 
-  /** Gives no result for a put, of which etcd says nothing. */
+  /** Runs a transaction. Results of puts are omitted, because etcd returns
+   *  nothing for them. */
   async txn({ compares, then, otherwise }: TxnRequest): Promise<unknown> {
     const answer = await this.#ask('txn', {
       compare: compares.map(compareOf), success: then.map(opOf),

@@ -1,5 +1,5 @@
-// Real programs as clients of a server that a test has started. Each gets that
-// server's kubeconfig and a home of its own, and ends with the test.
+// Runs a real kubectl against a server that the test starts. Each one gets that
+// server's kubeconfig and its own HOME, and is killed when the test ends.
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -16,7 +16,7 @@ import { ensureKubectl } from '../../scripts/ensure-kubectl.mjs';
 
 const { path: KUBECTL = '', sentence } = await ensureKubectl();
 
-/** Options of a test that needs a real kubectl. */
+/** Test options that skip the test if no real kubectl is available. */
 export const WITH_KUBECTL = { skip: sentence ?? false };
 
 /** Splits a line at spaces that are not within single quotes. */
@@ -36,13 +36,14 @@ export class Running {
       child[name].setEncoding('utf8')
         .on('data', (text: string) => { this.#printed[name] += text; });
     }
-    // Commands may end without reading their input.
+    // Ignore write errors, because a command may exit without reading its
+    // stdin.
     child.stdin.on('error', () => {});
     this.ended = once(child, 'close')
       .then(([code]) => ({ ...this.#printed, code: code as number }));
   }
 
-  /** Waits until the output matches; fails if the command ends before. */
+  /** Waits until stdout matches `pattern`. Fails if the command exits first. */
   async prints(pattern: RegExp): Promise<RegExpExecArray> {
     for (let isOver = false; ;) {
       const found = pattern.exec(this.#printed.stdout);
@@ -56,9 +57,9 @@ export class Running {
 
 export class RealKubectl {
   readonly server: RunningServer;
-  /** Folder in which commands run. */
+  /** The working directory and HOME of the commands. */
   readonly folder = mkdtempSync(join(tmpdir(), 'kubectl-'));
-  /** Variables that commands get besides PATH and HOME. */
+  /** Environment variables for the commands, in addition to PATH and HOME. */
   env: Readonly<Record<string, string>> = {};
   readonly #running: Running[] = [];
 
@@ -66,7 +67,8 @@ export class RealKubectl {
     this.server = server;
   }
 
-  /** Starts a server for the test, ten times as fast as the clock. */
+  /** Starts a server for the test, running at ten times real time by
+   *  default. */
   static async serve(
     t: TestContext,
     options: ServerOptions = {},
@@ -87,7 +89,7 @@ export class RealKubectl {
     writeFileSync(join(this.folder, name), content);
   }
 
-  /** Starts a line without the word kubectl, and leaves its input open. */
+  /** Starts kubectl with the arguments in `line`, and leaves its stdin open. */
   start(line: string): Running {
     const { folder, server } = this;
     const env = { PATH: process.env['PATH'], HOME: folder, ...this.env };
@@ -104,14 +106,16 @@ export class RealKubectl {
     return ended;
   }
 
-  /** Gives the output of a line that has to succeed without a complaint. */
+  /** Runs a command that must succeed with an empty stderr, and returns its
+   *  stdout. */
   async says(line: string, stdin = ''): Promise<string> {
     const { stdout, stderr, code } = await this.run(line, stdin);
     assert.deepEqual({ line, stderr, code }, { line, stderr: '', code: 0 });
     return stdout.trimEnd();
   }
 
-  /** Forwards any free port, and gives its address. */
+  /** Forwards a free local port to `port` of the target, and returns the local
+   *  URL. */
   async forward(to: string, port: number): Promise<string> {
     const [address] = await this
       .start(`port-forward --address 127.0.0.1 ${to} :${port}`)

@@ -1,5 +1,5 @@
-// Properties are tried on the same values in every run, so that a failure is
-// there the next time, too; the long run tries others each time.
+// Fixes fast-check's seed so that property test failures are reproducible. The
+// long test tier uses a new seed on each run.
 
 import fc from 'fast-check';
 

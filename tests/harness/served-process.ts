@@ -1,4 +1,4 @@
-// Runs `clusterwright cluster` as a process of its own, for tests and benches.
+// Runs `clusterwright cluster` as a child process, for tests and benchmarks.
 
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
@@ -14,14 +14,14 @@ export const BIN =
 export interface ServedProcess extends Target {
   readonly kubeconfig: string;
   readonly child: ChildProcess;
-  /** Gives all that it has printed so far, on both streams. */
+  /** Returns all output so far, from both stdout and stderr. */
   printed(): string;
   /** Sends a signal, and resolves with the exit code. */
   end(signal: NodeJS.Signals): Promise<number | null>;
 }
 
-/** Resolves when the server has printed its banner. Rejects with what it has
- *  printed if it ends before. */
+/** Starts the server and resolves once it has printed its banner. Rejects with
+ *  its output if it exits first. */
 export async function serveInProcess(
   args: readonly string[],
   bin = BIN,

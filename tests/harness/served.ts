@@ -1,5 +1,5 @@
-// Client for tests of `clusterwright cluster`: HTTPS to a server that the
-// test has started, by default with the admin's certificate.
+// An HTTPS client for tests of `clusterwright cluster`. It authenticates with
+// the admin's certificate by default.
 
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { request } from 'node:https';
@@ -17,12 +17,13 @@ export interface Target {
 
 export interface Asking {
   readonly method?: string;
-  /** Text as it is, anything else as JSON. */
+  /** The request body. A string is sent unchanged, and anything else as
+   *  JSON. */
   readonly body?: unknown;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Bearer token, in the place of the admin's certificate. */
+  /** A bearer token to use instead of the admin's certificate. */
   readonly token?: string;
-  /** Certificate in the place of the admin's; null for none. */
+  /** A client certificate to use instead of the admin's, or null for none. */
   readonly certificate?: KeyPair | null;
 }
 
@@ -30,11 +31,12 @@ export interface Answer<T> {
   readonly code: number;
   readonly headers: IncomingHttpHeaders;
   readonly text: string;
-  /** Body of an answer in JSON. */
+  /** The parsed body, if the response is JSON. */
   readonly json: T;
 }
 
-/** Fields of objects, lists and Statuses that tests look at. */
+/** A loose response type, with the fields of objects, lists and Statuses that
+ *  tests read. */
 export interface Loose {
   readonly metadata: {
     readonly name: string;
@@ -48,7 +50,7 @@ export interface Loose {
   readonly message: string;
 }
 
-/** Resolves with the response as soon as its headers are there. */
+/** Sends a request and resolves as soon as the response headers arrive. */
 export function open(
   { url, secrets }: Target,
   path: string,
@@ -91,8 +93,8 @@ export async function* eventsOf(
   for await (const line of createInterface(watch)) yield JSON.parse(line);
 }
 
-/** Asks again and again until the answer is truthy; the test's own time limit
- *  ends the wait. */
+/** Polls `look` until it returns a truthy value. Only `signal`, usually the
+ *  test's timeout, ends the wait early. */
 export async function until<T>(
   look: () => T | Promise<T>,
   signal: AbortSignal,

@@ -1,10 +1,10 @@
-// Cluster to which a test types lines of the scenario language.
+// A test cluster that is driven by commands in the scenario language.
 
 import { parseYaml, readStep, Session } from '@clusterwright/grader';
 
 export interface Typed {
   readonly session: Session;
-  /** Runs lines in order, and gives what the last one prints. */
+  /** Runs the commands in order, and returns the last one's output. */
   readonly type: (...lines: string[]) => Promise<string>;
   /** Creates a Pod; `spec` has the fields of its spec in YAML's flow style. */
   readonly pod: (name: string, spec: string) => Promise<void>;

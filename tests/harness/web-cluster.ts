@@ -1,5 +1,5 @@
-// Cluster with the Service web before some nginx Pods, and what became of the
-// requests to it.
+// A test cluster with a Service `web` backed by nginx Pods, and methods to send
+// it requests and inspect their outcomes.
 
 import assert from 'node:assert/strict';
 import type { ClusterOptions, EntryOf, NetworkHop, UsersRequest, v1 }
@@ -14,9 +14,9 @@ export const MODES = ['iptables', 'nftables', 'ipvs'] as const;
 export interface Web extends ClusterOptions {
   readonly mode?: string;
   readonly replicas?: number;
-  /** Fields beside the selector and the port. */
+  /** Extra fields of the Service's spec, besides the selector and the port. */
   readonly service?: object;
-  /** Fields of the Pods' spec beside the container, and of the container. */
+  /** Extra fields of the Pod spec and, below, of its container. */
   readonly pod?: object;
   readonly container?: object;
 }
@@ -53,20 +53,21 @@ export class WebCluster extends Shell {
       .filter(({ metadata }) => metadata.labels?.['app'] === 'web');
   }
 
-  /** Starts the users 'shop', or changes what they do. */
+  /** Starts or reconfigures the traffic generator named 'shop'. */
   send(request: Partial<UsersRequest> = {}): void {
     this.cluster.tell('traffic',
       { traffic: 'shop', to: 'default/web', ...request });
   }
 
-  /** Lets time pass, and gives the requests that were sent and over in it. */
+  /** Advances time, and returns the requests that both started and finished in
+   *  that period. */
   during(time: string | number): readonly Routed[] {
     const from = this.cluster.now * 1_000;
     this.cluster.run(time);
     return this.routed().filter(({ sentAt }) => sentAt >= from);
   }
 
-  /** Sends one request, and waits until it is over. */
+  /** Sends one request and waits for its outcome. */
   ask(request: Partial<UsersRequest> = {}): Routed {
     this.send({ ...request, once: true });
     this.cluster.run(1_200);
@@ -83,7 +84,7 @@ export function ruleOf({ hops }: Routed): RuleHop | undefined {
   return hops.find((hop) => hop.hop === 'rule');
 }
 
-/** Gives each value of a field that some request has, sorted. */
+/** Returns the distinct values of a field across the requests, sorted. */
 export function distinct(
   requests: readonly Routed[],
   field: 'outcome' | 'endpoint',

@@ -1,6 +1,6 @@
-// A page in WebKit, the engine of Safari. Playwright cannot drive the WebKit
-// that Debian packages, so this file speaks the WebDriver protocol to it. The
-// browser needs a screen, and gets one that nobody sees.
+// Drives a page in WebKit, Safari's engine, over the WebDriver protocol,
+// because Playwright cannot drive Debian's WebKit. The browser needs a display,
+// so it runs under Xvfb.
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -47,8 +47,8 @@ export class WebKitPage {
     await ask('POST', `${this.#session}/url`, { url });
   }
 
-  /** Calls a global function of the page and waits for the text that it
-   *  promises. */
+  /** Calls an async global function in the page and returns its string
+   *  result. */
   async call(name: string, argument: object): Promise<string> {
     const script = `
       const [name, argument, done] = arguments;
@@ -66,7 +66,7 @@ export class WebKitPage {
     return answer.value;
   }
 
-  /** Ends the browser, its driver and its screen. */
+  /** Stops the browser, its driver and Xvfb. */
   async close(): Promise<void> {
     try {
       await ask('DELETE', this.#session);

@@ -1,5 +1,5 @@
-// What `npm pack` makes, installed where nothing of the checkout is. One
-// install serves all tests, because it takes longer than they do.
+// Tests the output of `npm pack`, installed outside the checkout. All tests
+// share one installation, because installing takes longer than they do.
 import assert from 'node:assert/strict';
 import {
   cpSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync,
@@ -23,7 +23,8 @@ interface Packed {
 
 const scratch = scratchFolder();
 const lab = join(scratch, 'my lab');
-// Packing rewrites package.json for a moment, which other tests must not see.
+// Pack a copy of the checkout, because packing briefly rewrites package.json,
+// which other tests must not see.
 const checkout = join(scratch, 'checkout');
 const MANIFEST = join(checkout, 'package.json');
 const manifest = readFileSync(join(ROOT, 'package.json'), 'utf8');
@@ -34,14 +35,14 @@ before(async () => {
   symlinkSync(
     join(ROOT, 'node_modules'), join(checkout, 'node_modules'), 'junction');
   packed = await pack(checkout);
-  // Whoever wants no install scripts gets the package all the same.
+  // The package must install even for users who forbid install scripts.
   await install(lab, '--strict-allow-scripts', join(scratch, packed.filename),
     VITEST);
 });
 
 after(() => rmSync(scratch, { recursive: true, force: true }));
 
-/** `what` is a folder or an address. */
+/** Runs `npm pack` on `what`, which is a folder or a URL. */
 async function pack(what: string, to = scratch): Promise<Packed> {
   const [made] = JSON.parse(await output(checkout, 'npm', 'pack', '--json',
     '--loglevel=error', '--allow-git=all', '--pack-destination', to, what));
@@ -62,9 +63,9 @@ async function copySources(folder: string): Promise<void> {
   }
 }
 
-/** A repository of these sources as they are, committed or not. npm installs
- *  all that its package.json names before it packs it, so what only pages and
- *  tests need is left out. */
+/** Creates a git repository of the current sources, including uncommitted
+ *  changes. devDependencies are removed, because npm installs all dependencies
+ *  before it packs a git source. */
 async function repository(): Promise<string> {
   const folder = join(scratch, 'clusterwright.git');
   await copySources(folder);
@@ -116,7 +117,7 @@ test('a learner\'s verdict has the bytes of the checkout\'s', async () => {
   assert.equal(doctor.code, 0, doctor.stdout);
   const solution = readFileSync(
     join(ROOT, 'exercises/01-state/first-loop/solution.ts'), 'utf8');
-  // As an editor on Windows saves it.
+  // Save the file as a Windows editor would, with a BOM and CRLF.
   const file = join(lab, 'work', 'first-loop', 'keep-one.ts');
   writeFileSync(file, `\ufeff${solution.replaceAll('\n', '\r\n')}`);
   const args = ['run', 'first-loop', '--public', '--json'];
@@ -128,7 +129,7 @@ test('a learner\'s verdict has the bytes of the checkout\'s', async () => {
 });
 
 test('every verb finds what it is made of', async () => {
-  // None takes such an option, and to say so it has to be loaded.
+  // Each verb has to load its modules in order to reject the unknown option.
   const verbs = join(lab, 'node_modules/clusterwright/lib/cli/verbs.js');
   const said = await output(lab, process.execPath, '--input-type=module',
     '--eval', `const { VERBS } = await import(${

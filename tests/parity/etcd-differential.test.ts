@@ -1,5 +1,5 @@
-// Sends the same random requests to a real etcd and to three members of ours,
-// and compares each answer.
+// Sends the same random requests to a real etcd and to a simulated three-member
+// cluster, and compares every response.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type {

@@ -1,5 +1,5 @@
-// Holds the time from a leader's death to the next leader against the 20
-// elections that were recorded of etcd 3.6.8.
+// Compares the simulated time from a leader's death to the next leader with 20
+// elections recorded from etcd 3.6.8.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -15,8 +15,8 @@ const recorded = readFileSync('recordings/etcd/leader-kills.jsonl', 'utf8')
 function election(seed: number): number {
   const etcd = new EtcdMembers({ seed, latencyMs: [0.1, 0.3] });
   const leader = etcd.settle();
-  // Writes every 20 ms, as the recorder did: each write tells of the leader,
-  // too.
+  // Write up to every 20 ms, as in the recording, because each write also
+  // resets the followers' election timers.
   for (let n = 0; n < 5 + seed % 5; n += 1) {
     etcd.put(leader, '/a', n);
     etcd.run(seed % 20);
@@ -38,7 +38,7 @@ test('elections take as long as the recorded ones', (t) => {
     t.diagnostic(`${name}: quartiles ${[1, 2, 3].map((n) => (
       Math.round(sorted[all.length * n / 4]!))).join(', ')} ms`);
   }
-  // Kolmogorov and Smirnov's distance, and its bound at 5 % for these sizes.
+  // Two-sample Kolmogorov-Smirnov test at the 5% significance level.
   const distance = Math.max(...[...recorded, ...ours].map((ms) => (
     Math.abs(shareUpTo(recorded, ms) - shareUpTo(ours, ms)))));
   assert.ok(distance < 1.36 * Math.sqrt(1 / 20 + 1 / 200), String(distance));

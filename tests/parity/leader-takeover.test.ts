@@ -1,5 +1,5 @@
-// Holds what the exercise leader-election says of the recording of that name
-// against the writes of two real controller managers.
+// Checks the timings that the leader-election exercise quotes against the
+// recorded Lease writes of two real controller managers.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

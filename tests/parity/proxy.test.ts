@@ -24,7 +24,8 @@ for (const mode of RECORDED_MODES) {
   });
 }
 
-/** Mode, last step, a change of its line, and the first words about it. */
+/** Tampered recordings: proxy mode, step, original text, replacement, and the
+ *  expected first difference. */
 const FORGED: readonly (readonly [string, number, string, string, RegExp])[] = [
   ['iptables', 1, 'REJECT --reject-with icmp-port-unreachable', 'DROP',
     /expected dropped, found refused/],

@@ -1,5 +1,5 @@
-// Holds what safe-update calls the recording update-conflict against the lines
-// of a real API server, and the starter's lost passenger too.
+// Checks the safe-update exercise against the recorded responses of a real API
+// server, and that its starter code loses an update.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

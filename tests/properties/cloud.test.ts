@@ -1,6 +1,6 @@
-// Plays faults of machines, Services, the provider and the manager. A Node is
-// deleted only if its machine is gone, and in the end Nodes match machines and
-// balancers match Services.
+// Property test with random faults of VMs, Services, the cloud provider and
+// cloud-controller-manager. A Node may be deleted only if its VM is gone, and
+// eventually Nodes must match VMs and load balancers must match Services.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -30,7 +30,8 @@ const STORY = fc.array(fc.record({
   ms: fc.constantFrom(0, 50, 3_000, 12_000, 70_000),
 }), { minLength: 4, maxLength: 12 });
 
-/** Asks the provider's front which of its first addresses lead anywhere. */
+/** Probes the provider's first 14 addresses, and returns those that have a load
+ *  balancer. */
 function addressesInUse(shop: CloudCluster): string[] {
   const all = Array.from({ length: 14 }, (_, i) => `198.51.100.${i + 1}`);
   return all.filter((host) => {

@@ -1,5 +1,5 @@
-// Tests that a cluster comes to rest with what the specs of its workloads ask
-// for, whatever people do and whatever fails on the way.
+// Tests that workloads converge to their specs, under random user commands and
+// faults.
 
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -13,8 +13,8 @@ import type { Made } from '../harness/workloads/manifests.ts';
 import { applied, controlTrouble, deedsOn, nodeTrouble }
   from '../harness/workloads/people.ts';
 
-/** Seconds after which a request that got no answer, a node that was away and
- *  each back-off are over. */
+/** Seconds to allow for convergence: enough for any request timeout, node
+ *  outage and backoff to end. */
 const REST = 900;
 
 const replicas = fc.integer({ min: 0, max: 4 });

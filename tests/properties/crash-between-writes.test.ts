@@ -1,6 +1,6 @@
-// Tests that a controller which crashes between two of its writes loses nothing
-// and makes nothing twice: a scenario is played again and again, each time with
-// a crash right behind another write, before the controller has heard of it.
+// Tests that a controller that crashes between two writes neither loses nor
+// duplicates anything. Each run of a scenario crashes it right after a
+// different write, before it receives the response.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -18,9 +18,10 @@ import { applied, typed } from '../harness/workloads/people.ts';
 interface Story {
   readonly made: Made;
   readonly controllers: readonly string[];
-  /** Commands that people type at 12 s and, with all done, at 40 s. */
+  /** The kubectl commands to run at 12 s and, once the first has taken effect,
+   *  at 40 s. */
   readonly changes: readonly string[];
-  /** Seconds after which the story is over. */
+  /** The length of the scenario, in seconds. */
   readonly end: number;
 }
 
@@ -64,7 +65,7 @@ const STORIES: readonly Story[] = [
   },
 ];
 
-/** Seconds for which a controller is away. */
+/** Seconds for which the crashed controller stays down. */
 const DOWN = 1;
 
 function textOf(
@@ -78,7 +79,8 @@ function textOf(
   return scenarioText(worldOf({ fixture: fixtureOf(1), happenings, rest: 60 }));
 }
 
-/** Seconds at which a controller's writes were stored. */
+/** Returns the times, in seconds, at which a controller's writes were
+ *  stored. */
 function writesOf(cluster: Cluster, controller: string): readonly number[] {
   return [...cluster.entries()].filter((entry) => entry.kind === 'stored'
     && entry.by === controller && entry.resource !== 'events'
@@ -88,7 +90,7 @@ function writesOf(cluster: Cluster, controller: string): readonly number[] {
 const COUNTED = ['pods', 'replicasets.apps', 'controllerrevisions.apps',
   'jobs.batch'];
 
-/** Counts what was ever created, by resource. */
+/** Counts all objects ever created, by resource. */
 function createdIn(cluster: Cluster): Readonly<Record<string, number>> {
   const counts = Object.fromEntries(COUNTED.map((each) => [each, 0]));
   for (const entry of cluster.entries()) {

@@ -1,5 +1,6 @@
-// Clients read, write and swap at any member of etcd, while members crash, lose
-// their power, pause, are cut off and have slow disks.
+// Tests that etcd stays linearizable while clients read, write and swap through
+// any member, and members crash, lose power, pause, are partitioned or have
+// slow disks.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Storage } from
@@ -19,8 +20,8 @@ type Step = Operation['step'];
 const reads = (seen: number): Step => (value) => (
   value === seen ? value : undefined);
 
-/** Sends a request. Its step is the one that the answer proves, and `unsure`
- *  the one that may have happened without an answer. */
+/** Sends a random request. `call` resolves to the operation that the response
+ *  confirms, and `unsure` is what may have happened if no response arrives. */
 function request(
   store: Storage, random: Random, fresh: number, serializable: boolean,
 ): { call: PromiseLike<Step>; unsure?: Step } {
@@ -32,7 +33,7 @@ function request(
     return { call, unsure };
   }
   if (kind === 1) {
-    // Writes, and answers with what it has replaced.
+    // A swap: writes a new value and returns the old one.
     const call = store.txn([], [{ op: 'range', key: KEY }, ...put], [])
       .then(({ results: [before] }): Step => (value) => (
         before?.op === 'range' && value === (before.found[0]?.value ?? 0)

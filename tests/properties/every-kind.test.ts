@@ -1,5 +1,5 @@
-// Tests what each kind says of itself, and that those who ask it do as it says:
-// who waits for a cluster, the scheduler, pictures, kubectl.
+// Tests that each kind's declared traits are honored by the code that reads
+// them: convergence checks, the scheduler, figures and kubectl.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -26,7 +26,8 @@ const NEEDS: Readonly<Record<string, Fields>> = {
 };
 const ENDS = ['Job', 'CronJob'];
 
-/** Writes an object that asks for so many Pods, if its kind has `replicas`. */
+/** Builds a manifest for a workload kind. `replicas` is set only if the kind
+ *  has that field. */
 function manifestOf(kind: Workload, replicas: number): string {
   const ends = ENDS.includes(kind.kind);
   const pod = {
@@ -130,7 +131,7 @@ for (const kind of WORKLOADS) {
   }
 }
 
-// pkg/scheduler/framework/plugins/helper/spread.go
+// Upstream: pkg/scheduler/framework/plugins/helper/spread.go
 test('the scheduler spreads the kinds that upstream\'s does', () => {
   assert.deepEqual(WORKLOADS.filter(({ workload }) => workload.isSpread)
     .map(({ kind }) => kind),

@@ -1,5 +1,5 @@
-// Promises of kube-proxy and the kernels in every mode: a short lag, equal
-// shares, and affinity.
+// Property tests of kube-proxy in every mode: bounded lag, even load balancing,
+// and session affinity.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,7 +11,7 @@ import { distinct, MODES, ruleOf, WebCluster }
   from '../harness/web-cluster.ts';
 
 const RUNS = { numRuns: process.env['CLUSTERWRIGHT_LONG'] === '1' ? 60 : 4 };
-/** Lag that docs/network.md states. */
+/** The maximum rule update lag that docs/network.md promises. */
 const LAG_MICROS = 1_100_000;
 const seeds = fc.integer({ min: 1, max: 1_000_000 });
 
@@ -35,8 +35,8 @@ function act(web: WebCluster, [what, number, pauseMs]: Deed): void {
   web.cluster.run(pauseMs);
 }
 
-/** Gives, for each write of the slice, the addresses that may get new
- *  connections: the ready ones, or else those that still serve. */
+/** Returns, for each write of the EndpointSlice, the addresses that may get new
+ *  connections: the ready ones, or else those terminating but still serving. */
 function allowedOverTime(
   web: WebCluster,
 ): readonly { readonly at: number; readonly ips: readonly string[] }[] {
@@ -66,7 +66,8 @@ for (const mode of MODES) {
       const history = allowedOverTime(web);
       for (const request of web.routed()) {
         const rule = ruleOf(request);
-        // Standing connections meet no rule, and may stay for any time.
+        // Established connections bypass the rules, and may stay open
+        // indefinitely.
         if (rule === undefined) continue;
         const action = actionOf(rule);
         const ip = typeof action === 'string' ? undefined
@@ -92,8 +93,8 @@ for (const mode of MODES) {
       web.send({ rate: 400 });
       const all = web.during('2s');
       const share = all.length / replicas;
-      // Turns differ by one on each node, and by those still on their way.
-      // Chance is allowed five standard deviations.
+      // Round robin (ipvs) can be off by one per node, plus requests in flight.
+      // The random modes are allowed five standard deviations.
       const slack = mode === 'ipvs' ? 4
         : 5 * Math.sqrt(share * (1 - 1 / replicas));
       assert.ok(all.length > 700);
@@ -113,7 +114,8 @@ for (const mode of MODES) {
           sessionAffinityConfig: { clientIP: { timeoutSeconds } },
         },
       });
-      // Asking takes 1.2 s of the time between two.
+      // Each request itself advances time by 1.2 s, so subtract that from the
+      // interval.
       const askEvery = (ms: number, count: number) =>
         Array.from({ length: count }, () => {
           web.cluster.run(ms - 1_200);

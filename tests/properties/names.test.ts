@@ -1,5 +1,5 @@
-// Tests that an answer of the cluster's DNS is never older than its TTL and the
-// lag of the server's watch, whatever becomes of the Service meanwhile.
+// Tests that a cluster DNS answer is never staler than its TTL plus the
+// server's watch lag, while the Service is created and deleted.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,15 +8,16 @@ import { COREFILE } from '../../engine/addons/dns/corefile.ts';
 import { createCluster } from '../../engine/index.ts';
 import type { Cluster, Millis, v1 } from '../../engine/index.ts';
 
-/** Time from a write until a sound cluster's name server has heard of it, and
- *  from its reply until the client has it. */
+/** The time for a write to reach the DNS server in a healthy cluster, plus the
+ *  time for its reply to reach the client. */
 const LAG_MS: Millis = 50;
 
 interface World {
   readonly seed: number;
   readonly ttl: number;
   readonly isCached: boolean;
-  /** Pauses in seconds; after each the Service comes or goes. */
+  /** Delays in seconds. After each one, the Service is alternately created and
+   *  deleted. */
   readonly pauses: readonly number[];
 }
 
@@ -47,9 +48,10 @@ function play({ seed, ttl, isCached, pauses }: World): Cluster {
   return cluster;
 }
 
-/** Gives for each answer the time since it was last true. */
+/** Returns, for each DNS answer, the time since it was last correct. */
 function agesIn(cluster: Cluster): readonly Millis[] {
-  /** Time until which each address was the Service's; '' stands for none. */
+  /** The time until which each address belonged to the Service. The key ''
+   *  means that there was no Service. */
   const until = new Map<string, Millis>([['', Infinity]]);
   const ages: Millis[] = [];
   for (const entry of cluster.entries()) {

@@ -1,6 +1,6 @@
-// Tests that no two Pods of a StatefulSet run under one name at one time, on
-// whatever machines. Only people can bring that about: who deletes a Pod by
-// force on a silent machine gives away its name while it still runs.
+// Tests that two Pods of a StatefulSet never run under the same name at once.
+// The only exception is force-deleting a Pod on an unreachable node, which
+// frees its name while it is still running.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -16,7 +16,8 @@ import { applied, controlTrouble, deedsOn, moment, nodeTrouble }
   from '../harness/workloads/people.ts';
 import { twinIn } from '../harness/workloads/twins.ts';
 
-/** Seconds until Pods of a silent machine are evicted, and come back. */
+/** Seconds needed for an unreachable node's Pods to be evicted and
+ *  recreated. */
 const REST = 420;
 
 const set = fc.record({
@@ -24,7 +25,8 @@ const set = fc.record({
   podManagementPolicy: fc.constantFrom('OrderedReady', 'Parallel'),
 }).map((spec) => ({ kind: 'StatefulSet', name: 'db', spec }));
 
-/** Cuts a machine off, which runs on, and lets it in again. */
+/** Partitions a running node from the API server, and later heals the
+ *  partition. */
 const silence = fc.record({
   at: moment, node: fc.constantFrom(...NODES),
   time: fc.constantFrom(20, 70, 400),

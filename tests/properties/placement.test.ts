@@ -1,5 +1,6 @@
-// Nodes and Pods come and go, and bindings fail: a node never gets more than it
-// has, no rule is broken, and who fits somewhere does not wait.
+// Property test of the scheduler while nodes and Pods come and go and bindings
+// fail: no node is overcommitted, no rule is broken, and no Pod that fits stays
+// pending.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,7 +13,8 @@ import '../harness/seeded.ts';
 const ZONE = 'zone';
 const HOST = 'kubernetes.io/hostname';
 const NOT_READY = 'node.kubernetes.io/not-ready';
-/** Beyond the longest back-off, and what the client waits for an answer. */
+/** Time to let the scheduler settle: more than its longest backoff and the
+ *  client's request timeout. */
 const REST = '100s';
 const PRIORITIES = [0, 100, 1_000];
 
@@ -76,7 +78,7 @@ type MadeNode = typeof node extends fc.Arbitrary<infer T> ? T : never;
 interface Step {
   readonly pods: readonly Made[];
   readonly nodes: readonly MadeNode[];
-  /** Number of the node or Pod that goes. */
+  /** The kind and index of the node or Pod to delete in this step. */
   readonly leaves: { readonly kind: string; readonly which: number };
   readonly fault: CallFault | undefined;
 }
@@ -90,8 +92,8 @@ const step: fc.Arbitrary<Step> = fc.record({
   fault: fc.option(fault, { nil: undefined }),
 });
 
-/** Makes a cluster of etcd, an API server and a scheduler: nobody runs what is
- *  placed. */
+/** Creates a cluster with etcd, an API server and a scheduler, but no kubelets
+ *  to run the Pods. */
 function emptyCluster(): Cluster {
   const all = createCluster({ nodes: [], boot: 'cold' }).components;
   const isNeeded = /^(etcd|kube-apiserver|kube-scheduler|kubectl|service-acc)/;

@@ -1,5 +1,6 @@
-// Made-up NetworkPolicies leak nothing, and drop nothing that they allow. The
-// judge here reads them Pod by Pod, and knows no addresses and no kernel.
+// Tests that random NetworkPolicies drop exactly the connections that they
+// forbid. The expected result is computed Pod by Pod, independently of the
+// simulated packet filter.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

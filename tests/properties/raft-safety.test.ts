@@ -1,5 +1,5 @@
-// Raft's safety properties hold in each storm, and storms find planted
-// mistakes.
+// Fuzzes Raft to check its safety properties, and checks that the fuzzer finds
+// deliberately planted bugs.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,5 @@
-// Tests that a workload which rolls keeps to maxSurge and maxUnavailable,
-// whatever happens to its controllers and the API server meanwhile.
+// Tests that rolling updates respect maxSurge and maxUnavailable, under random
+// faults of the controllers and the API server.
 
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -14,11 +14,12 @@ import type { Made } from '../harness/workloads/manifests.ts';
 import { applied, controlTrouble, moment, typed }
   from '../harness/workloads/people.ts';
 
-/** Seconds in which the first Pods come, with all that they need. */
+/** Seconds to wait for the initial Pods to become ready. */
 const BEFORE = 8;
 const REST = 60;
 
-/** Makes up changes of the template: people do nothing else here. */
+/** Generates `set image` and `rollout` commands, the only user actions in this
+ *  test. */
 function changeOf({ kind, name }: Made): Arbitrary<string> {
   const object = `${kind.toLowerCase()}/${name}`;
   const verbs = ['undo', 'restart',
@@ -42,7 +43,8 @@ const deployment = fc.record({
   spec: { ...spec, strategy: { type: 'RollingUpdate', rollingUpdate } },
 }));
 
-/** DaemonSets have one of the two bounds, and the other is 0. */
+/** A DaemonSet sets only one of maxSurge and maxUnavailable. The other must be
+ *  0. */
 const daemonSet = fc.record({
   minReadySeconds, some: fc.constantFrom(1, 2, '50%'),
   name: fc.constantFrom('maxSurge', 'maxUnavailable'),

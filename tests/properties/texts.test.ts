@@ -1,5 +1,5 @@
-// Whatever text an object holds, kubectl gives it back as it is: in each form
-// in which it can be printed, read, and sent again.
+// Tests that any string in an object survives a round trip through each of
+// kubectl's output and input formats.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import '../harness/seeded.ts';
 import { Shell } from '../unit/kubectl/run.ts';
 
-/** What one of the many readers and writers may take for something else. */
+/** String fragments that a parser or serializer might misinterpret. */
 const PARTS = [
   'a', ' ', '  ', '\n', '\r', '\t', '\0', '\x1b', '\x7f', '\x85', '\\', '\\n',
   '\\u001b', '\\x1B', '"', "'", '\ufeff', '\u2028', '\u2029', '\ufffe', 'é',

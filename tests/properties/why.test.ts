@@ -1,5 +1,5 @@
-// Tests that what is told of a scheduler's decisions is what it decided, in
-// whatever world: from the journal alone each choice and each sentence follows.
+// Tests that the explanation of each scheduling decision matches the actual
+// decision in generated scenarios, using only the run's journal.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -25,7 +25,7 @@ const NODES = `seed=1
   labels: {zone: b}
   taints: [{key: gpu, value: "yes", effect: NoSchedule}]`;
 
-/** Classes that the first step of each world makes. */
+/** The objects that every scenario creates in its first step. */
 const FIRST = `apply
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
@@ -48,7 +48,7 @@ const near = (app: string, topologyKey: string) => ({
   ],
 });
 
-/** Makes up what a Pod may ask for beside room. */
+/** Generates a Pod's scheduling constraints, other than resource requests. */
 const wishes: Arbitrary<object> = fc.constantFrom<object>(
   {}, {}, {}, { nodeSelector: { disk: 'fast' } },
   { tolerations: [{ key: 'gpu', operator: 'Exists' }] },
@@ -102,10 +102,12 @@ const trouble: Arbitrary<Happening[]> = fc.oneof(
 
 const scheduler = schedulerOptions(documentsIn);
 
-/** Counts what was looked at, so that nobody relies on empty worlds. */
+/** Counts the decisions checked, so that the test cannot pass on scenarios that
+ *  have none. */
 const seen = { chosen: 0, refused: 0, nominated: 0 };
 
-/** Says which decision does not follow from what is told. */
+/** Describes the first decision that its explanation does not account for, or
+ *  returns undefined. */
 async function faultOf(cluster: Cluster): Promise<string | undefined> {
   cluster.run('60s');
   const entries = [...cluster.entries()];
@@ -115,7 +117,8 @@ async function faultOf(cluster: Cluster): Promise<string | undefined> {
       : explanation.nominatedNodeName === undefined
         ? 'refused' : 'nominated'] += 1;
     const outcome = entries[index]!;
-    // Events alone tell of attempts that ended as the one before.
+    // An attempt with the same result as the previous one produces only an
+    // Event, not a Pod write.
     const after = outcome.kind === 'stored' && outcome.resource === 'pods'
       ? outcome.after as v1.Pod | undefined : undefined;
     const isTold = after === undefined || (nodeName === undefined

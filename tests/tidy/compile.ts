@@ -1,4 +1,4 @@
-// Compiles texts that need not be files.
+// Compiles in-memory TypeScript sources.
 import { join } from 'node:path';
 import ts from 'typescript';
 import { ROOT } from './tree.ts';
@@ -17,7 +17,8 @@ const OPTIONS: ts.CompilerOptions = {
   noEmit: true,
 };
 
-/** Compiles the given texts as if they lay at their paths in the tree. */
+/** Compiles the given sources as if they were at their paths in the
+ *  repository. */
 export function compile(files: readonly SourceFile[]): ts.Program {
   const texts = new Map(files.map(({ path, text }) => (
     [join(ROOT, path), text]

@@ -1,3 +1,6 @@
+// Tests that package.json declares exactly the packages that the published code
+// imports.
+
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
-// What somebody installs with `npm install clusterwright` is what its code
-// imports: each package declared, and none that nobody needs.
+// Checks that the published package's dependencies match its imports: none
+// undeclared and none unused.
 import { importsOf } from './imports.ts';
 import { isScript } from './tree.ts';
 import type { Finding, SourceFile } from './tree.ts';
@@ -8,12 +8,14 @@ export interface Manifest {
   readonly dependencies: Readonly<Record<string, string>>;
 }
 
-/** Folders that the package has JavaScript of. */
+/** The folders whose code is published in the package. */
 const PACKED = /^(engine|grader|cli|exercises)\//;
-/** Asked for where they are used, with a sentence if they are missing. */
+/** Optional packages. They are loaded on demand, with an error message if they
+ *  are missing. */
 const OPTIONAL = /^(@stryker-mutator|@playwright|typed-inject$|fast-check$)/;
 
-/** 'zod' of 'zod/mini'; undefined for what is Node's or the project's. */
+/** Returns a specifier's package name, such as 'zod' for 'zod/mini', or
+ *  undefined for Node built-ins and project files. */
 function packageOf(specifier: string): string | undefined {
   if (/^(node:|#|\.|@clusterwright\/)/.test(specifier)) return undefined;
   const parts = specifier.split('/');

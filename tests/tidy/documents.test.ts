@@ -1,3 +1,5 @@
+// Tests that every path mentioned in the documentation exists.
+
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { lostPaths } from './documents.ts';

@@ -1,15 +1,14 @@
-// Paths that documents name have to exist, so that nobody looks for what was
-// moved or dropped.
+// Finds paths in the documentation that point to moved or deleted files.
 import { linesOf } from './tree.ts';
 import type { Finding, SourceFile } from './tree.ts';
 
-/** `engine/kernel/`, `tests/unit/kernel/agenda.test.ts` */
+/** Matches a repository path in backticks, such as `engine/kernel/`. */
 const NAMED = new RegExp('`((?:bench|cli|content|design|docs|engine|examples'
   + '|exercises|grader|kits|recordings|scripts|site|tests)/[\\w./-]*)`', 'g');
-/** Files that ARCHITECTURE.md names within the folder that it tells of:
- *  `kernel.ts`, `verbs/table.ts`. */
+/** Matches a file name that ARCHITECTURE.md gives relative to the folder it is
+ *  describing, such as `kernel.ts` or `verbs/table.ts`. */
 const WITHIN = /`((?:[\w.-]+\/)*[\w.-]+\.(?:ts|astro|mjs))`/g;
-/** [text](docs/library.md#part) */
+/** Matches a relative Markdown link, such as [text](docs/library.md#part). */
 const LINKED = /\]\((?!https?:|mailto:|#|\/)([^)#\s]+)(?:#[^)]*)?\)/g;
 
 /** Resolves a path from a document's own folder. */
@@ -22,7 +21,8 @@ function whole(from: string, link: string): string {
   return parts.join('/');
 }
 
-/** Paths in Markdown that lead nowhere. Capitals and `…` stand for any name. */
+/** Finds paths in Markdown files that do not exist. Paths with placeholders
+ *  (capitals or `…`) are skipped. */
 export function lostPaths(files: readonly SourceFile[]): Finding[] {
   const paths = new Set(files.flatMap(({ path }) =>
     path.split('/').map((_, i, parts) => parts.slice(0, i + 1).join('/'))));

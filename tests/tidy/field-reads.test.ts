@@ -1,6 +1,6 @@
-// Tests that no field is accepted and does nothing unsaid: each field of the
-// API that a manifest may have is acted upon, is on the engine's list of fields
-// without effect, or is listed here with the reason why nobody has to act.
+// Tests that no API field is silently ignored. Each field that a manifest may
+// set must be read by the engine, be on its list of fields without effect, or
+// be exempted here with a reason.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -16,7 +16,8 @@ import { WITHOUT_EFFECT }
 import { fieldsRead } from './field-reads.ts';
 import { ROOT, wholeTree } from './tree.ts';
 
-/** Whole types by '*'. What is below a field is asked no more. */
+/** Exempt fields, grouped by reason. 'Type.*' covers a whole type, and fields
+ *  nested under an exempt one are not checked. */
 const NOBODY_HAS_TO_ACT: readonly (readonly [why: string, fields: string])[] = [
   ['the API server checks it or shows it, as upstream', `Event.* EventSeries.*
     EventSource.*
@@ -63,9 +64,9 @@ const NOBODY_HAS_TO_ACT: readonly (readonly [why: string, fields: string])[] = [
     ServiceSpec.loadBalancerClass ServiceSpec.healthCheckNodePort`],
   ['nodes have one file system', 'LocalVolumeSource.fsType'],
 ];
-/** Fields without effect that code reads all the same: the scheduler orders
- *  Pods by their priority and preempts nobody, and only the recycling of
- *  volumes asks whether one is nfs. */
+/** Fields listed as having no effect that the engine nevertheless reads for a
+ *  partial purpose. For example, only volume recycling checks whether a volume
+ *  is NFS. */
 const HALF: readonly string[] = [
   'PriorityClass.value', 'PersistentVolumeSpec.nfs',
 ];
@@ -73,7 +74,8 @@ const HALF: readonly string[] = [
 const exempt = new Set(NOBODY_HAS_TO_ACT.flatMap(([, fields]) =>
   fields.trim().split(/\s+/)));
 
-/** Lists each field that manifests may have, and none below a listed one. */
+/** Lists every field that manifests may set, except those nested under an
+ *  exempt or unsimulated one. */
 function fieldsOfManifests(): readonly string[] {
   const found = new Set<string>();
   const seen = new Set<string>();

@@ -1,5 +1,4 @@
-// Finds the fields of the API's types that the engine acts upon, by what the
-// compiler knows of each name.
+// Uses TypeScript's type checker to find which API fields the engine reads.
 import { join } from 'node:path';
 import ts from 'typescript';
 import { compile } from './compile.ts';
@@ -8,14 +7,15 @@ import type { SourceFile } from './tree.ts';
 
 const TYPES = 'engine/machinery/api/';
 const SERVER = 'engine/control-plane/apiserver/';
-/** Folders whose code only writes down, checks or shows what it reads. */
+/** Folders whose reads do not count, because they only default, validate or
+ *  display a field. */
 const SHOWING = [
   'engine/kubectl/', 'engine/timeline/', `${SERVER}defaulting/`,
   `${SERVER}kinds/`, `${SERVER}printing/`, `${SERVER}schema/`,
   `${SERVER}validation/`,
 ];
 
-/** Names as 'PodSpec.nodeName'. */
+/** Returns the fields that the engine reads, such as 'PodSpec.nodeName'. */
 export function fieldsRead(files: readonly SourceFile[]): ReadonlySet<string> {
   const engine = files.filter(({ path }) =>
     path.startsWith('engine/') && path.endsWith('.ts'));
@@ -43,7 +43,7 @@ export function fieldsRead(files: readonly SourceFile[]): ReadonlySet<string> {
   }
   return read;
 
-  /** Adds fields that are read of a type to all types that extend it. */
+  /** Marks an inherited field as read if it is read on the base type. */
   function inherit(node: ts.Node): void {
     if (!ts.isInterfaceDeclaration(node)) return;
     const type = checker.getTypeAtLocation(node);

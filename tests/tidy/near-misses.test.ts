@@ -1,4 +1,5 @@
-// A near-miss is what a learner's editor would accept.
+// Checks that near-misses (known wrong answers) type-check, as a learner's real
+// mistakes would.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import ts from 'typescript';
@@ -19,7 +20,8 @@ test('near-misses have no type error', async () => {
     ];
   }));
   const program = compile(all.flat());
-  // The type checker covers the files that these import.
+  // Check only the near-misses. The regular type check covers the files that
+  // they import.
   const found = program.getRootFileNames().flatMap((name) => {
     const source = program.getSourceFile(name);
     return [

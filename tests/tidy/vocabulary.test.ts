@@ -1,3 +1,5 @@
+// Tests that the documentation avoids private jargon.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { assertTidy, file, wholeTree } from './tree.ts';

@@ -1,5 +1,5 @@
-// The manual uses the field's own terms. These words once stood in for them,
-// and readers could neither understand nor search for them.
+// Finds private jargon in the documentation. Each word is paired with the
+// standard term that readers can understand and search for.
 import { linesOf } from './tree.ts';
 import type { Finding, SourceFile } from './tree.ts';
 

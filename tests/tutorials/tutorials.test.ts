@@ -1,5 +1,5 @@
-// Manifests as tutorials bring them, with what their readers type next. What a
-// command prints was held against upstream's sources.
+// Replays transcripts of manifests and commands typical of Kubernetes
+// tutorials. The expected output was checked against upstream's source.
 
 import assert from 'node:assert/strict';
 import { globSync } from 'node:fs';

@@ -1,5 +1,5 @@
-// Mistakes that implementations of Raft have made, each as a change of our own
-// source, and a copy of the core that has one.
+// Known Raft implementation bugs, each as a patch to our source, and a loader
+// for a patched copy. Tests use them to prove that the fuzzer finds bugs.
 
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
-// Raft's safety properties, as a witness of a world. It sees what members send,
-// apply and have on their disks, and nothing of how they decide.
+// Checks Raft's safety properties during a simulation. It observes only the
+// members' messages, applied entries and disks, not their decision logic.
 
 import type {
   Entry, Message, Read, Stored,
@@ -23,16 +23,19 @@ export class Violation extends Error {
 }
 
 export class Safety implements Witness {
-  /** Entries that anybody has applied, and that member's term then. */
+  /** Every entry that some member has applied, with that member's term at the
+   *  time. */
   readonly committed: { readonly entry: Entry; readonly term: number }[] = [];
   answeredReads = 0;
   readonly #leaders = new Map<number, string>();
   readonly #votes = new Map<string, string>();
-  /** Entry and the term before it, by "index/term". */
+  /** Each entry seen and the term of its predecessor, keyed by "index/term". */
   readonly #entries = new Map<string, string>();
-  /** Last entry that each member has acknowledged, in its latest such term. */
+  /** The last index that each member has acknowledged, and the term in which it
+   *  did. */
   readonly #acknowledged = new Map<string, { term: number; index: number }>();
-  /** Number of entries that were committed when each read was asked for. */
+  /** For each read, the number of entries that were committed when it was
+   *  requested. */
   readonly #asked = new Map<string, number>();
   readonly #members: () => readonly Member[];
   #haveMembersChanged = false;
@@ -76,7 +79,8 @@ export class Safety implements Witness {
     if (!this.#haveMembersChanged) this.#checkFinal(entry, first.voters);
   }
 
-  /** Lets all machines lose their power, in thought, and each member stand. */
+  /** Checks that if all members lost power now, none that lacks this committed
+   *  entry could win an election. */
   #checkFinal(entry: Entry, voters: readonly string[]): void {
     const logs = this.#members().filter(({ id }) => voters.includes(id))
       .map((member) => logOf(durable(member)));
@@ -99,7 +103,7 @@ export class Safety implements Witness {
     throw new Violation('reads are fresh', `${member.id} reads at ${index}`);
   }
 
-  /** Looks at the disk of a member that has no work left. */
+  /** Checks the log of a member that has no pending work. */
   atRest({ id, raft, records, first }: Member): void {
     const { role, term, lastIndex } = raft.status;
     const acknowledged = this.#acknowledged.get(id);
@@ -124,7 +128,8 @@ function logOf({ snapshot, entries }: Stored): readonly Entry[] {
   return [...snapshot.data as Entry[] | undefined ?? [], ...entries];
 }
 
-/** Orders logs by their last term, and then by their length. */
+/** Ranks a log by its last term and then its length, as Raft's up-to-date rule
+ *  does. */
 function rankOf(log: readonly Entry[]): number {
   return (log.at(-1)?.term ?? 0) * 1e6 + log.length;
 }

@@ -1,6 +1,6 @@
-// Plays Raft through a storm that a seed makes up: messages are lost, doubled
-// and overtaken, members crash in the middle of their work, come and go. Each
-// seed has a weather of its own, since no one mix finds all mistakes.
+// A seeded fuzzer for Raft: messages are lost, duplicated and reordered, and
+// members crash mid-work, join and leave. Each seed uses a different mix of
+// faults, because no single mix finds all bugs.
 
 import assert from 'node:assert/strict';
 import type { Raft } from '../../../engine/control-plane/etcd/raft/index.ts';
@@ -16,8 +16,8 @@ const ELECTION_TICKS = 3;
 
 type Deed = (member: Member) => void;
 
-/** Throws a Violation, or an AssertionError if the calm afterwards does not
- *  bring all members together. */
+/** Runs one fuzzing session. Throws a Violation if a safety property breaks, or
+ *  an AssertionError if the members do not converge after the faults stop. */
 export function storm(seed: number, core: typeof Raft): Safety {
   return new Storm(seed, core).play();
 }
@@ -27,7 +27,7 @@ class Storm {
   readonly #safety = new Safety(() => this.#members);
   readonly #world: World;
   readonly #members: Member[];
-  /** Members that hear only each other. */
+  /** The members on one side of the current network partition. */
   #apart: readonly string[] = [];
   #count = 0;
 
@@ -56,7 +56,8 @@ class Storm {
     return this.#safety;
   }
 
-  /** Gives each deed with the weights that it may have. */
+  /** Lists the possible actions, each with the weights from which a seed picks
+   *  one. */
   #weather(): readonly (readonly [readonly number[], Deed])[] {
     const world = this.#world;
     const random = this.#random;
@@ -109,7 +110,7 @@ class Storm {
     raft.changeMembers({ voters, learners });
   }
 
-  /** Lets all go well until every member has applied something new. */
+  /** Runs without faults until every member has applied a new entry. */
   #calm(): void {
     this.#apart = [];
     for (let tick = 0; tick < CALM_TICKS_MAX; tick += 1) {

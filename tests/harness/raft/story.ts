@@ -1,4 +1,5 @@
-// Plays a story of Raft: a text file of commands, each with what it prints.
+// Interprets Raft test scripts: text files of commands, each followed by its
+// expected output.
 
 import { Raft } from '../../../engine/control-plane/etcd/raft/index.ts';
 import type { Entry, Message } from
@@ -11,7 +12,7 @@ const ELECTION_TICKS = 10;
 
 export class Story {
   #lines: string[] = [];
-  /** Members that hear only each other. */
+  /** The members on one side of the current network partition. */
   #apart: readonly string[] = [];
   readonly #world = new World({
     Raft, entriesMax: 8, electionTicks: ELECTION_TICKS, draw: (_, to) => to,
@@ -22,7 +23,7 @@ export class Story {
     },
   });
 
-  /** Gives what the command prints. */
+  /** Runs a command and returns its output. */
   execute(command: string, words: readonly string[]): string {
     this.#lines = [];
     const world = this.#world;
@@ -72,7 +73,7 @@ export class Story {
   }
 }
 
-/** Writes an entry as index/term, with what it holds. */
+/** Formats an entry as index/term, followed by its content. */
 function describeEntry({ index, term, data, membership }: Entry): string {
   const content = membership === undefined ? data as string | undefined
     : [...membership.voters, ...membership.learners.map((id) => `(${id})`)]

@@ -1,5 +1,5 @@
-// Raft's state machines with nothing around them but a hand that decides each
-// step: which message arrives, whose disk is done, who crashes.
+// A group of Raft state machines that a test steps manually: it decides which
+// message is delivered, which disk write completes and which member crashes.
 
 import type {
   Entry, MemberId, Membership, Message, Raft, Read, Ready,
@@ -16,9 +16,10 @@ export interface Member {
   records: RaftRecord[];
   /** Number of records that are durable. */
   synced: number;
-  /** Work that waits for the disk. */
+  /** The Ready batch that is waiting for its disk sync. */
   ready: Ready | undefined;
-  /** Entries from the first on; its snapshots are copies of this. */
+  /** All entries applied so far. The member's snapshots are copies of this
+   *  list. */
   applied: Entry[];
 }
 
@@ -38,7 +39,7 @@ export interface WorldOptions {
 
 export class World {
   readonly members = new Map<MemberId, Member>();
-  /** Messages under way, oldest first. */
+  /** Messages in flight, oldest first. */
   messages: Message[] = [];
   readonly #options: WorldOptions;
 
@@ -53,8 +54,8 @@ export class World {
     });
   }
 
-  /** Starts a member again, whose disk has kept so many of the records that
-   *  were not synced. */
+  /** Crashes and restarts a member. `kept` is the number of unsynced records
+   *  that survive on its disk. */
   crash(member: Member, kept: number): void {
     member.records = member.records.slice(0, member.synced + kept);
     member.synced = member.records.length;
@@ -65,7 +66,8 @@ export class World {
     this.members.get(message.to)?.raft.step(message);
   }
 
-  /** Takes a member's next work, and does it up to the sync. */
+  /** Takes a member's next Ready batch and processes it up to the disk sync.
+   *  Returns false if there is none. */
   begin(member: Member): boolean {
     const ready = member.raft.ready();
     if (ready === undefined) return false;

@@ -1,6 +1,6 @@
-// Judges a cluster in which nobody asks for anything more and nothing fails:
-// each workload has the Pods that its spec asks for, and its status says so.
-// Specs and Pods decide, never what a controller thinks of them.
+// Checks that a cluster converges once commands and faults stop: each workload
+// has the Pods that its spec asks for, and its status agrees. Expected values
+// come from specs and Pods, never from controller state.
 
 import { isDeepStrictEqual } from 'node:util';
 import {
@@ -13,14 +13,14 @@ import { EPOCH } from './fixture.ts';
 
 type Facts = Readonly<Record<string, unknown>>;
 
-/** Facts as they should be, and as they are. */
+/** The expected and the actual values of the same named facts. */
 type Pair = readonly [wanted: Facts, found: Facts];
 
 const LOOK_MS = 15_000;
 const MINUTE_MS = 60_000;
 
-/** Gives the time until the next look. CronJobs have Jobs at work in the first
- *  seconds of each minute, so clusters with them are looked at later in it. */
+/** Returns the milliseconds until the next check. CronJobs run Jobs early in
+ *  each minute, so clusters that have them are checked late in the minute. */
 function untilLook(cluster: Cluster): number {
   return cluster.objects('cronjobs.batch').length === 0
     ? LOOK_MS : MINUTE_MS - (wallClock(cluster) + LOOK_MS) % MINUTE_MS;
@@ -30,8 +30,8 @@ function wallClock({ now }: Cluster): number {
   return parseTime(EPOCH) + now;
 }
 
-/** Waits until all is as the specs ask for, and some time more, in which it has
- *  to stay so. Says what is not after `limitMs`. */
+/** Waits until the cluster matches its specs, and checks that it still does one
+ *  interval later. Returns the mismatch if not, or if `limitMs` runs out. */
 export async function faultAtRest(
   cluster: Cluster, limitMs: number,
 ): Promise<string | undefined> {
@@ -46,7 +46,8 @@ export async function faultAtRest(
   return restFault(cluster);
 }
 
-/** Says what is not as the specs ask for; undefined if all is. */
+/** Describes the first mismatch between specs and actual state, or returns
+ *  undefined if there is none. */
 function restFault(cluster: Cluster): string | undefined {
   const all = new Ground(cluster);
   const leaving = all.pods.find(isTerminating);
@@ -88,7 +89,7 @@ class Ground {
   }
 }
 
-/** Images of the Pods that are ready, in order. */
+/** Returns the sorted images of the ready Pods. */
 function servingImages(pods: readonly v1.Pod[]): readonly unknown[] {
   return pods.filter((pod) => isActive(pod) && isPodReady(pod))
     .map(({ spec }) => spec.containers[0]!.image).sort();
@@ -173,7 +174,8 @@ function daemonSetPair(set: appsv1.DaemonSet, ground: Ground): Pair {
   }];
 }
 
-/** Counts each Pod that there ever was once: as a success or as a failure. */
+/** Expects the Job to count every Pod it ever created exactly once, as
+ *  succeeded or failed. */
 function jobPair(job: batchv1.Job, ground: Ground): Pair {
   const { metadata: { uid }, spec: { completions = 1 }, status } = job;
   let made = 0;
@@ -193,8 +195,8 @@ function jobPair(job: batchv1.Job, ground: Ground): Pair {
 
 const KEPT = 3;
 
-/** Demands a Job for the latest minute, and never two for one. A Job's name
- *  holds its minute. */
+/** Expects a Job for the latest minute, and never two for the same one. A Job's
+ *  name encodes its minute. */
 function cronJobPair(cronJob: batchv1.CronJob, ground: Ground): Pair {
   const { cluster } = ground;
   const isOwn = (job: ApiObject): boolean =>

@@ -1,11 +1,12 @@
-// Holds a workload that rolls to its strategy at every revision of the store.
-// Upstream promises two things (pkg/controller/deployment/rolling.go, and
-// rollingUpdate of pkg/controller/daemon/update.go): there is never more than
-// maxSurge allows, and nothing that works is taken away below what
-// maxUnavailable allows. A Deployment counts by the sizes of its ReplicaSets,
-// which may be a moment ahead of their Pods. Pods may also fail, lose their
-// machine or be deleted by people, and a change of `replicas` moves the bounds
-// themselves: worlds for this check have none of that.
+// Checks that a rolling update respects maxSurge and maxUnavailable at every
+// revision of the store.
+// The bounds of a rolling update. Upstream guarantees two things
+// (pkg/controller/deployment/rolling.go, and rollingUpdate of
+// pkg/controller/daemon/update.go): it never exceeds maxSurge, and never
+// removes available Pods beyond maxUnavailable. A Deployment counts by the
+// sizes of its ReplicaSets, which may be briefly ahead of their Pods. Scenarios
+// for this check must not have failing Pods, lost nodes, manual deletions or
+// changes of `replicas`, since those can break the bounds.
 
 import {
   controllerOf, isActive, isPodReady, StoredState,
@@ -13,14 +14,16 @@ import {
 import type { appsv1, Cluster, v1 } from '@clusterwright/engine';
 
 interface Rolling {
-  /** Number of Pods that there should be, and the bounds around it. */
+  /** The desired number of Pods. `most` and `least` are the bounds around
+   *  it. */
   readonly wanted: number;
   readonly most: number;
   readonly least: number;
   size(state: StoredState): number;
 }
 
-/** Reads a bound: '25%' is a share of the replicas, a number is itself. */
+/** Resolves a bound to a Pod count. A percentage such as '25%' is relative to
+ *  the replicas. */
 function countOf(
   bound: number | string, replicas: number, round: (n: number) => number,
 ): number {
@@ -37,7 +40,8 @@ function rollingDeployment(
   const missing = countOf(maxUnavailable, wanted, Math.floor);
   return {
     wanted, most: wanted + surge,
-    // One Pod may be missing where the bounds would allow no step at all.
+    // If both bounds round to 0, one Pod may be unavailable, or the rollout
+    // could not progress.
     least: wanted - (surge === 0 ? Math.max(1, missing) : missing),
     size: (state) => (state.list('replicasets.apps') as appsv1.ReplicaSet[])
       .reduce((sum, { spec }) => sum + (spec.replicas ?? 1), 0),
@@ -61,8 +65,8 @@ function ownedIn(state: StoredState): readonly v1.Pod[] {
     controllerOf(pod) !== undefined && isActive(pod));
 }
 
-/** Says where the cluster's only workload broke its bounds after it had all its
- *  Pods for the first time. */
+/** Describes the first time that the cluster's only workload broke its bounds
+ *  after first becoming fully ready, or returns undefined. */
 export function breachIn(cluster: Cluster): string | undefined {
   const [deployment]
     = cluster.objects<appsv1.Deployment>('deployments.apps');

@@ -1,14 +1,14 @@
-// Cluster in which all made-up worlds of workloads begin.
+// The initial cluster of all generated workload scenarios.
 
 import fc from 'fast-check';
 
-/** Time of the wall clock at t = 0. A new minute, for which CronJobs wait,
- *  begins in the middle of what people do. */
+/** The wall clock time at t = 0. It is chosen so that a new minute, which
+ *  triggers CronJobs, starts in the middle of the generated commands. */
 export const EPOCH = '2026-12-01T00:00:40Z';
 
 export const NODES = ['node-1', 'node-2', 'node-3'] as const;
 
-/** Gives the words that stand behind `cluster` in a scenario. */
+/** Returns the arguments of a scenario's `cluster` command. */
 export function fixtureOf(seed: number): string {
   return `trio seed=${seed} epoch=${EPOCH}`;
 }

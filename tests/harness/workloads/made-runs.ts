@@ -1,5 +1,5 @@
-// Plays made-up worlds, and shows the smallest in which something is wrong as
-// a scenario: `clusterwright scenario FILE` and `play FILE` show it again.
+// Runs generated scenarios and shrinks a failing one. The result is printed as
+// a scenario that `clusterwright scenario FILE` or `play FILE` can replay.
 
 import assert from 'node:assert/strict';
 import type { Cluster } from '@clusterwright/engine';
@@ -12,11 +12,12 @@ import { smallestWorld } from '../../../cli/check/find-failing-scenario.ts';
 import { hop } from '../../../cli/hop.ts';
 import { fewest } from '../../../grader/outcomes/index.ts';
 
-/** World that can be made smaller by whole parts: who crashes starts again. The
- *  first part stays, as all others are about what it makes. */
+/** A generated scenario that shrinks by dropping whole parts, so that a crash
+ *  is never separated from its restart. The first part is always kept, because
+ *  it creates the object that the others act on. */
 export interface MadeWorld extends World {
   readonly parts: readonly (readonly Happening[])[];
-  /** Seconds that are left after the last of them. */
+  /** Seconds to keep running after the last step. */
   readonly rest: number;
 }
 
@@ -27,14 +28,15 @@ export function madeWorld(
   return { ...worldOf({ fixture, happenings, rest }), parts, rest };
 }
 
-/** Writes a world as a scenario that needs no other file. */
+/** Renders a generated scenario as a self-contained scenario file. */
 export function scenarioText({ fixture, steps, run }: World): string {
   const last = /^at (\S+)/.exec(steps.at(-1) ?? '')?.[1] ?? '0s';
   const rest = Math.ceil(secondsOf(run) - secondsOf(last));
   return [`cluster ${fixture}`, ...steps, `run for ${rest}s`].join('\n\n');
 }
 
-/** Plays a scenario's commands but for the last, and gives its cluster then. */
+/** Runs all of a scenario's commands except the last, and returns the
+ *  cluster. */
 export async function playText(text: string): Promise<Cluster> {
   const session = new Session({
     readFile: (name) => {
@@ -52,16 +54,19 @@ export const isLong = process.env['CLUSTERWRIGHT_LONG'] === '1';
 
 export interface Sample {
   readonly worlds: Arbitrary<MadeWorld>;
-  /** Numbers of worlds in `npm test` and in `npm run test:long`. */
+  /** The number of scenarios in `npm test`. `longCount` applies to `npm run
+   *  test:long`. */
   readonly count: number;
   readonly longCount: number;
 }
 
-/** Says what is wrong after a world's last step. It lets time pass itself. */
+/** Describes what is wrong after a scenario's last step, or returns undefined.
+ *  It must advance time itself. */
 type Judge = (cluster: Cluster) => Promise<string | undefined>;
 
-/** Fails with what the judge says of the smallest world where it finds
- *  something, and with that world. CLUSTERWRIGHT_SEEDS=5 makes other worlds. */
+/** Runs `judge` on generated scenarios. If one fails, shrinks it and fails with
+ *  the message and the scenario. Set CLUSTERWRIGHT_SEEDS=5 to generate
+ *  different ones. */
 export async function assertInWorlds(
   { worlds, count, longCount }: Sample, judge: Judge,
 ): Promise<void> {

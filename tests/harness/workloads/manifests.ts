@@ -1,15 +1,16 @@
-// Objects of the kinds that see to it that there are Pods, as `apply` takes
-// them: one line of JSON each, so that a scenario can hold them.
+// Builds workload manifests as single lines of JSON, so that they can be
+// embedded in a scenario's `apply` command.
 
-/** Objects begin with the first. */
+/** The images that rollouts switch between. Workloads start with the first. */
 export const IMAGES = ['busybox:1.36', 'busybox:1.37', 'busybox:1.35'] as const;
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** Object of a kind, with the fields that its spec has beside a template. */
+/** A workload to create: its kind, name, and the spec fields other than the Pod
+ *  template. */
 export interface Made {
   readonly kind: string;
-  /** Name, and the value of its Pods' label `app`. */
+  /** The object's name, which is also the value of its Pods' `app` label. */
   readonly name: string;
   readonly spec: Fields;
 }

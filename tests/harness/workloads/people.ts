@@ -1,5 +1,5 @@
-// Makes up what people do with workloads, and what goes wrong around their
-// controllers: the parts of which worlds consist.
+// Generates the steps of random scenarios: users' commands on workloads, and
+// faults around their controllers.
 
 import { away } from '@clusterwright/grader';
 import type { Happening } from '@clusterwright/grader';
@@ -9,15 +9,16 @@ import { NODES } from './fixture.ts';
 import { IMAGES, manifestOf } from './manifests.ts';
 import type { Made } from './manifests.ts';
 
-/** Seconds in which people and faults are busy. */
+/** Commands and faults start within this many seconds. */
 const BUSY = 40;
 
-/** Picks a time by quarters of a second, so that faults often hit a request on
- *  its way. */
+/** A random time in seconds. Quarter-second steps make faults often hit a
+ *  request in flight. */
 export const moment: Arbitrary<number>
   = fc.integer({ min: 1, max: BUSY * 4 }).map((quarters) => quarters / 4);
 
-/** Writes a command whose end nobody waits for, as others go on meanwhile. */
+/** Formats a kubectl command that runs in the background, so that later steps
+ *  do not wait for it. */
 export function typed(line: string): string {
   return `kubectl ${line} &`;
 }
@@ -28,16 +29,16 @@ export function applied(made: Made): string {
 
 const SCALED = ['Deployment', 'ReplicaSet', 'StatefulSet'];
 const ROLLED = ['Deployment', 'StatefulSet', 'DaemonSet'];
-/** Kinds that make another Pod for one that gets another label. A StatefulSet's
- *  next Pod would have the same name, so upstream's waits until people delete
- *  the first. */
+/** Kinds that replace a Pod when it is relabeled. A StatefulSet cannot, because
+ *  the replacement needs the same name, so upstream waits until a user deletes
+ *  the old Pod. */
 const RELEASING = ['Deployment', 'ReplicaSet', 'DaemonSet'];
 
 function podOf(name: string, which: 'head' | 'tail'): string {
   return `$(kubectl get pods -l app=${name} -o name | ${which} -n 1)`;
 }
 
-/** Makes up a command that somebody types about an object. */
+/** Generates a random kubectl command that acts on the workload. */
 export function commandOn({ kind, name }: Made): Arbitrary<string> {
   const object = `${kind.toLowerCase()}/${name}`;
   const which = fc.constantFrom('head', 'tail');
@@ -67,7 +68,7 @@ export function commandOn({ kind, name }: Made): Arbitrary<string> {
   return fc.oneof(...commands).map(typed);
 }
 
-/** Commands that hold an object up, and let it go on. */
+/** The commands that pause and resume each kind. */
 const HELD: Readonly<Record<string, readonly [string, string]>> = {
   Deployment: ['rollout pause', 'rollout resume'],
   CronJob: [patched(true), patched(false)],
@@ -99,7 +100,8 @@ export function deedsOn(made: Made): Arbitrary<Happening[]> {
 
 const CONTROL_PLANE = ['etcd', 'kube-apiserver', 'kube-scheduler'];
 
-/** Calls of a controller that may go wrong, and kinds that it watches. */
+/** A controller's API calls that may be made to fail, and the resources that it
+ *  watches. */
 interface Controller {
   readonly calls: readonly string[];
   readonly watched: readonly string[];
@@ -136,7 +138,8 @@ const CONTROLLERS: Readonly<Record<string, Controller>> = {
   },
 };
 
-/** Lets a controller see one kind later than the others. */
+/** Generates a fault that makes a controller's cache of one resource lag behind
+ *  the others. */
 function lateCache(name: string): Arbitrary<Happening[]> {
   return fc.record({
     at: moment, kind: fc.constantFrom(...CONTROLLERS[name]!.watched),
@@ -147,7 +150,8 @@ function lateCache(name: string): Arbitrary<Happening[]> {
   ]);
 }
 
-/** Takes one of these parts away for up to `longest` seconds. */
+/** Generates a crash, pause or replacement of one of the components, lasting up
+ *  to `longest` seconds. */
 function partAway(
   parts: readonly string[], longest: number,
 ): Arbitrary<Happening[]> {
@@ -159,8 +163,8 @@ function partAway(
     ? [{ at: trouble.at, step: `replace ${name}` }] : away(name, trouble)));
 }
 
-/** Lets a part of the control plane fail and work again so soon that no machine
- *  is given up meanwhile. */
+/** Generates a control plane fault that is short enough for no node to be
+ *  marked unreachable. */
 export function controlTrouble(
   controllers: readonly string[],
 ): Arbitrary<Happening[]> {
@@ -183,7 +187,8 @@ export function controlTrouble(
   );
 }
 
-/** Lets a machine, or what runs Pods on it, fail and work again later. */
+/** Generates a temporary failure of a node, its kubelet or its container
+ *  runtime. */
 export const nodeTrouble: Arbitrary<Happening[]> = fc.oneof(
   partAway(NODES.flatMap((node) =>
     [`kubelet/${node}`, `container-runtime/${node}`]), 30),

@@ -1,18 +1,18 @@
-// Looks at what really runs: two processes of a StatefulSet's Pod at one time
-// would both believe to be the one member by that name. The store cannot tell,
-// since it holds one Pod of a name at most; the machines' journal can.
+// Detects two instances of one StatefulSet Pod running at once, which would
+// both claim the same identity. The store holds only one Pod per name, so this
+// reads process starts and exits from the run's journal.
 
 import type { Cluster } from '@clusterwright/engine';
 
-/** Says where a container of a Pod first ran twice at a time, on one machine or
- *  on two. */
+/** Describes the first time that a Pod's container ran twice at once, on one
+ *  node or two. Returns undefined if it never did. */
 export function twinIn(cluster: Cluster): string | undefined {
-  /** Machines on which each container runs. */
+  /** The nodes on which each container is running. */
   const running = new Map<string, readonly string[]>();
   for (const entry of cluster.entries()) {
     const when = `${entry.at / 1_000_000} s`;
     if (entry.kind === 'fault' && entry.what === 'crash') {
-      // Processes end with their machine's power, and nobody is left to say so.
+      // A node crash kills its processes without recording any exits.
       const lost = entry.hits?.find((part) => part.startsWith('shim/'));
       for (const [name, places] of running) {
         running.set(name, places.filter((place) => place !== lost));

@@ -1,5 +1,5 @@
-// Volumes that are made for claims, as kind makes them: who gets one, where it
-// is, and when it goes.
+// Tests dynamic provisioning as in kind: which claims get a volume, on which
+// node, and when it is deleted.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// Tests what nodes and Pods are said to use, from requests to `kubectl top`.
+// Tests the reported resource usage of nodes and Pods, from simulated traffic
+// through to `kubectl top`.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -17,7 +18,7 @@ spec:
 `;
 }
 
-/** Makes a Pod that answers 100 requests a second. */
+/** Creates a cluster with a Pod that serves 100 requests per second. */
 function busy(resources: string, images = {}): Shell {
   const shell = new Shell({ nodes: 2, images });
   shell.say('apply -f -', webOf('web', resources));
@@ -29,7 +30,7 @@ function busy(resources: string, images = {}): Shell {
   return shell;
 }
 
-/** Reads the CPU that `kubectl top` says, in thousandths. */
+/** Reads the CPU usage from `kubectl top`, in millicores. */
 function cpuOf(shell: Shell, line = 'top pod web'): number {
   const [, cpu = ''] = /(\d+)m/.exec(shell.say(`${line} --no-headers`)) ?? [];
   return Number(cpu);

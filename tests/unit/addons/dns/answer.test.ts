@@ -1,5 +1,5 @@
-// Tests the names of a cluster against the specification of kubernetes/dns, and
-// against what CoreDNS does where that is silent.
+// Tests cluster DNS records against the kubernetes/dns specification, and
+// against CoreDNS's behavior where the specification is silent.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,5 @@
-// Tests a cluster whose names are answered by Pods: what programs ask, how long
-// they wait, and what a trace says of it.
+// Tests cluster DNS served by CoreDNS Pods: the queries that programs send,
+// their timeouts, and how request traces explain them.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,7 +11,7 @@ import { apiErrors } from '../../../../engine/machinery/client/realm-errors.ts';
 import { traceOne } from '../../../../grader/scenario/traffic.ts';
 import { Shell } from '../../kubectl/run.ts';
 
-/** Makes a cluster with a Pod a on node-3, which has this in its spec. */
+/** Creates a cluster with a Pod `a` on node-3, with these extra spec fields. */
 function withPod(spec: object = {}, options: ClusterOptions = {}): Shell {
   const shell = new Shell({ nodes: 3, dns: 'pods', ...options });
   shell.run('create -f -', podWith({ nodeName: 'node-3', ...spec }));

@@ -15,8 +15,8 @@ const KEY = '-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n';
 const APP = { listens: [8080], serves: { '/buy': { body: 'sold' } } };
 const TO_WEB = { rules: [rule('foo.bar.com', 'Prefix / web')] };
 
-/** Cluster with the controller, a client, and two Pods behind the Service web
- *  on node-3. They serve the path /buy alone. */
+/** A cluster with the Ingress controller, a client Pod, and two Pods on node-3
+ *  behind the Service `web`. They serve only the path /buy. */
 class Shop extends Shell {
   constructor(options: ClusterOptions = {}) {
     super({
@@ -40,7 +40,7 @@ class Shop extends Shell {
     this.cluster.run('20s');
   }
 
-  /** Gives what kubectl warns of. */
+  /** Applies an object and returns kubectl's warnings. */
   apply(object: object): string {
     const { stderr, code } = this.run('apply -f -', JSON.stringify(object,
       (key, value: unknown) => (key === 'creationTimestamp' ? null : value)));
@@ -62,7 +62,8 @@ class Shop extends Shell {
     return this.say(`exec client -- ${line}`);
   }
 
-  /** Sends one request from outside, and gives it with its trace. */
+  /** Sends one request from outside the cluster, and returns its outcome and
+   *  trace. */
   ask(more: Partial<UsersRequest> = {}): EntryOf<'routed'> & { text: string } {
     const { cluster } = this;
     cluster.tell('traffic', {
@@ -207,7 +208,8 @@ test('TLS takes the Secret\'s certificate if that is for the host', () => {
   assert.equal(curl(''), 'sold');
   assert.deepEqual(hosts.map((host) => shop.ask({ host, isTls: true }).outcome),
     ['ok', 'ok', 'error']);
-  // Certificates go by the URL's name, and rules by the header.
+  // The certificate is chosen by the URL's host name (SNI), but the rule by the
+  // Host header.
   const header = '-H \'Host: foo.bar.com\'';
   assert.match(shop.exec(`curl ${header} https://${DOOR}/buy`), /\(60\)/);
   assert.match(curl('-I', 'http://foo.bar.com'),

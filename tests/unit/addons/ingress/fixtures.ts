@@ -17,7 +17,8 @@ ZXJyeS5leGFtcGxlMAUGAytlcANBAKAVE5RrwHI5TIhEg7KsNHIW8ewF9Hrjmks6
 -----END CERTIFICATE-----
 `;
 
-/** Path as 'TYPE PATH SERVICE (PORT)': 'Prefix /buy tickets http'. */
+/** An Ingress path written as 'TYPE PATH SERVICE [PORT]', such as 'Prefix /buy
+ *  tickets http'. */
 type PathText = string;
 
 export function rule(host: string, ...paths: readonly PathText[]): IngressRule {
@@ -32,7 +33,7 @@ export function fallbackTo(name: string): IngressSpec {
   return { defaultBackend: { service: { name, port: { number: 80 } } } };
 }
 
-/** Makes an Ingress that was created in this second, from 0 to 9. */
+/** Builds an Ingress. `second` (0 to 9) sets its creationTimestamp. */
 export function ingress(
   name: string,
   spec: IngressSpec,

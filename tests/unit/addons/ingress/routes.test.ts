@@ -1,4 +1,4 @@
-// Tests which rule of which Ingress a host and a path find.
+// Tests which Ingress rule matches a given host and path.
 
 import '../../../harness/seeded.ts';
 import assert from 'node:assert/strict';
@@ -15,7 +15,8 @@ function routeOf(all: readonly Ingress[], url: string): Route | undefined {
   return routeFor(new RouteTable(all).serverFor(host), path || '/');
 }
 
-/** Checks lines 'URL SERVICE', with 404 in the place of no Service. */
+/** Checks lines of the form 'URL SERVICE'. '404' as the Service means that no
+ *  rule matches. */
 function check(all: readonly Ingress[], lines: string): void {
   for (const line of lines.trim().split(/\s*[,\n]\s*/)) {
     const [url = '', expected] = line.split(' ');
@@ -24,8 +25,9 @@ function check(all: readonly Ingress[], lines: string): void {
   }
 }
 
-/** Rows of the examples in Kubernetes' page on Ingress: the paths of a rule,
- *  which lead to the Services 0, 1 and 2, and requests. */
+/** The examples from the Kubernetes documentation on Ingress. Each row has a
+ *  rule's paths, which route to Services 0, 1 and 2, and the requests to
+ *  check. */
 const EXAMPLES: readonly (readonly [paths: string, requests: string])[] = [
   ['Prefix /', '/ 0, /any/path 0'],
   ['Exact /foo', '/foo 0, /bar 404, /foo/ 404'],
@@ -100,7 +102,8 @@ interface Entry {
   readonly second: number;
 }
 
-/** Finds the place of the winning entry by comparing labels and elements. */
+/** A reference matcher: returns the index of the winning entry by comparing
+ *  host labels and path elements. */
 function naive(all: readonly Entry[], host: string, path: string): number {
   const elements = (text: string): string[] => text.split('/').filter(Boolean);
   const labels = host.split('.');

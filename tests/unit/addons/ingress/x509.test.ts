@@ -1,4 +1,4 @@
-// Tests the names that are read out of certificates.
+// Tests extracting host names from X.509 certificates.
 
 import '../../../harness/seeded.ts';
 import assert from 'node:assert/strict';

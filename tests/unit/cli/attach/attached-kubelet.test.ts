@@ -1,5 +1,5 @@
-// The files of the kubelet exercises, each with a virtual node in a cluster
-// that has another node and controllers of its own.
+// Tests attaching the kubelet exercises' code as a virtual node, in a cluster
+// that has one other node and its own controllers.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -107,7 +107,8 @@ test('nothing comes there by accident, and nobody is sent there', async () => {
       apiVersion: 'apps/v1', kind: 'DaemonSet', metadata: { name: 'agent' },
       spec: { selector, template },
     });
-    // One more on node-1 than on a node without any would be too many.
+    // If the virtual node counted as an empty topology domain, maxSkew would
+    // block a second Pod on node-1.
     cluster.kubectl(['create', '-f', '-'], JSON.stringify({
       apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'spread' },
       spec: {
@@ -161,7 +162,8 @@ test('a Pod that wants a Secret waits, and an Event says why', async () => {
   });
 });
 
-/** What comes of it when a file does this in the place of syncPod. */
+/** Builds a submission whose syncPod runs the given lines. They can call `say`
+ *  to log an API call's outcome. */
 function hostile(...lines: readonly string[]): string {
   return `export async function syncPod(pod, ctx) {
   const { client, log } = ctx;
@@ -316,7 +318,7 @@ test('who waits for somebody else\'s node leaves it alone', async () => {
     await run.time.pass(2);
     assert.deepEqual(await run.host.ended, { how: 'stopped' });
     assert.notEqual(nodeIn(run), undefined);
-    // It only asked for the Lease.
+    // The waiting kubelet must have made only Lease requests.
     assert.deepEqual(run.bridge.asked.filter((each) =>
       !/^(GET|POST) .*kube-system\/leases/.test(each)), []);
   });

@@ -1,5 +1,5 @@
-// Attaches the solution of scheduler-preempt beside a cluster's scheduler. It
-// sends Pods away that the other has placed, for its own more important ones.
+// Attaches the scheduler-preempt solution as a second scheduler. It preempts
+// Pods that the default scheduler placed, to fit its own higher-priority ones.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';

@@ -1,3 +1,5 @@
+// Tests attaching the rollout exercise's code as the Deployment controller.
+
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { appsv1 } from '#cluster';
@@ -13,8 +15,8 @@ after(() => sandboxes.close());
 
 const SLOT = 'deployment-controller';
 
-/** Attaches the solution, or a file that says something else, to a cluster with
- *  three Pods of one version. */
+/** Attaches `text`, or the solution if it is undefined, to a cluster that runs
+ *  a Deployment with three replicas. */
 async function withFile(
   text: string | undefined, story: (run: Attached) => Promise<void>,
 ): Promise<void> {
@@ -39,7 +41,8 @@ function statusOf({ cluster }: Attached): appsv1.DeploymentStatus {
     ?.status ?? {};
 }
 
-/** 'nginx:1.27=3', for each version that is to have Pods. */
+/** Returns the image and size of each non-empty ReplicaSet, such as
+ *  'nginx:1.27=3'. */
 function sizesOf({ cluster }: Attached): string[] {
   return cluster.objects<appsv1.ReplicaSet>('replicasets.apps')
     .filter(({ spec }) => spec.replicas !== 0)

@@ -1,3 +1,5 @@
+// Tests attaching the solutions of the safe-update and workqueue exercises.
+
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { appsv1, v1 } from '#cluster';

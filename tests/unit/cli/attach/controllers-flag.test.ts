@@ -1,3 +1,5 @@
+// Tests parsing and editing kube-controller-manager's --controllers flag.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { controllerName, controllersWithout, runsController }
@@ -44,6 +46,7 @@ test('the advice adds to what a cluster has', () => {
   assert.equal(without(), `*,-${SLOT}`);
   assert.equal(without('*,bootstrapsigner,tokencleaner'),
     `*,bootstrapsigner,tokencleaner,-${SLOT}`);
-  // Behind its opposite it would not count.
+  // The enabling entry must be removed, because the first mention of a
+  // controller wins.
   assert.equal(without(`*,nodelifecycle`), `*,-${SLOT}`);
 });

@@ -1,3 +1,6 @@
+// Tests finding executables on Windows and Unix, and quoting arguments for
+// batch files.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { batchArguments, isBatchFile }
@@ -6,7 +9,7 @@ import { programAt } from '../../../../cli/attach/login/find-executable.ts';
 import type { Platform } from '../../../../cli/attach/login/find-executable.ts';
 
 function windows(files: string[], env: NodeJS.ProcessEnv = {}): Platform {
-  // Names differ by more than their capital letters there.
+  // File names are case-insensitive on Windows.
   const there = new Set(files.map((file) => file.toLowerCase()));
   return {
     isWindows: true, env: { Path: 'C:\\tools;;D:\\more', ...env },
@@ -35,7 +38,7 @@ test('Windows finds a command by what its file\'s name may end in', () => {
     ['login.v2', windows(['C:\\tools\\login.v2.exe']),
       'C:\\tools\\login.v2.exe'],
     ['C:\\own\\login', windows(['C:\\own\\login.cmd']), 'C:\\own\\login.cmd'],
-    // The folder that one happens to be in is not searched.
+    // The current directory is not searched.
     ['login', windows(['login.exe']), undefined],
     ['login', windows(['bin\\login.exe'], { Path: 'bin' }), undefined],
   ];

@@ -1,3 +1,5 @@
+// Tests how the options of delete requests are encoded in HTTP.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { httpMessage } from '../../../../cli/attach/http-message.ts';

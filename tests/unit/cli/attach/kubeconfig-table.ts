@@ -1,5 +1,5 @@
-// Kubeconfigs, and what each makes a client send: the table of
-// kubeconfigs.test.ts.
+// Test cases for kubeconfigs.test.ts: kubeconfigs, and the request that each
+// should make a client send.
 
 import { loopback } from '../../../harness/loopback-server.ts';
 
@@ -7,9 +7,9 @@ const AUTHORITY = loopback('ca.crt').toString('base64');
 const CERTIFICATE = loopback('client.crt').toString('base64');
 const KEY = loopback('client.key').toString('base64');
 
-/** What the text of a row may name. */
+/** The addresses that a test case's kubeconfig can refer to. */
 export interface Places {
-  /** Of the server that listens to the row. */
+  /** The HTTPS URL of the test server. */
   readonly url: string;
   readonly plainUrl: string;
   readonly httpProxy: string;
@@ -17,16 +17,18 @@ export interface Places {
 }
 
 export interface Row {
-  /** The user's fields, as YAML; by default a token. */
+  /** The user entry's fields, as YAML. Defaults to a token. */
   readonly user?: string;
-  /** The cluster's fields, by default the server and its authority. */
+  /** The cluster entry's fields. Defaults to the test server and its CA. */
   readonly cluster?: (places: Places) => string;
-  /** Instead of one kubeconfig with both. */
+  /** Complete kubeconfig files, to use instead of one built from `user` and
+   *  `cluster`. */
   readonly files?: (places: Places) => Record<string, string | Uint8Array>;
-  /** Beside the kubeconfig, by their names. */
+  /** Extra files to write next to the kubeconfig, by name. */
   readonly beside?: Record<string, string | Uint8Array>;
   readonly env?: (places: Places) => Record<string, string>;
-  /** What the server heard, or the sentence that came instead. */
+  /** The request that the server should receive. If none is sent, `refused`
+   *  matches the error message. */
   readonly sent?: {
     readonly path?: string;
     readonly peer?: string;
@@ -34,7 +36,8 @@ export interface Row {
   };
   readonly refused?: RegExp;
   readonly tunnel?: string;
-  /** How kubectl differs, or why it cannot be asked. */
+  /** Set if a real kubectl rejects this kubeconfig, or cannot be tested with
+   *  it. */
   readonly butKubectl?: 'refuses' | 'is not asked';
 }
 
@@ -61,7 +64,7 @@ export function lab({ url }: Pick<Places, 'url'>): string {
   return `server: "${url}", certificate-authority-data: ${AUTHORITY}`;
 }
 
-/** The usual file, but saved in another way. */
+/** The default kubeconfig, with its text or encoding transformed by `as`. */
 function saved(
   as: (text: string) => string | Uint8Array,
 ): Pick<Row, 'files'> {
@@ -70,7 +73,8 @@ function saved(
   };
 }
 
-/** Prints the token of its environment, if it was called as it should be. */
+/** A credential plugin that verifies its arguments and prints the token from
+ *  its environment. */
 const PLUGIN = `#!/bin/sh
 test "$1" = 'a b; $(exit 1)' || exit 3
 case "$KUBERNETES_EXEC_INFO" in *'"interactive":false'*) ;; *) exit 4;; esac
@@ -80,13 +84,14 @@ cat <<END
 END
 `;
 
-/** kubectl's own settings, which lie beside the kubeconfig as at home. */
+/** Builds a kuberc file. Tests put it in .kube/ under the temporary HOME. */
 function kuberc(settings: string): string {
   return `apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\n${
     settings}\n`;
 }
 
-/** Older kubectls know nothing of such settings. */
+/** Skips the comparison with kubectl, because versions before 1.35 lack these
+ *  settings. */
 const SINCE_1_35 = { butKubectl: 'is not asked' } as const;
 
 const GOOD_PLUGIN = 'exec: {apiVersion: client.authentication.k8s.io/v1, '
@@ -171,7 +176,7 @@ export const ROWS: Readonly<Record<string, Row>> = {
       config: config('token: abc', lab(places))
         .replace('- name: learner', '- name: other'),
     }),
-    // It asks for a name and a password.
+    // kubectl prompts for a user name and password here.
     sent: { headers: {} }, butKubectl: 'refuses',
   },
   'a context without a user': {
@@ -293,7 +298,7 @@ export const ROWS: Readonly<Record<string, Row>> = {
   'no server': {
     cluster: () => 'proxy-url: ""',
     refused: /no address of a server for its cluster "lab"/,
-    // It would try port 8080 of this machine.
+    // kubectl would fall back to localhost:8080.
     butKubectl: 'is not asked',
   },
 

@@ -1,5 +1,5 @@
-// What a kubeconfig makes attach send. kubectl gets the same files and has to
-// send the same, wherever a row does not say how it differs.
+// Tests the requests that `attach` sends for each kubeconfig. A real kubectl
+// must send the same ones, unless the test case says otherwise.
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import {
@@ -37,7 +37,8 @@ interface Outcome {
   readonly complaint: string;
 }
 
-/** Lays the row's files out, and tells what reached the server. */
+/** Writes a test case's files, runs the client, and returns what reached the
+ *  server. */
 async function play(
   row: Row,
   ask: (env: Record<string, string>) => Promise<string>,
@@ -68,7 +69,8 @@ async function play(
   }
 }
 
-/** Resolves to what went wrong, or ''. */
+/** Sends a request as `attach` does. Resolves to the error message, or '' on
+ *  success. */
 async function attach(env: Record<string, string>): Promise<string> {
   try {
     const access = await loadAccess({ env });
@@ -159,7 +161,7 @@ test('an authority that this machine trusts', async () => {
   }
 });
 
-/** Resolves to what it complained of, or ''. */
+/** Runs a command. Resolves to its stderr if it fails, or '' on success. */
 function run(
   command: string,
   args: readonly string[],

@@ -1,5 +1,5 @@
-// What a virtual node does while nobody answers it, and what it says of that
-// afterwards.
+// Tests what a virtual node does while the API server is unreachable, and what
+// it reports afterward.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -13,8 +13,9 @@ import {
 
 after(closeSandboxes);
 
-/** Longer than the time after which a controller begins anew, than any Lease,
- *  request or grace of a node, and than all tries of one Event. */
+/** Longer than the outage that restarts an attached controller, any Lease
+ *  duration, request timeout or node grace period, and all retries of an
+ *  Event. */
 const OUTAGE_SECONDS = 200;
 
 const SHORT = {
@@ -28,7 +29,8 @@ const SICK = {
   },
 };
 
-/** Restarts as an entry of the terminal tells them. */
+/** Returns the restart counts that a journal entry records for the named
+ *  Pod. */
 function restartsIn(entry: JournalEntry, name: string): number[] {
   if (entry.kind !== 'stored' || entry.key !== `default/${name}`) return [];
   const { containerStatuses = [] } = (entry.after as v1.Pod).status ?? {};
@@ -65,7 +67,7 @@ test('without a server containers are probed and started again', async () => {
     await time.pass(OUTAGE_SECONDS);
     const meanwhile = run.entries().slice(gone);
     assert.equal(readyStatus(nodeIn(run)!), 'Unknown');
-    // With back-offs of 10, 20, 40 and 80 s, as in the simulated cluster.
+    // Restarts back off by 10, 20, 40 and 80 s, as in the simulated cluster.
     assert.ok(startsOf(meanwhile, 'short') >= 4);
     assert.ok(startsOf(meanwhile, 'sick') >= 2);
 
@@ -106,7 +108,8 @@ test('what was deleted meanwhile is ended, and nothing is said of it',
         await time.pass(1);
         const { uid } = podIn(run, 'web')!.metadata;
         await time.pass(40);
-        // A server that has started anew knows no history.
+        // A restarted API server has no watch history, which compaction
+        // imitates.
         if (isForgotten) bridge.compact();
         const before = run.entries().length;
         await bridge.comeBack();
@@ -156,7 +159,7 @@ test('a node that somebody deletes takes its Leases along, and is missed',
         .filter(({ metadata }) => metadata.name === NODE);
       assert.deepEqual(leases().map(({ metadata }) =>
         metadata.ownerReferences!.map((owner) => owner.uid)), [[uid], [uid]]);
-      // As after kill -9: nobody renews them.
+      // Simulate kill -9: the Leases are no longer renewed.
       await bridge.goAway();
       cluster.kubectl(['delete', 'node', NODE, '--wait=false']);
       await time.pass(15);

@@ -1,3 +1,6 @@
+// Tests the Lease that keeps two learners from attaching to the same slot at
+// once.
+
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { coordinationv1 } from '#engine';
@@ -17,7 +20,8 @@ after(() => sandboxes.close());
 const SLOT = 'controllers/keep-one';
 const LEASE = 'ferry/clusterwright-keep-one';
 
-/** The solution of first-loop, attached by learner a. */
+/** Runs a test with the first-loop solution attached under the identity
+ *  a@lab. */
 async function withKeepOne(
   story: (run: Attached) => Promise<void>,
 ): Promise<void> {
@@ -89,7 +93,8 @@ test('the second one is told who is there, and follows at once', async () => {
       `a@lab was attached here until 0s ago, and may still be ${place}`,
       `a@lab is attached here ${place}`,
     ]);
-    // Ctrl-C gives it back: nobody waits for its 15 s.
+    // Ctrl-C releases the Lease, so the next holder need not wait 15 s for it
+    // to expire.
     run.host.stop();
     await run.time.pass(5, () => isHeld);
     assert.ok(isHeld);
@@ -166,7 +171,8 @@ test('who stops before the Lease is granted gives it back', async () => {
   for (const steps of [1, 2, 3, 4, 6, 10]) {
     await withKeepOne(async (run) => {
       makeNamespace(run);
-      // The server is slow, and grants it when nobody waits for it.
+      // Stop at varying moments, so that the server may grant the Lease after
+      // the client has quit waiting.
       await run.time.pass(steps * 0.02);
       run.host.stop();
       await run.time.pass(3);

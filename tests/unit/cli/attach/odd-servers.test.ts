@@ -1,4 +1,5 @@
-// Servers that lag, forget, or take their time.
+// Tests attached code against API servers that are stale, have compacted their
+// history, or respond slowly.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -89,7 +90,8 @@ test('a server that has forgotten is listed again, and nothing is lost',
       await time.pass(60);
       const lists = bridge.asked.slice(before).filter((each) =>
         each.startsWith('GET') && !each.includes('watch=true'));
-      // Whose cache had the last version of all need not list again.
+      // An informer that already had the latest resourceVersion need not
+      // relist.
       assert.ok(lists.length >= 2, lists.join('\n'));
       const node = cluster.object<v1.Node>('nodes', 'node-2')!;
       assert.equal(readyStatus(node), 'Unknown');

@@ -1,22 +1,23 @@
-// What a component gets and sends by its client, against the types of the
-// official one: who knows the one can use the other.
+// Compile-time check that our client's object types are compatible with those
+// of the official JavaScript client.
 
 import type * as official from '@kubernetes/client-node';
 import type { Client, ResourceClient } from '#engine';
 
-/** The official classes as JSON, where a time is a text. */
+/** An official class in its JSON form, where a Date is a string. */
 type Json<T> = T extends Date ? string | null
   : T extends readonly (infer Item)[] ? readonly Json<Item>[]
     : T extends object ? { readonly [K in keyof T]: Json<T[K]> } : T;
 
-/** Ours, with anything for what we say nothing about. */
+/** Our type, with `any` in place of the fields that we leave as `unknown`. */
 type Told<T> = T extends string ? string
   : T extends readonly (infer Item)[] ? readonly Told<Item>[]
     : T extends object
       ? { readonly [K in keyof T]: unknown extends T[K] ? any : Told<T[K]> }
       : T;
 
-/** The objects of a client, as `get` gives them and `update` takes them. */
+/** The object type that a resource client returns from `get` and accepts in
+ *  `update`. */
 type Of<R extends keyof Client> =
   Client[R] extends ResourceClient<infer T> ? T : never;
 type Fits<R extends keyof Client, Theirs> =
@@ -24,7 +25,7 @@ type Fits<R extends keyof Client, Theirs> =
     : Told<Of<R>> extends Json<Theirs> ? true : 'does not fit';
 type Holds<Claim extends true> = Claim;
 
-/** Compiles only while each fits. */
+/** Fails to compile if any of our types does not fit the official one. */
 export type Fitting = [
   Holds<Fits<'nodes', official.V1Node>>,
   Holds<Fits<'pods', official.V1Pod>>,
@@ -40,11 +41,12 @@ export type Fitting = [
   Holds<Fits<'priorityClasses', official.V1PriorityClass>>,
 ];
 
-/** What would not fit is noticed. */
+/** Proves that the check catches a mismatch. */
 // @ts-expect-error A Pod is no node.
 export type Misfit = Holds<Fits<'pods', official.V1Node>>;
 
-/** Every client of objects is in the list above. */
+/** Fails to compile when a resource client is added, as a reminder to extend
+ *  the list above. */
 export const CLIENTS: Readonly<Record<
   Exclude<keyof Client, 'resource' | 'request' | 'events'>, true
 >> = {

@@ -1,4 +1,4 @@
-// A token that an OpenID Connect issuer renews.
+// Tests refreshing an expired token through an OpenID Connect issuer.
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -25,14 +25,14 @@ const NEW = tokenUntil(32_503_680_000);
 interface Scene {
   readonly witness: Witness;
   readonly path: string;
-  /** The refresh tokens that the issuer was shown. */
+  /** The refresh tokens that the issuer has received. */
   readonly shown: (string | null)[];
-  /** What the file says of the user. */
+  /** Reads the user's auth-provider config from the kubeconfig file. */
   stored(): unknown;
 }
 
-/** With an issuer that takes each refresh token once, and wants the client's
- *  secret in the form. */
+/** Runs a test with an issuer that accepts only the first refresh token, and
+ *  requires the client secret in the form body. */
 async function withIssuer(
   provider: string,
   story: (scene: Scene) => Promise<void>,

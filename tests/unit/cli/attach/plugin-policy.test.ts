@@ -1,5 +1,5 @@
-// Which login plugins kubectl's settings let run. The cases are those of
-// kubectl's own tests, and of client-go's.
+// Tests which credential plugins a kuberc policy allows. The cases come from
+// the tests of kubectl and client-go.
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -21,12 +21,13 @@ const LIST = 'credentialPluginPolicy: Allowlist\ncredentialPluginAllowlist: ';
 const PROGRAMS = ['/usr/bin/login', '/opt/login', '/usr/bin/other'];
 
 interface Judged {
-  /** Why the plugin may not run; '' if it may. */
+  /** The reason why the plugin is blocked, or '' if it may run. */
   readonly why: string;
   readonly said: readonly string[];
 }
 
-/** What settings in that file say of a plugin. */
+/** Writes `settings` as the kuberc file, and evaluates its policy for one
+ *  plugin. */
 function judge(
   settings: string | Uint8Array,
   { command = 'login', path = '/usr/bin/login', env = {} as object,
@@ -74,7 +75,8 @@ test('a list names a command or leads to its program', () => {
     ['[{command: /usr/bin/login}]', {}, ''],
     ['[{command: other}, {command: login}]', {}, ''],
     ['[{command: other}]', {}, refusal('/usr/bin/login')],
-    // The name of a program is found by PATH, here as there.
+    // Bare names are resolved through PATH, both in the allowlist and in the
+    // kubeconfig.
     ['[{command: login}]', { command: '/usr/bin/login' }, ''],
     ['[{command: login}]', { command: '/opt/login', path: '/opt/login' },
       refusal('/opt/login')],

@@ -1,8 +1,11 @@
+// Tests the choice of proxy from HTTPS_PROXY, NO_PROXY and the kubeconfig.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { proxyFor } from '../../../../cli/attach/login/proxy-choice.ts';
 
-/** As HTTPS_PROXY; the server's address, NO_PROXY, whether it is exempt. */
+/** Each case has the server's URL, NO_PROXY, and whether the request bypasses
+ *  HTTPS_PROXY. */
 const CASES: readonly [string, string, boolean][] = [
   ['https://kube.example', '', false],
   ['https://kube.example', '*', true],

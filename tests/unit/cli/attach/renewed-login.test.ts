@@ -1,4 +1,4 @@
-// Logins that end while attach is at work.
+// Tests credentials that expire while `attach` is running.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,14 +22,14 @@ interface Scene {
   readonly witness: Witness;
   readonly folder: string;
   readonly connection: Connection;
-  /** What the one who waits was told. */
+  /** The messages printed for the user. */
   readonly said: readonly string[];
-  /** What the server heard of a credential, in order. */
+  /** Returns the credentials that the server has received, in order. */
   credentials(): unknown[];
 }
 
-/** By default with a plugin that gives one status after the other, and the
- *  last one again and again. */
+/** Runs a test with a kubeconfig whose credential plugin returns `statuses` one
+ *  at a time, repeating the last. `user` can replace the plugin. */
 async function withLogin(
   statuses: readonly object[],
   story: (scene: Scene) => Promise<void>,
@@ -73,7 +73,7 @@ test $(wc -l < answers) = 1 || { sed 1d answers > rest; mv rest answers; }
   }
 }
 
-/** Answers 401 to all but this. */
+/** Makes the server respond with 401 to every credential except this one. */
 function knowOnly(witness: Witness, credential: string): void {
   witness.code = ({ peer, headers }) =>
     ([peer, headers['authorization']].includes(credential) ? 200 : 401);
@@ -113,7 +113,7 @@ test('a 401 leads to one new login, and nothing is lost', async () => {
         [...Array(3).fill('Bearer a'), ...Array(3).fill('Bearer b')]);
       assert.deepEqual(witness.heard.filter(({ path }) => path === WRITE.path)
         .map(({ body }) => body), Array(4).fill(WRITE.body));
-      // A watch is opened with what is known by then.
+      // A watch opened now uses the renewed credential.
       const { statusCode } = await connection.open(READ, PATIENCE);
       assert.equal(statusCode, 200);
       assert.equal(said.length, 2);
@@ -190,7 +190,8 @@ test('a token\'s file is read again, by the minute and after a 401',
       await connection.ask(READ, PATIENCE);
       t.mock.timers.tick(50_000);
       await connection.ask(READ, PATIENCE);
-      // Whoever writes it may be at it.
+      // An empty file may be in the middle of being rewritten, so the previous
+      // token is kept.
       renew('');
       t.mock.timers.tick(50_000);
       await connection.ask(READ, PATIENCE);

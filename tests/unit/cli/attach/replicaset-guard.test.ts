@@ -1,4 +1,4 @@
-// Limits for an attached ReplicaSet controller.
+// Tests the safety limits on the writes of an attached ReplicaSet controller.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -17,7 +17,8 @@ function ownerOf(kind: string, uid: string): object {
   return { kind, name: uid, uid, controller: true };
 }
 
-/** Knows a set web that asks for two Pods and has those with these names. */
+/** Creates a guard that has seen a ReplicaSet `web` with `replicas: 2`, and its
+ *  Pods with the given names. */
 function netWith(
   names: readonly string[], metadata: object = {},
 ): ReplicaSetGuard {

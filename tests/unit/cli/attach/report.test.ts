@@ -1,3 +1,5 @@
+// Tests the lines that `attach` prints about a component's writes.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Report } from '../../../../cli/attach/report.ts';
@@ -17,7 +19,8 @@ function node(resourceVersion: string, ...taints: string[]): object {
   };
 }
 
-/** What stands on a terminal, without times. */
+/** A Report with a fake terminal and clock. `lines` is its output without
+ *  timestamps. */
 class Bench {
   second = 0;
   readonly report: Report;
@@ -49,7 +52,7 @@ test('a line says what was written, though the watch told it before', () => {
   const told = new Bench();
   told.report.saw(LIST, [node('1')]);
   told.report.sending(PATCH);
-  // The write itself, and then somebody else's.
+  // The watch delivers our own write, and then another client's.
   told.report.saw(LIST, [node('2', 'dark')]);
   told.report.saw(LIST, [node('3', 'dark', 'wet')]);
   told.report.answered(PATCH, { ok: true, value: node('2', 'dark') }, 0);

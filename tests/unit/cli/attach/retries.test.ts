@@ -1,3 +1,6 @@
+// Tests when `attach` retries a request after an error response or a broken
+// connection.
+
 import assert from 'node:assert/strict';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
@@ -17,18 +20,19 @@ const WRITE = {
 const WATCH = { ...PODS, verb: 'watch' };
 const EVENT = '{"type":"ADDED","object":{"metadata":{"resourceVersion":"1"}}}';
 
-/** What the server does with one request: a code and its Retry-After, or it
- *  breaks the connection. */
+/** The server's reaction to one request: a status code with an optional
+ *  Retry-After, or breaking the connection. */
 type Act = readonly [code: number, retryAfter?: string] | 'break';
 
 interface Played {
   readonly outcome: unknown;
-  /** The bodies that came. */
+  /** The request bodies that the server received. */
   readonly bodies: readonly string[];
   readonly delivered: number;
 }
 
-/** The last act is repeated. */
+/** Sends a request to a server that reacts with `acts` in order, repeating the
+ *  last one. */
 async function play(
   request: { readonly verb: string },
   acts: readonly Act[],

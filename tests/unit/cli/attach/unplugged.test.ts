@@ -1,6 +1,6 @@
-// The plug is pulled in the middle of each exercise's attached run, the
-// cluster changes meanwhile, and the plug is put back. Nothing may be written
-// that the present state does not ask for.
+// Disconnects each attached exercise from the API server, changes the cluster,
+// and reconnects it. The exercise must not write anything based on the stale
+// state.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -41,7 +41,8 @@ async function withSolution(
   }
 }
 
-/** What was written after `work`: 'patch node-2'. */
+/** Runs `work` and returns the writes made during it, such as 'patch
+ *  node-2'. */
 async function writtenAfter(
   { entries }: Attached,
   work: () => Promise<void>,
@@ -53,7 +54,8 @@ async function writtenAfter(
       ? [`${entry.verb} ${entry.key}`] : []));
 }
 
-/** The server cannot be reached for so long; `change` happens meanwhile. */
+/** Makes the API server unreachable for `seconds`, and calls `change` halfway
+ *  through. */
 async function unplug(
   { bridge, time }: Attached,
   seconds: number,
@@ -96,7 +98,8 @@ function podOf(name: string, spec: object): object {
   };
 }
 
-/** Shorter than what ends a component, and longer. */
+/** Outage lengths in seconds: one too short to restart the attached component,
+ *  and one long enough. */
 const OUTAGES = [6, 47];
 
 for (const outage of OUTAGES) {
@@ -132,7 +135,7 @@ for (const outage of OUTAGES) {
           await unplug(run, outage, () => void run.cluster.start('node-2'));
           await run.time.pass(90);
         });
-        // What the present asks for: both taints are taken back.
+        // The only valid writes are those that remove the two taints.
         assert.ok(written.length <= 2, written.join(', '));
         assert.deepEqual(written.filter((each) =>
           each !== 'patch node-2'), []);
@@ -175,7 +178,8 @@ for (const outage of OUTAGES) {
         schedulerName: 'ferry-scheduler',
       }, async (run) => {
         await run.time.pass(5);
-        // It has chosen, and tries again and again to say so.
+        // Fail all bindings, so that the scheduler has picked a node and keeps
+        // retrying.
         run.bridge.answer = (_method, path) => (path.endsWith('/binding')
           ? { code: 500, headers: {}, body: '' } : undefined);
         create(run, podOf('web', { schedulerName: 'ferry-scheduler' }));

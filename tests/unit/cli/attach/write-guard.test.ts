@@ -1,3 +1,6 @@
+// Tests the safety limits on the writes of attached node lifecycle and eviction
+// controllers.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ControllerGuard } from '../../../../cli/attach/write-guard.ts';
@@ -16,7 +19,7 @@ function ready(status: string): object {
   return { status: { conditions: [{ type: 'Ready', status }] } };
 }
 
-/** Time that a test sets, in seconds. */
+/** A guard with a fake clock. Tests set `now` in seconds. */
 class Bench {
   now = 0;
   readonly net = new ControllerGuard({
@@ -42,7 +45,8 @@ class Bench {
     });
   }
 
-  /** Whether it may go: '' or the reason. */
+  /** Tries to taint a node. Returns the guard's objection, or '' if the write
+   *  is allowed. */
   taint(name: string): string {
     return this.#ask({ ...NODES, name, body: { spec: {
       taints: [UNREACHABLE],
@@ -80,7 +84,8 @@ test('one node of a zone in ten seconds is given up, and no ready one', () => {
   bench.now = 5;
   assert.match(bench.taint('b'), /^one node in 10 s/);
   assert.equal(bench.taint('a'), '', 'it is given up already');
-  // As the limiter of the exercise counts, and a little sooner on the way.
+  // The exercise's rate limiter waits 10 s, but latency can make the next write
+  // arrive slightly earlier.
   bench.now = 9.9;
   assert.equal(bench.taint('b'), '');
   assert.equal(bench.taint('x'), 'node x was never looked at');
@@ -135,7 +140,7 @@ test('only a Pod that does not tolerate its node\'s taints may go', () => {
   assert.match(bench.delete('swimmer'), /^node a has no NoExecute taint that/);
   assert.match(bench.delete('far'), /^node b has no NoExecute taint that/);
   assert.equal(bench.delete('guessed'), 'pod guessed was never looked at');
-  // A node may be gone before its Pods are.
+  // A node may be deleted before its Pods are.
   bench.net.see(NODES, {
     metadata: { name: 'a' }, spec: { taints: [flood] },
   }, true);

@@ -1,3 +1,5 @@
+// Tests authentication and authorization in `clusterwright cluster`.
+
 import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { after, test } from 'node:test';

@@ -1,3 +1,6 @@
+// Tests how `clusterwright cluster --data` persists a cluster across restarts
+// and crashes.
+
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,5 @@
-// Damages a data folder in the ways that disks, backups and people do.
+// Tests detection of and recovery from a data folder damaged by disk faults,
+// stale backups or manual edits.
 
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
@@ -21,8 +22,8 @@ const SETTINGS = {
 const LOG = 'store.log';
 const WATERMARK = 'store.log.watermark';
 
-/** Makes a folder whose store is open. Closing it without a seal leaves the
- *  same files as `kill -9`. */
+/** Creates a data folder with an open store. Closing it without sealing leaves
+ *  the same files as `kill -9`. */
 function running(slackBytes?: number) {
   const path = fs.mkdtempSync(join(scratch, 'data-'));
   const folder = openFolder(path);
@@ -80,7 +81,8 @@ function lineOf(log: string, key: string): string {
   return log.slice(start, log.indexOf('\n', start) + 1);
 }
 
-/** Each row has the cause that the refusal names, and the keys to recover. */
+/** Each row has a way to damage the log, the expected error, and the keys that
+ *  recovery should restore. */
 const DAMAGE: Record<string, [Change, RegExp, string]> = {
   'cut between lines': [(log) => log.slice(0, startOf(log, 'c')),
     /cut off or replaced by an older copy: .*revision 3, .*revision 5 /, 'ab'],

@@ -1,3 +1,5 @@
+// Tests that the live cluster display adapts to the terminal's height.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '@clusterwright/engine';
