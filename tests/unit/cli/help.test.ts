@@ -6,7 +6,8 @@ import util from 'node:util';
 import { UsageError } from '../../../cli/terminal/arguments.ts';
 import { helpText, VERBS, verbHelp } from '../../../cli/verbs.ts';
 
-/** Starts the verb, and stops it as soon as it parses its arguments. */
+/** Returns the flags that a command accepts, by starting it and intercepting
+ *  its argument parsing. */
 async function acceptedFlags(name: string) {
   const parseArgs = mock.method(util, 'parseArgs', () => {
     throw new Error('stopped by the test');

@@ -1,5 +1,5 @@
-// The worlds that an exercise keeps: how they are made from a usual scenario,
-// made smaller, and who is played in them.
+// Tests the generated scenarios that are saved with an exercise: how they are
+// derived from a base scenario, shrunk, and run.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,5 @@
+// Tests extracting text and attachments from .eml files.
+
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { mailIn } from '../../../cli/grade/mail.ts';

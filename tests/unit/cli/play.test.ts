@@ -1,4 +1,4 @@
-// Pictures of `clusterwright play` for a control plane on several machines.
+// Tests how `clusterwright play` displays a multi-machine control plane.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

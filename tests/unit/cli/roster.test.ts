@@ -1,3 +1,5 @@
+// Tests parsing class rosters, which list learners and their repository URLs.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { listedIn } from '../../../cli/grade/roster.ts';
@@ -88,7 +90,7 @@ test('a line that cannot be meant is named', () => {
   }
 });
 
-/** Reads a list in which `@x` stands for a repository's address. */
+/** Parses a roster in which `@x` is short for a repository URL. */
 function read(text: string) {
   const notes: string[] = [];
   const base = 'https://git.example/';

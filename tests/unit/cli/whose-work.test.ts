@@ -1,3 +1,6 @@
+// Tests how the grader works out which learner each file in a class folder
+// belongs to.
+
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { mkdirSync, utimesSync } from 'node:fs';
@@ -84,7 +87,7 @@ test('of an export, a zip and a file the newest counts, and it is told', () => {
   ]);
 });
 
-/** Tells by what it exports for which of its exercises a file is. */
+/** A file whose export identifies it as a scheduler-filter submission. */
 const FILTER = 'export function filter() {}';
 
 test('folders may have any name as long as one has an exercise\'s file', () => {

@@ -1,5 +1,5 @@
-// Made-up worlds: the same seed gives the same, and what goes wrong in one is
-// shown in the smallest that shows it.
+// Tests proving an exercise against generated scenarios: seeds are
+// reproducible, and a failure is shrunk to a minimal scenario.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -58,7 +58,8 @@ test('a mistake is shown in a small world, what is right in none', async () => {
     [true, '1 right answer in 6 worlds of seed 1']);
   assert.equal(wrong!.holds, false);
   assert.match(wrong!.says, /^quiet-when-right: .*though the Pod exists/);
-  // The namespace, and the one deletion that is enough.
+  // The minimal scenario has two steps: creating the namespace, and one
+  // deletion.
   assert.equal(wrong!.says.match(/- at \d+s /g)?.length, 2);
   assert.match(wrong!.says, /- at \d+s kubectl delete pod web -n ferry --wait/);
   assert.match(wrong!.says, /\n----\n/);

@@ -1,3 +1,6 @@
+// Tests that unrelated activity does not change the random timing and names of
+// a Deployment's Pods.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '@clusterwright/engine';
@@ -17,7 +20,8 @@ spec:
       - {name: web, image: busybox:1.36, command: [sleep, "3600"]}
 `;
 
-/** Every write about a Pod of the Deployment: when, by whom, to which. */
+/** Lists the time, author, verb and key of every write to the Deployment's
+ *  Pods. */
 function writesOf(meanwhile: (cluster: Cluster) => void): readonly string[] {
   const cluster = createCluster({ nodes: 3 });
   cluster.run('5s');

@@ -1,5 +1,5 @@
-// Control plane on several machines: its shapes, its faults, and what holds
-// whatever fails.
+// Tests a multi-machine control plane: its configurations, its failures, and
+// the invariants that survive them.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// Tests that `runUntil('converged')` waits for all that is asked for.
+// Tests that `runUntil('converged')` waits until the cluster has reached its
+// desired state.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,7 +12,7 @@ function nodesOf(cluster: Cluster): string[] {
     .map(({ spec }) => spec.nodeName ?? 'none');
 }
 
-/** Makes a cluster with three ready Pods. */
+/** Creates a cluster with three ready Pods. */
 function withWeb(): Cluster {
   const cluster = createCluster({ nodes: 3 });
   cluster.kubectl(['apply', '-f', '-'], WEB);

@@ -1,4 +1,5 @@
-// What a component asks for over HTTP is told like all that it asks for.
+// Tests that a component's raw HTTP requests are recorded and subject to
+// faults, like its typed client calls.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '@clusterwright/engine';

@@ -1,4 +1,5 @@
-// Requests of a host to the parts of the world, and sentences about mistakes.
+// Tests the Cluster methods that calling code uses to send requests to
+// components, and their error messages for invalid input.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,5 @@
-// Checks that an etcd in the slot etcd/store carries a cluster, and that
-// nothing leaves it which the engine's own would not have said.
+// Tests that a custom etcd in the etcd/store slot can run a cluster, and is
+// stopped if its output differs from the built-in one's.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { componentRealm } from '../../../engine/cluster/component-realm.ts';
@@ -26,7 +26,8 @@ function hasFares(cluster: Cluster): boolean {
   return cluster.object('configmaps', 'default/fares') !== undefined;
 }
 
-/** Gives the engine's etcd behind text, with effects that a test changes. */
+/** Wraps the built-in etcd in a JSON boundary, so that a test can tamper with
+ *  its effects. */
 function changed(change: (effects: Effect[]) => unknown[]): SlotFill {
   return {
     realm() {

@@ -1,3 +1,6 @@
+// Tests that simulated network latencies vary over time, but are not affected
+// by other traffic.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Latency } from '../../../engine/kernel/network.ts';
@@ -6,7 +9,8 @@ import type { Start } from './bare-kernel.ts';
 
 const drawn: Latency = (from, to, random) => random.integer(1_000, 3_000);
 
-/** Asks every 70 ms, and says when it has its answer. */
+/** A client that calls the echo server, logs the reply, and waits 70 ms, 30
+ *  times. */
 const steady: Start = (realm) => realm.spawn('main', function* () {
   for (let asked = 0; asked < 30; asked += 1) {
     yield* realm.call('echo', asked, 2_000);

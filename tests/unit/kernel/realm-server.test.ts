@@ -1,4 +1,4 @@
-// Streams of a server whose client goes before it has its answer.
+// Tests a server stream whose client disconnects before it gets a response.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,4 @@
-// What becomes of objects when a manifest is applied again.
+// Tests how `kubectl apply` updates existing objects.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

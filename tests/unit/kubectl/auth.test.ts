@@ -1,5 +1,5 @@
-// Who may do what: commands as a user, as an account by its token, and what
-// the server says when it is asked.
+// Tests kubectl with RBAC: impersonation, service account tokens, and access
+// reviews.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -106,7 +106,7 @@ test('a ClusterRole has the rules of those that it selects', () => {
   shell.run('label clusterrole nodes team=a');
   assert.deepEqual(shell.run('auth can-i get nodes -A --as=jane'),
     { stdout: 'yes\n', stderr: '', code: 0 });
-  // view is one that others add to.
+  // The built-in `view` role aggregates other ClusterRoles by label.
   shell.run('label clusterrole nodes '
     + 'rbac.authorization.k8s.io/aggregate-to-view=true');
   shell.run('create clusterrolebinding views --clusterrole=view --user=ada');

@@ -1,4 +1,4 @@
-// The settings that kubectl config changes, and the flags that count instead.
+// Tests `kubectl config`, and the flags that override the kubeconfig.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,5 @@
-// What `kubectl create` makes by name: the objects that upstream's generators
-// make, and their refusals.
+// Tests the `kubectl create` subcommands: the objects that they generate and
+// their error messages must match upstream's.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +8,8 @@ import { OWN_WARNING, Shell } from './run.ts';
 
 const shell = new Shell();
 
-/** The object's YAML without its first lines, which all have. */
+/** Declares a test that the command generates this object. `rest` is its YAML
+ *  without apiVersion and kind. */
 function makes(line: string, kind: string, rest: string, stdin = ''): void {
   test(`kubectl create ${line}`, () => {
     const printed = shell.run(
@@ -21,7 +22,7 @@ function makes(line: string, kind: string, rest: string, stdin = ''): void {
     delete made.apiVersion;
     delete made.kind;
     assert.deepEqual(made, parse(rest));
-    // The server takes what was printed.
+    // The API server must accept the generated manifest.
     const stored = shell.run('create -f -', printed.stdout);
     assert.equal(stored.stderr.replace(OWN_WARNING, ''), '');
   });

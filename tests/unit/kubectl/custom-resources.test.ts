@@ -1,4 +1,4 @@
-// kubectl and a kind that it has not compiled in: a CronTab.
+// Tests kubectl with a custom resource, using a CronTab kind.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,4 @@
-// kubectl debug: copies of Pods, Pods on nodes, and what a profile allows.
+// Tests `kubectl debug`: Pod copies, node debugging Pods, and profiles.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

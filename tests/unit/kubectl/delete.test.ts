@@ -1,4 +1,5 @@
-// Which objects a delete means, and how long it leaves them.
+// Tests which objects `kubectl delete` selects, and its grace periods and
+// timeouts.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '#cluster';

@@ -1,5 +1,5 @@
-// What `kubectl describe` says, held against what a real one said. Names,
-// times and addresses that chance gives are levelled.
+// Compares `kubectl describe` with a real kubectl's recorded output, after
+// masking generated names, times and addresses.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -115,7 +115,7 @@ function levelled(text: string): string[] {
     .replace(/(<set>|hello|web)-\w{5}\b/g, '$1-<id>')
     .replace(/\bpod-template-hash=\w+/g, 'pod-template-hash=<hash>')
     .replace(/\b\d+[smh](?= |$)/gm, '<age>')
-    // Widths follow from the longest value.
+    // Collapse padding, because column widths depend on the longest value.
     .replace(/ {2,}/g, '  ').replace(/-{3,}/g, '---').split('\n');
 }
 
@@ -135,7 +135,7 @@ for (const line of [
   });
 }
 
-/** Lines that tell of what else happened when the recording was made. */
+/** Matches lines that depend on unrelated history of the recorded cluster. */
 const OWN_HISTORY = new RegExp([
   '^Annotations: +deployment', '^OldReplicaSets', '^ +deployment\\.kuber',
   '^ +Normal', '^(Completed At|Duration|pods| +pods|RenewTime) ',

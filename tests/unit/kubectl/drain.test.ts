@@ -1,5 +1,5 @@
-// kubectl cordon, uncordon and drain: which nodes they mean, and what they do
-// where they only rehearse it.
+// Tests `kubectl cordon`, `uncordon` and `drain`: node selection, dry runs and
+// failures.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

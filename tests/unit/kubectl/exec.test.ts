@@ -1,4 +1,4 @@
-// Commands in containers, and files that go in and out.
+// Tests `kubectl exec` and `kubectl cp`.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// `kubectl explain` says of a field what its type says beside it.
+// Checks that the descriptions in `kubectl explain` match the doc comments of
+// the API types.
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -21,7 +22,8 @@ function commentOf(node: ts.Node): string {
     .join(' ').replace(/\s+/g, ' ').trim();
 }
 
-/** 'PodSpec.containers' -> its comment, for all types of the API. */
+/** Maps each API type and field, such as 'PodSpec.containers', to its doc
+ *  comment. */
 function comments(): Map<string, string> {
   const found = new Map<string, string>();
   for (const file of readdirSync(TYPES)) {

@@ -1,5 +1,5 @@
-// How kubectl get reads: in parts, without the server's columns, a part of an
-// object, or what a kustomization names.
+// Tests the `kubectl get` flags --chunk-size, --server-print, --subresource and
+// -k.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,5 @@
-// The forms in which `kubectl get` prints objects. What is expected here a
-// real kubectl printed, asked the same of the same API server.
+// Tests the output formats of `kubectl get`. The expected text is what a real
+// kubectl printed for the same commands against the same API server.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -35,7 +35,8 @@ const shell = new Shell({ nodes: 2 });
 shell.run('create -f -', `${PODS}---${MORE}`);
 shell.cluster.run('10s');
 
-/** As a program, with its arguments as they are. */
+/** Runs kubectl with these exact arguments, without shell parsing. Returns
+ *  stdout, stderr and the exit code. */
 function ask(...args: readonly string[]): readonly [string, string, number] {
   const command = shell.cluster.kubectl(args);
   shell.cluster.runUntil(() => command.result !== undefined, 60_000);

@@ -1,4 +1,4 @@
-// Templates with what Go's text/template makes of them.
+// Tests go-template output against the results of Go's text/template.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

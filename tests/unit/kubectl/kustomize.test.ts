@@ -1,4 +1,4 @@
-// Kustomizations come to what kubectl 1.32 printed for the same files.
+// Tests kustomize output against what kubectl 1.32 printed for the same files.
 
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
@@ -214,7 +214,8 @@ spec:
   - {name: side, image: "busybox:1.36"}
 `;
 
-/** What a replacement comes to; `targets` has one of them. */
+/** Builds a kustomization with one replacement that has a single target, and
+ *  returns the output. */
 function replaced(source: string, target: string, more = ''): string {
   return built({
     'a.yaml': SETTINGS,
@@ -225,7 +226,7 @@ function replaced(source: string, target: string, more = ''): string {
 
 const HOST = 'kind: ConfigMap, name: settings, fieldPath: data.host';
 
-/** A source, a target, and a line that the objects have then. */
+/** Each row has a source, a target, and a line expected in the output. */
 const REPLACED: readonly (readonly [string, string, string])[] = [
   [HOST, 'select: {kind: Pod}, fieldPaths: '
     + '["spec.containers.[name=c].env.[name=HOST].value"]',

@@ -1,4 +1,4 @@
-// kubectl label and annotate, in upstream's words.
+// Tests `kubectl label` and `annotate`, with upstream's messages.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +8,8 @@ const shell = new Shell();
 shell.run('create configmap a');
 shell.run('create configmap b');
 
-/** In order: each goes on from where the one before left. */
+/** Commands and their expected output. They run in order against one
+ *  cluster. */
 const STEPS: readonly (readonly [string, string])[] = [
   ['label cm a x=1', 'configmap/a labeled'],
   ['label cm a x=1', 'configmap/a not labeled'],

@@ -1,4 +1,4 @@
-// What containers write, and how kubectl logs shows it.
+// Tests container logs and `kubectl logs`.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

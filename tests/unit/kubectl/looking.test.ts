@@ -1,5 +1,5 @@
-// Verbs that tell of the cluster as a whole: what it knows, what happened in
-// it, and which one it is.
+// Tests kubectl's informational commands: api-resources, version, events,
+// explain and help.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { Shell } from './run.ts';
 
 const RECORDED = join(import.meta.dirname, '../../../recordings/kubectl');
 
-/** What a command printed that the recording has without an exit code. */
+/** Returns a command's output lines from a recording that has no exit codes. */
 function recordedText(file: string, line: string): string[] {
   const text = readFileSync(join(RECORDED, `${file}.txt`), 'utf8');
   const [, output = ''] = text.split(`$ kubectl ${line}\n`);
@@ -25,7 +25,7 @@ const narrow = (line: string): string => line.replace(/ {2,}/g, '  ');
 for (const line of ['api-resources', 'api-resources -o wide', 'api-versions']) {
   test(`kubectl ${line} prints recorded lines, in the recorded order`, () => {
     const all = recordedText('api-resources', line).map(narrow);
-    // Metrics were not served where this was recorded.
+    // The recorded cluster had no metrics API.
     const found = shell.say(line).split('\n').map(narrow)
       .filter((each) => !each.includes('metrics.k8s.io'));
     assert.ok(found.length > 10);

@@ -1,4 +1,5 @@
-// What run and expose make of their flags, and how one looks at it first.
+// Tests the objects that `kubectl run` and `expose` generate from their flags,
+// including dry runs.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// replace, diff, edit, and what apply keeps of a manifest.
+// Tests `kubectl replace`, `diff` and `edit`, and apply's last-applied and
+// prune features.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -13,7 +14,7 @@ function spec({ cluster }: Shell): v1.ServiceSpec {
   return cluster.object<v1.Service>('services', 'default/ap')!.spec!;
 }
 
-/** Without what the files, addresses and moments are called. */
+/** Masks temporary file names, timestamps, UIDs and IP addresses. */
 function levelled(text: string): string {
   return text.replace(/(LIVE|MERGED)-\d+/g, '$1')
     .replace(/\t\d.*$/gm, '').replace(/\d{4}-\d\d-\d\dT[\d:]+Z/g, 'TIME')

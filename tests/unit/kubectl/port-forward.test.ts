@@ -1,4 +1,4 @@
-// kubectl port-forward, and the terminal's programs at its other end.
+// Tests `kubectl port-forward`, using curl and wget in the simulated terminal.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

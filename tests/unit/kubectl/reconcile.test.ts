@@ -1,4 +1,4 @@
-// kubectl auth reconcile: what becomes of roles and bindings that are there.
+// Tests how `kubectl auth reconcile` creates and updates roles and bindings.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

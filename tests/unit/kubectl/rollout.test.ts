@@ -1,4 +1,4 @@
-// kubectl rollout: what each member does to each kind of workload.
+// Tests each `kubectl rollout` subcommand on each kind of workload.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -71,7 +71,7 @@ test('a type without a name is all of it', () => {
     'deployment.apps/a paused\ndeployment.apps/b paused');
   assert.equal(shell.say('rollout resume deploy -l app=a'),
     'deployment.apps/a resumed');
-  // What can be restarted is.
+  // The paused Deployment fails, but the other one is still restarted.
   assert.deepEqual(shell.run('rollout restart deploy'), {
     stdout: 'deployment.apps/a restarted\n',
     stderr: 'error: deployments.apps "b" can\'t restart paused deployment (run '

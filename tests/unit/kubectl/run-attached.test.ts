@@ -1,5 +1,5 @@
-// kubectl run as tutorials type it: what it prints, what remains, and how it
-// ends.
+// Tests `kubectl run` in attached mode, as tutorials use it: its output, exit
+// code and cleanup.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,4 @@
-// kubectl scale and patch: what they change, only look at, or refuse.
+// Tests `kubectl scale` and `patch`, including dry runs and errors.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

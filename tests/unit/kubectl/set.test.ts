@@ -1,5 +1,5 @@
-// kubectl set: each member changes what it names, says so once, and leaves
-// everything else as it is.
+// Tests that each `kubectl set` subcommand changes only its own field and
+// reports the change once.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -54,7 +54,7 @@ test('set image changes a container, or all of them', () => {
   assert.equal(shell.say("set image deploy/web '*=busybox:1.37'"),
     'deployment.apps/web image updated');
   assert.deepEqual(images(), ['37', '37', '37']);
-  // What is so already is no change.
+  // Setting the same image again prints nothing.
   assert.equal(shell.say("set image deploy/web '*=busybox:1.37'"), '');
 });
 

@@ -1,4 +1,4 @@
-// Words and their order, as kubectl 1.36.2 has them.
+// Tests assorted error and deprecation messages against kubectl 1.36.2.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,4 @@
-// Which texts a command line means.
+// Tests which files, directories and stdin the -f flag reads.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -17,7 +17,8 @@ const FILES = {
   'web/deep/d.yaml': map('d'),
 };
 
-/** The names of what was made. */
+/** Runs `kubectl apply`, and returns the names of the created ConfigMaps or the
+ *  error. */
 function made(line: string, stdin = ''): string {
   return new Shell().say(`apply ${line}`, { stdin, files: FILES })
     .replaceAll('configmap/', '').replaceAll(' created', '')

@@ -1,4 +1,4 @@
-// kubectl taint: which nodes, and in which words.
+// Tests `kubectl taint`: node selection and messages.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,7 +7,8 @@ import { Shell } from './run.ts';
 
 const shell = new Shell({ nodes: 2 });
 
-/** In order: each goes on from where the one before left. */
+/** Commands and their expected output. They run in order against one
+ *  cluster. */
 const STEPS: readonly (readonly [string, string])[] = [
   ['taint nodes node-1 a=1:NoSchedule', 'node/node-1 tainted'],
   ['taint nodes node-1 a=2:NoSchedule', 'error: node node-1 already has a '

@@ -1,4 +1,4 @@
-// Kinds that Kubernetes has and this cluster has not: kubectl says so.
+// Tests that kubectl explains when a real Kubernetes kind is not simulated.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

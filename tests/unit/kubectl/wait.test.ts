@@ -1,5 +1,6 @@
-// What `kubectl wait` waits for, and what it says when that does not come. The
-// words are a real kubectl's, asked the same of the same API server.
+// Tests the conditions and timeouts of `kubectl wait`. The expected text is
+// what a real kubectl printed for the same commands against the same API
+// server.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

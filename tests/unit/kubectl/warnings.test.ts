@@ -1,4 +1,5 @@
-// What the server warns of reaches the terminal, and what it refuses does.
+// Tests that kubectl prints the API server's warnings and field validation
+// errors.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -126,7 +127,7 @@ test('a list that was got as YAML can be applied', () => {
 const object = (kind: string, more: string, apiVersion = 'v1'): string =>
   `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: {name: a.b}\n${more}`;
 
-/** Manifests, and what a Kubernetes 1.36 says of them. */
+/** Manifests, with the warnings that Kubernetes 1.36 returns for them. */
 const FURTHER: readonly (readonly [string, readonly string[]])[] = [
   [object('Pod', 'spec: {containers: [{name: a, image: x, ports: '
     + '[{containerPort: 80, name: web}]}, {name: b, image: x, ports: '

@@ -1,4 +1,4 @@
-// Fields that are kept and change nothing: whoever writes one is told.
+// Tests the warning for fields that are stored but not simulated.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -43,7 +43,7 @@ const TEMPLATE = `
       volumes:
       - {name: a, secret: {secretName: a, items: [{key: a, path: b}]}}
       - {name: b, hostPath: {path: /b}}`;
-/** Plain objects of kinds that have fields without effect. */
+/** Ordinary manifests, of kinds that also have unsimulated fields. */
 const PLAIN = `
 apiVersion: apps/v1
 kind: StatefulSet

@@ -1,3 +1,5 @@
+// Tests that the YAML parser stops early on deeply nested input.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Parser } from 'yaml';

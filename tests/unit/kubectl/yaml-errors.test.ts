@@ -1,5 +1,5 @@
-// What kubectl says of YAML that cannot be read. The sentences are those of
-// sigs.k8s.io/yaml 1.6.0 for the same texts.
+// Tests kubectl's YAML syntax errors. The expected messages are those of
+// sigs.k8s.io/yaml 1.6.0 for the same input.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -26,7 +26,8 @@ const NO_KEY = 'did not find expected key';
 const NO_DASH = "did not find expected '-' indicator";
 const NO_TOKEN = 'found character that cannot start any token';
 
-/** A line of POD, what somebody typed instead, and the sentence. */
+/** Each row has a line of POD, a mistyped version of it, and the expected
+ *  error. */
 const TYPED: readonly (readonly [old: string, typed: string, why: string])[] = [
   ['  name: web', '  name: web: x', `line 4: ${NESTED}`],
   ['  labels:', '   labels:', `line 5: ${NESTED}`],

@@ -1,5 +1,5 @@
-// YAML as kubectl 1.32 reads it: `kubectl annotate --local -o json` printed
-// the values.
+// Tests that YAML is parsed as kubectl 1.32 parses it. The expected values come
+// from `kubectl annotate --local -o json`.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,5 @@
-// When a CronJob is due. Schedules and times as crontab(5) and upstream's own
-// documentation explain them.
+// Tests parsing cron schedules and computing the next run, following crontab(5)
+// and upstream's documentation.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -30,7 +30,8 @@ test('the next time is the first that fits, and never the present one', () => {
     ['0 0 1 jan,JUL ?', '2026-11-21T08:00', '2027-01-01T00:00'],
     ['@weekly', '2026-11-21T08:00', '2026-11-22T00:00'],
     ['0 0 29 2 *', '2026-11-21T08:00', '2028-02-29T00:00'],
-    // Both days are said: one of them is enough.
+    // If both day of month and day of week are restricted, matching either is
+    // enough.
     ['0 0 13 * 5', '2026-11-21T08:00', '2026-11-27T00:00'],
     ['0 0 */2 * 0', '2026-11-21T08:00', '2026-11-29T00:00'],
     ['0 0 31 2 *', '2026-11-21T08:00', undefined],
@@ -39,13 +40,13 @@ test('the next time is the first that fits, and never the present one', () => {
 });
 
 test('a schedule goes by the clock of its time zone', () => {
-  // Clocks in Berlin are changed on 28 March and 31 October 2027, those in New
-  // York on 14 March and 7 November; the times here are UTC.
+  // Daylight saving time changes on 28 March and 31 October 2027 in Berlin, and
+  // on 14 March and 7 November in New York. All times below are UTC.
   for (const [zone, schedule, after, due] of [
     ['Europe/Berlin', '0 3 * * *', '2027-07-01T00:00', '2027-07-01T01:00'],
     ['Europe/Berlin', '0 3 * * *', '2027-12-01T00:00', '2027-12-01T02:00'],
     ['Europe/Berlin', '0 3 * * *', '2027-03-27T03:00', '2027-03-28T01:00'],
-    // This hour is left out, and there are two of the next one.
+    // Local time 02:30 is skipped in March, and occurs twice in October.
     ['Europe/Berlin', '30 2 * * *', '2027-03-27T03:00', '2027-03-29T00:30'],
     ['Europe/Berlin', '30 2 * * *', '2027-10-31T00:00', '2027-10-31T00:30'],
     ['Europe/Berlin', '30 2 * * *', '2027-10-31T00:30', '2027-10-31T01:30'],

@@ -1,3 +1,5 @@
+// Tests parsing the descriptions that define how a simulated image behaves.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { behaviourOf }

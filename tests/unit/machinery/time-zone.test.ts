@@ -1,5 +1,5 @@
-// Time zones against the copy of the tz database that Node has. When Node
-// renews it, this says which zones have another rule now.
+// Checks our time zone table against Node's tz database. When Node updates that
+// database, this test shows which zones have changed.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,7 +11,8 @@ const FIRST = Date.parse('2026-11-21T00:00:00Z');
 const LAST = Date.parse('2029-01-01T00:00:00Z');
 const MINUTE_MS = 60_000;
 
-/** Makes a function that asks Node how many ms a zone is ahead of UTC. */
+/** Returns a function that gives a zone's UTC offset in milliseconds, according
+ *  to Node. */
 function clockOf(name: string): (time: number) => number {
   const format = new Intl.DateTimeFormat('en', {
     timeZone: name, timeZoneName: 'longOffset',

@@ -1,3 +1,5 @@
+// Tests detecting whether the built site is up to date with its sources.
+
 import { after, beforeEach, test } from 'node:test';
 import assert from 'node:assert/strict';
 import {
@@ -21,7 +23,7 @@ function write(path: string, text: string): void {
 const isCurrent = (env = {}): boolean =>
   isBuilt(root, sourcesDigest(root, env));
 
-/** A project whose course was just built. */
+/** Start each test with a project whose course has just been built. */
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'clusterwright-build-'));
   made.push(root);

@@ -1,3 +1,6 @@
+// Tests the content hashes that let the test runner skip work whose inputs have
+// not changed.
+
 import assert from 'node:assert/strict';
 import {
   mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync,
@@ -98,7 +101,8 @@ test('expensive proofs run until they pass, and again if the solution\'s runs '
   + 'change', async () => {
   const real = await loadExercise('first-loop');
   const spec = { ...real.exercise.spec, starter_fails: [], hints: {} };
-  // Without right answers, wrong answers or mutants, few proofs remain.
+  // Drop the near-misses and all but one alternative solution, so that few
+  // proofs remain.
   const loaded = {
     ...real, exercise: { ...real.exercise, spec }, nearMisses: new Map(),
     rightAnswers: new Map([['other', `${real.solution}\n`]]),

@@ -1,3 +1,5 @@
+// Tests the version comparisons that choose the pinned Node release.
+
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { isBetter, isNewer } from '../../../cli/pinned-node.mjs';

@@ -1,3 +1,5 @@
+// Tests how test results from Node and Playwright are collected and summarized.
+
 import { after, before, test } from 'node:test';
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -38,9 +40,11 @@ before(() => {
 });
 after(() => rmSync(folder, { recursive: true }));
 
-/** Runs Node in the folder; the tool that it runs leaves a report there. */
+/** Runs Node in the temporary folder, where the tool under test writes its
+ *  report. */
 function run(args: readonly string[], env: NodeJS.ProcessEnv) {
-  // Node runs no tests below a test, unless it is not told that it is there.
+  // Unset NODE_TEST_CONTEXT, because Node refuses to run tests from inside
+  // another test.
   const { status, stdout, stderr } = spawnSync(process.execPath, args, {
     cwd: folder,
     env: { ...process.env, NODE_TEST_CONTEXT: undefined, ...env },
@@ -50,7 +54,7 @@ function run(args: readonly string[], env: NodeJS.ProcessEnv) {
 
 let batches = 0;
 
-/** Runs test files, given as name and text, in one process. */
+/** Writes the test files (name to source) and runs them in one process. */
 function runBatch(files: Record<string, string>, env = {}) {
   for (const [name, text] of Object.entries(files)) {
     writeFileSync(join(folder, name), text);
@@ -93,8 +97,8 @@ test('runs', () => log('runs'));`;
     ['loads', 'prepares', 'runs', 'cleans up'].map((it) => `${name} ${it}`)));
 });
 
-/** Runs a file whose one test passes and is followed by `hook`, and gives the
- *  lines of what failed. */
+/** Runs a file with one passing test and `hook` as its cleanup, and returns the
+ *  failure lines. */
 function failuresAfter(hook: string): string[] {
   return runBatch({
     'end.test.mjs': `import { after, test } from 'node:test';

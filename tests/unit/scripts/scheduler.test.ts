@@ -1,3 +1,6 @@
+// Tests the scheduler that runs build and test jobs in parallel, in dependency
+// order.
+
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// What `npm run check` selects, on the project's real files.
+// Tests which checks `npm run check` selects for a change, using the
+// repository's real files.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,3 +1,6 @@
+// Tests the timestamp and text comparison functions behind the editor's
+// autosave.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';

@@ -1,4 +1,4 @@
-// The disks of machines, as the page has them.
+// Tests that the browser bundle loads memfs lazily for the nodes' disks.
 
 import assert from 'node:assert/strict';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
@@ -30,7 +30,8 @@ async function engineOfThePage(): Promise<typeof createCluster> {
   return engine.createCluster;
 }
 
-/** Writes a file after five seconds. */
+/** Runs a Pod that writes a file after five seconds, and returns the run's
+ *  digest. */
 async function play(cluster: Cluster): Promise<string> {
   cluster.kubectl(['run', 'a', '--image=busybox', '--', 'sh', '-c',
     'sleep 5; echo hi > /run/f; cat /run/f; sleep 600']);

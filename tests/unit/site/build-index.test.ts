@@ -1,3 +1,5 @@
+// Tests which built pages the search index includes.
+
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync }
   from 'node:fs';

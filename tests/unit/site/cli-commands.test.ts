@@ -1,3 +1,5 @@
+// Tests that the site's CLI page lists every command.
+
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,3 +1,6 @@
+// Tests the swimlane diagrams that compare a learner's run with the reference
+// run.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PairedStep } from '../../../grader/verdict/verdict.ts';
@@ -13,7 +16,7 @@ function yoursOnly(
   return { at, actor, yours, isEqual: false, isFirstWrong: false, kind };
 }
 
-/** What both runs have. */
+/** Builds a step that occurs in both runs. */
 function both(
   at: number, actor: string, text: string, kind?: PairedStep['kind'],
 ): PairedStep {

@@ -1,4 +1,4 @@
-// Variables of a build say the course's address.
+// Tests how COURSE_URL and COURSE_BASE determine the site's URL.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { courseAddress } from '../../../site/build/course-url.ts';

@@ -1,4 +1,4 @@
-// What the service worker is told to keep.
+// Tests which built files the service worker is told to cache.
 import assert from 'node:assert/strict';
 import {
   existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync,
@@ -18,7 +18,7 @@ test('keeps what every host serves and readers need', () => {
     '.nojekyll': '', '.well-known/a.txt': 'a', '404.html': PAGE,
     '_astro/a.js': 'a', 'course/index.html': PAGE, 'index.html': PAGE,
     'sandbox.html': PAGE,
-    // Chats alone ask for these.
+    // These are only used for link previews, so they are not cached.
     'cards/a.png': 'a', 'q/a/index.html': PAGE, 'x/a/b/index.html': PAGE,
   };
   for (const [path, text] of Object.entries(files)) {

@@ -1,3 +1,5 @@
+// Tests the one-sentence descriptions of the clusters that exercises use.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { places } from '../../../cli/course/course.ts';

@@ -1,3 +1,5 @@
+// Tests detecting glossary terms in text.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { firstMentions, termNamed } from '../../../site/glossary/terms.ts';

@@ -1,3 +1,5 @@
+// Tests the lesson links, cluster descriptions and hints on exercise pages.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fixtureText } from '../../../site/build/fixture-description.ts';

@@ -1,4 +1,5 @@
-// Checks what stands beside a learner's run: the deed that is missing in it.
+// Tests which step of the reference run is shown next to each step of a
+// learner's run.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { besideStep }

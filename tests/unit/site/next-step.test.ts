@@ -1,3 +1,5 @@
+// Tests which lesson or exercise the Continue link points to.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { goingOn, howFar } from '../../../site/progress/next-step.ts';

@@ -1,3 +1,6 @@
+// Tests splitting pages into sections for the search index, and matching
+// queries against them.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import MiniSearch from 'minisearch';

@@ -1,3 +1,5 @@
+// Tests the table that shows a learner's run next to the reference run.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PairedStep } from '../../../grader/verdict/verdict.ts';
@@ -13,7 +15,7 @@ function step(at: number, text: string, more: Partial<PairedStep> = {}) {
   } as const;
 }
 
-/** What stands in the rows that are seen, a row each. */
+/** Returns the text of each visible table row. */
 function seenRows(steps: readonly PairedStep[]): string[] {
   const { text } = pairedView(steps, { own: OWN, id: 'heals', width: 400 });
   const [, body = ''] = text.split('<tbody>');

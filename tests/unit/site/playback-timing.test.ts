@@ -1,3 +1,5 @@
+// Tests where playback stops and how long it pauses between steps.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Stop } from '../../../engine/timeline/drawing/time.ts';

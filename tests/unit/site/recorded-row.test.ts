@@ -1,4 +1,5 @@
-// A recording reads as the engine's own timelines do.
+// Tests that recordings of real clusters are displayed in the same wording as
+// simulated timelines.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readRecording } from '../../../grader/parity/recording/index.ts';

@@ -1,3 +1,5 @@
+// Tests building the history that figures replay from a run's journal.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '../../../engine/index.ts';

@@ -1,3 +1,5 @@
+// Tests reading a run's history at any point in time.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Change, RunHistory, PodThing }
@@ -17,7 +19,7 @@ function filmWith(more: Partial<RunHistory>): RunHistory {
   };
 }
 
-/** What a film shows, worked out the long way. */
+/** A reference implementation that replays all changes up to `t`. */
 function replayed(changes: readonly Change[], t: number): [string, unknown][] {
   const things = new Map<string, unknown>();
   for (const [at, name, thing] of changes) {

@@ -1,4 +1,5 @@
-// Sandbox programs are shipped in shared pieces and linked in the page.
+// Tests that sandbox programs are shipped as shared modules and linked in the
+// browser.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';

@@ -1,3 +1,5 @@
+// Tests how search handles stop words and partially typed words.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import MiniSearch from 'minisearch';

@@ -1,4 +1,5 @@
-// How the service worker stores files, against a fake Cache API and network.
+// Tests how the service worker stores files, using a fake Cache API and
+// network.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';

@@ -1,3 +1,5 @@
+// Tests how lessons and exercises are ordered within a part of the course.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inOrder } from '../../../site/progress/step-order.ts';

@@ -1,3 +1,6 @@
+// Tests removing noisy fields, such as versions and heartbeats, from displayed
+// object changes.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { tellingPart }

@@ -49,7 +49,7 @@ test('is a table with a header for each row and column', () => {
   assert.equal(text.match(/<th scope="col"/g)?.length, 4);
   const rows = text.match(/<tr>.*?<\/tr>/gs)!;
   for (const row of rows.slice(1)) assert.match(row, /<th\s+scope="row"/);
-  // Words tell which node was chosen, and not colour alone.
+  // The chosen node must be marked with text, not by color alone.
   assert.match(text, /node-2<\/span><span class="tag">chosen/);
   assert.match(text, /<b>rejects<\/b> node\(s\) had untolerated taint\(s\)/);
   assert.doesNotMatch(text, /type="range"/);

@@ -1,4 +1,4 @@
-// Lines of a node's rules that a trace shows below its steps.
+// Tests which lines of a node's proxy rules a request trace shows.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,8 +6,8 @@ import { NodeRules, traceRequest } from '@clusterwright/engine';
 import type { UsersRequest } from '@clusterwright/engine';
 import { WebCluster } from '../../harness/web-cluster.ts';
 
-/** Gives the lines of one request through node-1, each of which has to stand in
- *  that node's text. */
+/** Sends one request through node-1 and returns the rule lines in its trace.
+ *  Each must appear in that node's rule dump. */
 function linesOf(web: WebCluster, request: Partial<UsersRequest> = {}): string {
   const { index } = web.ask({ through: 'node-1', ...request });
   const rules = new NodeRules('node-1');

@@ -1,4 +1,5 @@
-// Traces name the mistake in a manifest, and do not blame kube-proxy.
+// Tests that a request trace points to the mistake in a manifest rather than
+// blaming kube-proxy.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

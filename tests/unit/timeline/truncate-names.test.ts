@@ -1,3 +1,5 @@
+// Tests truncating long object names while keeping their distinguishing suffix.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fitted } from '../../../engine/timeline/drawing/truncate-names.ts';

@@ -1,3 +1,6 @@
+// Tests the HTTP behavior of `clusterwright cluster`: watches, malformed
+// requests, limits and shutdown.
+
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
@@ -42,7 +45,8 @@ async function metric(of: RunningServer, name: string): Promise<number> {
   return Number(line?.split(' ')[1]);
 }
 
-/** Connects as the admin, for requests that no client library would send. */
+/** Opens a raw TLS socket as the admin, for requests that no client library
+ *  would send. */
 async function socketTo({ url, secrets }: RunningServer): Promise<TLSSocket> {
   const socket = connect(Number(new URL(url).port), '127.0.0.1',
     { ca: secrets.authority.cert, ...secrets.admin });

@@ -1,3 +1,6 @@
+// Tests the on-disk log of `clusterwright cluster`: truncation, corruption and
+// compaction.
+
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,7 +13,7 @@ import { createStore } from '../../../../engine/entry/served-cluster.ts';
 const scratch = mkdtempSync(join(tmpdir(), 'store-file-'));
 after(() => rmSync(scratch, { recursive: true }));
 
-/** Makes a store whose commits go to a new file. */
+/** Creates a store that writes its commits to a new file. */
 function kept(name: string, slackBytes?: number) {
   const path = join(scratch, name);
   const { file } = StoreFile.open(path, { slackBytes });
@@ -53,7 +56,8 @@ test('a changed byte in what was confirmed is never passed over', () => {
   commit('a', '1');
   file.sync();
   commit('b', '2');
-  // Changing the last newline would join the seal to the line that it guards.
+  // Skip the last newline: changing it would merge the final record with the
+  // seal that confirms it.
   const confirmed = statSync(path).size - 1;
   file.seal(9_000);
   file.close();

@@ -1,3 +1,5 @@
+// Tests the options and terminal output of the `cluster` command.
+
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -33,7 +35,8 @@ async function served(t: TestContext, ...args: string[]) {
   return server;
 }
 
-/** Runs a verb in this process, and gives its exit code and what it printed. */
+/** Runs a CLI command in this process, and returns its exit code followed by
+ *  its output. */
 async function ran(...args: string[]): Promise<string> {
   let printed = '';
   const stream = { write: (text: string) => { printed += text; } };
@@ -63,7 +66,8 @@ test('a terminal has the picture, and Ctrl-C leaves nothing', async (t) => {
   const code = runMain(['cluster', '--nodes', '2'],
     { stdout, stderr: stdout, env: { NO_COLOR: '1' } });
   await until(() => screen, t.signal);
-  // Emitting the signal would also tell the test runner.
+  // Call the handler directly, because emitting SIGINT would also reach the
+  // test runner.
   const [stop] = process.listeners('SIGINT').filter((l) => !before.includes(l));
   const kubeconfig = /kubeconfig +(.*)/.exec(screen)![1]!;
   const wasThere = existsSync(kubeconfig);

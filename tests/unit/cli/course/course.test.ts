@@ -1,3 +1,5 @@
+// Tests how the course's parts and exercises are numbered and looked up.
+
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { test } from 'node:test';

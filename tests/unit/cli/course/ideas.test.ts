@@ -1,4 +1,4 @@
-// Checks that the terminal finds each idea of a lesson that a hint names.
+// Checks that the CLI can locate every lesson idea that a hint refers to.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';

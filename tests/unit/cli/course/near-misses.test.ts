@@ -1,3 +1,6 @@
+// Tests parsing near-misses.txt, which describes known wrong answers as edits
+// to the solution.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readNearMisses } from '../../../../cli/course/near-misses.ts';

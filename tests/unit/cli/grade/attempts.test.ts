@@ -1,3 +1,6 @@
+// Tests which submission is graded when a learner has uploaded several
+// attempts.
+
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { utimesSync } from 'node:fs';

@@ -1,3 +1,5 @@
+// Tests cloning learners' repositories with the `collect` command.
+
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, writeFileSync } from 'node:fs';

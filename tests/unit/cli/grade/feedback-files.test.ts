@@ -1,3 +1,5 @@
+// Tests the feedback file that grading writes for each learner.
+
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -7,7 +9,7 @@ import { writeLearners } from '../../../../cli/grade/feedback-files.ts';
 import { FAILING } from '../../../browser/fixture/verdicts.ts';
 import { folderWith } from '../../../harness/class-folder.ts';
 
-/** Verdict on an exercise of the course, with three checks that failed. */
+/** A verdict for first-loop in which all three checks failed. */
 const VERDICT: Graded['verdict'] = {
   ...FAILING, exercise: 'first-loop',
   checks: FAILING.checks.map((check, i) => ({

@@ -1,3 +1,6 @@
+// Tests telling learners apart in downloads that mix group folders, archives
+// and emails.
+
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { zipOf } from '../../../../kits/gradescope/zip.mjs';

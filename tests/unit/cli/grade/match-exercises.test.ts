@@ -1,3 +1,5 @@
+// Tests how submitted files are matched to exercises.
+
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync, utimesSync } from 'node:fs';
@@ -13,7 +15,8 @@ const ONE = { wanted: ['first-loop'] };
 const KEEP = 'export async function keepOne(';
 const HEART = 'export function createWatchkeeper(';
 
-/** 'keep ok, heart ok', with what the rows say beside. */
+/** Treats the files as one learner's submission, and returns a shortened result
+ *  row for each of the two exercises. */
 function bothOf(files: Readonly<Record<string, string>>): string[] {
   return found(folderWith(Object.fromEntries(Object.entries(files)
     .map(([name, text]) => [`ada/${name}`, text]))), TWO).rows

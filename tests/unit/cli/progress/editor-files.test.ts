@@ -1,3 +1,6 @@
+// Tests the tsconfig.json and type declarations that the CLI generates for a
+// learner's local editor.
+
 import assert from 'node:assert/strict';
 import {
   mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync,

@@ -1,3 +1,5 @@
+// Tests recognizing unedited starter code, including that of earlier releases.
+
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';

@@ -1,3 +1,5 @@
+// Tests sandbox deadlines that count CPU time rather than wall time.
+
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -67,7 +69,7 @@ test('the work of a process is told from its waiting', {
   const busy = spawn(process.execPath, ['-e', 'for (;;);']);
   try {
     const [idle, working] = [new Work(lazy.pid), new Work(busy.pid)];
-    // Starting is work, so the idle process must be past that.
+    // Wait for the idle process to finish starting, because startup uses CPU.
     await once(lazy.stdout, 'data');
     for (const each of [idle, working]) each.sample();
     const now = performance.now();

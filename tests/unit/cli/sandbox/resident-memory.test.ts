@@ -1,3 +1,5 @@
+// Tests reading a process's resident memory from /proc/PID/status.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { residentIn } from '../../../../cli/sandbox/resident-memory.ts';

@@ -1,5 +1,5 @@
-// Whoever ends the runner ends what it started, too: a learner's endless loop
-// would keep a core busy for ever.
+// Tests that killing the CLI also kills its sandboxes. Otherwise a learner's
+// infinite loop would keep a core busy forever.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -14,17 +14,19 @@ await new ChildSandboxes().open();
 console.log('open');
 setInterval(() => {}, 1_000);`;
 
-/** Only ends a hang: a stopped sandbox that is not killed stays forever. */
+/** A timeout for the failing case only, where a stopped sandbox is never
+ *  killed. */
 const HANG_MS = 120_000;
 const skip = existsSync('/proc/self/task') ? false : 'needs Linux\' /proc';
 
-/** Processes that were started by this one. */
+/** Lists the direct children of a process. */
 function startedBy(pid: number): number[] {
   const path = `/proc/${pid}/task/${pid}/children`;
   return readFileSync(path, 'utf8').split(' ').filter(Boolean).map(Number);
 }
 
-/** One that has ended may stay listed until somebody asks how. */
+/** Whether a process is alive. Zombies, which have exited but not been reaped,
+ *  count as dead. */
 function runs(pid: number): boolean {
   try {
     return !/\) [ZX] /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
@@ -41,7 +43,8 @@ for (const signal of ['SIGTERM', 'SIGHUP', 'SIGINT'] as const) {
     await once(runner.stdout, 'data');
     const children = startedBy(runner.pid!);
     assert.ok(children.length > 0);
-    // Like a loop without an end, it does not notice that its runner is gone.
+    // Stop each sandbox so that, like one stuck in an infinite loop, it cannot
+    // notice that the CLI is gone.
     for (const child of children) process.kill(child, 'SIGSTOP');
     try {
       runner.kill(signal);

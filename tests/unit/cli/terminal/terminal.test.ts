@@ -1,4 +1,5 @@
-// Text that others wrote stays text, on a terminal and in a workflow.
+// Tests that untrusted text cannot inject terminal escape sequences or GitHub
+// Actions workflow commands.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createTerminal } from '../../../../cli/terminal/terminal.ts';
@@ -33,7 +34,7 @@ test('in a workflow only the runner itself can give a command', () => {
     const lines = printed(inWorkflow, (to) => to[way](text));
     assert.doesNotMatch(lines, /^\s*::|##\[/m);
   }
-  // Breaking a line must not bring one to its beginning.
+  // Line wrapping must not move a workflow command to the start of a line.
   const long = `${'x'.repeat(75)} ::error ::x`;
   assert.doesNotMatch(printed(inWorkflow, (to) => to.complain(long)),
     /^\s*::/m);

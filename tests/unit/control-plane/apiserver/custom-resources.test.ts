@@ -1,5 +1,5 @@
-// Kinds that come into being while a server runs: what a definition is refused
-// for, how its kind is served, and what is left when it goes.
+// Tests CustomResourceDefinitions: their validation, how their kinds are
+// served, and cleanup on deletion.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -61,7 +61,8 @@ function definition(more: object = {}, names: object = {}): object {
   };
 }
 
-/** With the definition established, and no longer new. */
+/** Creates a control plane in which the CRD has been established for a few
+ *  seconds. */
 function defined(more?: object): ControlPlane {
   const plane = new ControlPlane();
   assert.equal(plane.send('POST', DEFINITIONS, definition(more)).code, 201);

@@ -1,4 +1,5 @@
-// Tests autoscaling/v1 beside autoscaling/v2: two forms of the same objects.
+// Tests serving the same HorizontalPodAutoscalers as autoscaling/v1 and
+// autoscaling/v2.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

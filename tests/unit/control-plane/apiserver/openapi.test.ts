@@ -1,4 +1,5 @@
-// The published types, held against what a real API server published.
+// Compares the OpenAPI documents that we serve with those recorded from a real
+// API server.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -20,7 +21,8 @@ const DOCUMENTS = {
   'apis/discovery.k8s.io/v1': 'apis_discovery.k8s.io_v1',
   'apis/policy/v1': 'apis_policy_v1',
 };
-/** There are two of that name, and one stands for both. */
+/** Skipped because two API groups have a type of this name, and we use one for
+ *  both. */
 const SHARED = ['Event', 'SliceEndpointPort'];
 
 function schemasIn(document: unknown): Schemas {

@@ -1,4 +1,4 @@
-// What a real API server publishes of its types (OpenAPI).
+// Loads the OpenAPI schemas recorded from a real API server.
 
 import assert from 'node:assert/strict';
 import { structNames } from
@@ -35,7 +35,7 @@ export interface Published extends Json {
   readonly properties: Readonly<Record<string, Json>>;
 }
 
-/** The published type of one of our structs. */
+/** Returns the recorded OpenAPI schema for one of our structs. */
 export function published(name: string): Published {
   const places = PACKAGES.map((each) => `${each}.${name}`);
   const found = OTHER_PLACES[name] ?? places.find((each) => each in schemas);
@@ -43,7 +43,7 @@ export function published(name: string): Published {
   return { properties: {}, ...schemas[found] };
 }
 
-/** Groups whose documents were not recorded; their types were read in
+/** API groups with no recorded OpenAPI document. Their types were taken from
  *  upstream's types.go. */
 const NOT_RECORDED = [
   'apiextensions.k8s.io', 'authentication.k8s.io', 'authorization.k8s.io',
@@ -53,7 +53,8 @@ const NOT_RECORDED = [
 
 const OLD = 'autoscaling/v1';
 
-/** The structs that can be held against what was published. */
+/** Returns the names of our structs that have a recorded schema to compare
+ *  with. */
 export function publishedNames(): readonly string[] {
   const others = KINDS.all
     .filter(({ resource: { group, version } }) =>

@@ -1,5 +1,5 @@
-// Whatever is wrong with a field, or missing, is the sender's mistake and told
-// as one: no request makes the server stumble.
+// Tests that a missing or malformed field in any kind never causes a 5xx
+// response.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -20,7 +20,7 @@ const DEPTH_MAX = 4;
 const GONE = Symbol('gone');
 const WRONG: readonly unknown[] = [GONE, null, 'x', 7, [null], { a: null }];
 
-/** A value with each field that its type knows. */
+/** Builds a sample value of a type, with every field set. */
 function whole(type: Type, depth = 0): unknown {
   if (type.kind === 'scalar') return SAMPLES[type.name] ?? 'a';
   if (type.kind === 'list') return [whole(type.of, depth)];
@@ -30,7 +30,8 @@ function whole(type: Type, depth = 0): unknown {
     .map((field) => [field.name, whole(field.type, depth + 1)]));
 }
 
-/** The value with one thing wrong, in each way and place down to `depth`. */
+/** Yields copies of the value with one field removed or malformed, in every way
+ *  and at every path down to `depth`. */
 function* spoiled(value: unknown, depth: number): Generator<unknown> {
   if (typeof value !== 'object' || value === null || depth === 0) return;
   for (const [key, inner] of Object.entries(value)) {

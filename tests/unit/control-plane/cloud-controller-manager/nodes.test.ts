@@ -1,4 +1,5 @@
-// Nodes in a cloud: how they begin, and how they end when their machine does.
+// Tests how cloud-controller-manager initializes Nodes, and removes them when
+// their VM is gone.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// Routes in a cloud, and what becomes of packets without one.
+// Tests the cloud route controller, and what happens to packets for a node
+// without a route.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,7 +13,8 @@ function condition(shop: CloudCluster, node: string) {
   return found && `${found.status} ${found.reason}`;
 }
 
-/** Starts a Pod on a new node, and gives what sends it a request. */
+/** Starts a Pod on a new node, and returns a function that sends it a
+ *  request. */
 function podOnNewNode(shop: CloudCluster) {
   shop.cluster.join({ name: 'new' });
   shop.must('run far --image=nginx:1.27 '

@@ -1,5 +1,5 @@
-// Services of type LoadBalancer in a cloud: their balancer's life, and the
-// requests that go through it.
+// Tests Services of type LoadBalancer: the load balancer's lifecycle, and the
+// requests that pass through it.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -67,7 +67,7 @@ for (const cloud of Object.keys(PROVIDERS) as ProviderName[]) {
     shop.cluster.crash('cloud');
     shop.cluster.crash('node-2');
     shop.send();
-    // Checks fall on whole five seconds, and one has just been made.
+    // Health checks run every five seconds, and one has just happened.
     shop.cluster.run('6s');
     assert.ok(doors(shop.during('2s')).includes('node-2'));
     shop.cluster.run('2s');

@@ -1,5 +1,5 @@
-// Tests autoscalers in a whole cluster, where things are not as in the
-// recording hpa.
+// Tests HorizontalPodAutoscalers in a full cluster, mostly in situations that
+// the `hpa` recording does not cover.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,4 @@
-// Kinds that only manifests bring, with who looks after them, in a cluster.
+// Tests PodDisruptionBudgets, ResourceQuotas and Secrets in a full cluster.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,6 @@
-// Tests how many Pods a metric asks for. The numbers follow from upstream's
-// replica_calculator.go by hand, and agree with those of its own tests.
+// Tests the replica count that the autoscaler computes from a metric. The
+// expected numbers are derived from upstream's replica_calculator.go, and agree
+// with its tests.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -14,8 +15,8 @@ const LONG_AGO = '2026-01-01T00:00:00Z';
 const JUST_NOW = '2026-01-01T00:59:50Z';
 const USUAL = { scaleDown: 0.1, scaleUp: 0.1 };
 
-/** Makes a Pod of '500/1000 unready': thousandths that it uses and requests,
- *  with `-` for no metrics, and what is special about it. */
+/** Builds a Pod and its metric from a string such as '500/1000 unready': CPU
+ *  usage and request in millicores (`-` if missing), and an optional state. */
 function podOf(text: string, index: number) {
   const [, used = '', request = '1000', state = ''] =
     /^(\d+|-)(?:\/(\d+|-))? ?(\w*)$/.exec(text)!;
@@ -62,7 +63,8 @@ interface Case {
   readonly what: string;
   readonly pods: readonly string[];
   readonly target: number;
-  /** Number of Pods that the target asks for, if not as many as there are. */
+  /** The scale target's current replica count, if it differs from the number of
+   *  Pods. */
   readonly now?: number;
   readonly replicas: number;
   readonly utilization: number;

@@ -1,5 +1,5 @@
-// Tests what becomes of a wish for more or fewer Pods. The numbers follow from
-// horizontal.go and the defaults of autoscaling/v2.
+// Tests how the autoscaler stabilizes and rate-limits a desired replica count.
+// The numbers follow from horizontal.go and the defaults of autoscaling/v2.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -21,8 +21,8 @@ const DOWN = {
   policies: [{ type: 'Percent', value: 100, periodSeconds: 15 }],
 };
 
-/** Plays wishes 15 s apart. Returns the number of Pods after each, and why it
- *  is not the wish. */
+/** Feeds in desired replica counts 15 s apart. Returns the resulting count
+ *  after each, with the reason if it differs. */
 function play(
   first: number,
   wishes: readonly number[],

@@ -1,5 +1,5 @@
-// Jobs, CronJobs, DaemonSets and StatefulSets in a whole cluster. What they do
-// day by day is held against recordings; here is what these do not show.
+// Tests Jobs, CronJobs, DaemonSets and StatefulSets in a full cluster, in cases
+// that the recordings of real clusters do not cover.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

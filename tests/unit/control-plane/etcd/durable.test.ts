@@ -1,4 +1,4 @@
-// Tests what etcd's log makes of lost power and damaged records.
+// Tests how etcd's write-ahead log handles power loss and corrupt records.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Storage } from
@@ -25,7 +25,7 @@ test('lost power at any moment loses nothing that was answered', () => {
   for (let seed = 0; seed < 160; seed += 1) {
     const etcd = new EtcdClient({ syncMs: 2, seed });
     let kept: string[] = [];
-    // Three lives, so that a log which was repaired is torn again.
+    // Lose power three times, so that an already repaired log is torn again.
     for (const life of 'abc') {
       const keys = [0, 1, 2, 3, 4, 5].map((n) => `/${life}${n}`);
       const first = etcd.askAll(keys.slice(0, 3).map(write));

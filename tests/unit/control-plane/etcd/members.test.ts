@@ -59,7 +59,8 @@ test('the last member answers serializable reads alone, as recorded', () => {
   etcd.start(one);
   assert.equal(etcd.settle(), leader);
   assert.equal(etcd.views.get(leader)!.term, term + 1);
-  // Finds the write that had timed out, which was in the new leader's log.
+  // The write that timed out is now visible, because it was in the new leader's
+  // log.
   assert.equal(etcd.get(one, '/b'), 1);
 });
 

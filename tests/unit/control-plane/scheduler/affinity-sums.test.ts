@@ -1,4 +1,5 @@
-// Sums that are kept from Pod to Pod are those of a count from the beginning.
+// Tests that the inter-Pod affinity counts that the scheduler maintains
+// incrementally equal a full recount.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';

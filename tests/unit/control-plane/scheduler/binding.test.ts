@@ -1,4 +1,4 @@
-// Pods whose binding a plugin holds up, refuses or does itself.
+// Tests scheduler plugins that delay, reject or perform a Pod's binding.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster, timelineText } from '../../../../engine/index.ts';
@@ -8,7 +8,7 @@ import { defaultProfile, schedulerWith }
 import type { PluginHost, Profile }
   from '../../../../engine/control-plane/scheduler/index.ts';
 
-/** Gives a cluster of one node whose scheduler has more plugins. */
+/** Creates a one-node cluster whose scheduler has additional plugins. */
 function clusterWith(
   more: (host: PluginHost) => Partial<Profile>,
 ): Cluster {
@@ -194,7 +194,8 @@ for (const [name, options] of Object.entries(SCHEDULERS)) {
     cluster.run('5s');
     assert.equal(podIn(cluster, 'web').spec.nodeName, undefined);
     assert.match(reasonOf(cluster, 'web')!, /Insufficient cpu/);
-    // Checks that the new Pod is not blamed for the bind that was refused.
+    // The rejected bind of the old Pod must not be reported against the new
+    // one.
     const said = timelineText([...cluster.entries()]);
     assert.match(said, /Insufficient cpu/);
     assert.doesNotMatch(said, /SchedulerError/);

@@ -1,3 +1,5 @@
+// Tests the scheduler cache's count of nodes that have an image.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Cache } from '../../../../engine/control-plane/scheduler/cache.ts';

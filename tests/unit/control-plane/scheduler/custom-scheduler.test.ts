@@ -1,4 +1,5 @@
-// Scheduler whose decisions are somebody else's: whom it asks about what.
+// Tests when and with which arguments the scheduler calls custom filter, score
+// and preemption functions.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '../../../../engine/index.ts';
@@ -8,7 +9,8 @@ import type { SchedulerDecisions } from '../../../../engine/seams.ts';
 
 const NODES = 3;
 
-/** Runs a Pod called web on three nodes. */
+/** Schedules a Pod `web` in a three-node cluster, using the given decision
+ *  functions. */
 function placed(decisions: SchedulerDecisions): Cluster {
   const scheduler = schedulerWithDecisions(() => decisions);
   const cluster = createCluster({
@@ -59,7 +61,7 @@ test('asks about all nodes where somebody says how good they are', () => {
   assert.equal(webIn(cluster).spec.nodeName, asked.at(-1));
 });
 
-/** Fills one node with a Pod called old, and lets others come. */
+/** Fills the only node with a Pod `old`, then creates higher-priority Pods. */
 function crowded(
   choose: NonNullable<SchedulerDecisions['choose']>,
   ...others: readonly { readonly name: string; readonly policy?: string }[]
@@ -101,7 +103,8 @@ test('shows a Pod for which others leave as if it were there', () => {
   const there = new Map<string, readonly string[]>();
   crowded(({ metadata }, [on]) => {
     const { node, pods } = on!;
-    // Later, others may have left.
+    // Record only the first call, because Pods may have been preempted by later
+    // ones.
     if (!there.has(metadata.name)) {
       there.set(metadata.name, pods.map((pod) => pod.metadata.name));
     }

@@ -1,3 +1,6 @@
+// Tests explainPod, which explains scheduling decisions and suggests how a
+// pending Pod could fit.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
@@ -28,7 +31,7 @@ function nodeOf(cluster: Cluster, name: string): string | undefined {
   return cluster.object<v1.Pod>('pods', `default/${name}`)?.spec.nodeName;
 }
 
-/** Texts of the ways that would have led to a node. */
+/** Returns the suggested changes that would let the Pod be scheduled. */
 function waysOf(cluster: Cluster, name: string): readonly string[] {
   return explainPod(cluster.entries(), name).ways.map(({ text }) => text);
 }

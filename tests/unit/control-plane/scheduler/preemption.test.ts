@@ -1,4 +1,4 @@
-// Pods that make room for more important ones, in a whole cluster.
+// Tests scheduler preemption in a full cluster.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '../../../../engine/index.ts';
@@ -8,7 +8,7 @@ import type {
 
 const ME = 'kube-scheduler';
 const PRIORITIES = { high: 1_000, middle: 500, low: 100 };
-/** Ends three seconds after it was asked to. */
+/** A shell script that exits three seconds after SIGTERM. */
 const SLOW = 'trap "sleep 3; exit 0" TERM; while :; do sleep 1 & wait $!; done';
 
 type Class = keyof typeof PRIORITIES | 'never';
@@ -70,8 +70,8 @@ function podIn(cluster: Cluster, name: string): v1.Pod | undefined {
   return cluster.object<v1.Pod>('pods', `default/${name}`);
 }
 
-/** Says where each Pod is: 'low@a high->b' is one on a, and one that waits for
- *  room on b. */
+/** Summarizes where each Pod is. In 'low@a high->b', `low` is bound to node a
+ *  and `high` is nominated for b. A leading '-' means terminating. */
 function places(cluster: Cluster): string {
   return cluster.objects<v1.Pod>('pods').map(({ metadata, spec, status }) => {
     const { nominatedNodeName } = status;
@@ -263,7 +263,8 @@ test('a Pod that is leaving already is not asked again', () => {
 
 test('victims that are gone at once do not leave a Pod waiting', () => {
   const cluster = clusterOf({ name: 'a' });
-  // Refuses for the port first, so that only that Pod's end would wake it.
+  // The port filter rejects the Pod first, so only the deletion of the Pod that
+  // holds the port would requeue it.
   create(cluster, pod('port', 'middle', { cpu: '1', port: 80, grace: 0 }),
     pod('cpu', 'low', { cpu: '2', grace: 0 }));
   cluster.run('5s');

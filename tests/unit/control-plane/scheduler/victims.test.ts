@@ -1,4 +1,5 @@
-// Victims on a node, and the node that is chosen for theirs.
+// Tests how preemption selects victims on a node, and chooses between candidate
+// nodes.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PodDisruptionBudget }
@@ -16,7 +17,7 @@ import { leastHarm }
 import { selectVictims }
   from '../../../../engine/control-plane/scheduler/preemption/victims.ts';
 
-/** Makes a Pod that started so many seconds after the first. */
+/** Builds a Pod. `start` is its start time in seconds. */
 function podOf(name: string, priority: number, cpu = '1', start = 0): PodInfo {
   return podInfoOf({
     apiVersion: 'v1', kind: 'Pod',
@@ -48,7 +49,8 @@ function budgetOf(app: string, allowed: number): PodDisruptionBudget {
   } as unknown as PodDisruptionBudget;
 }
 
-/** Names the victims; '!' once for each that a budget would rather keep. */
+/** Returns the victims' names, with one '!' for each PodDisruptionBudget
+ *  violation. */
 function victimsOf(
   cpu: string,
   pods: readonly PodInfo[],
@@ -94,7 +96,7 @@ test('a budget without a selector keeps nobody', () => {
   assert.equal(victimsOf('1', [podOf('a1', 1, '4')], all), 'a1');
 });
 
-/** Chooses between two nodes, given their victims. */
+/** Returns which of two nodes preemption chooses, given each one's victims. */
 function better(
   a: readonly PodInfo[], b: readonly PodInfo[], violations = [0, 0],
 ): string | undefined {
@@ -109,7 +111,8 @@ function better(
 test('a rule about nodes decides what those before it left open', () => {
   const [low, high] = [podOf('low', 1), podOf('high', 8)];
   const late = podOf('late', 8, '1', 30);
-  // Broken budgets, the most important victim, the sum, the number, the start.
+  // The criteria in order: budget violations, highest victim priority, sum of
+  // priorities, number of victims, start time.
   assert.equal(better([low], [high, high], [1, 0]), 'b');
   assert.equal(better([high], [low, low, low]), 'b');
   assert.equal(better([high, low], [high, podOf('x', 2)]), 'a');

@@ -1,5 +1,5 @@
-// The expected patches are what k8s.io/apimachinery v0.36.0 makes of the same
-// three objects.
+// Tests three-way merge patches. The expected patches are what
+// k8s.io/apimachinery v0.36.0 computes for the same three objects.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,5 @@
+// Tests Base64 encoding and decoding.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';

@@ -1,4 +1,4 @@
-// Network plugins that are slow or wrong.
+// Tests slow and misconfigured CNI plugins.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,4 @@
-// What a user sees of the runtime that a node has.
+// Tests the user-visible differences between containerd and CRI-O.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -13,14 +13,14 @@ import {
 
 const NODES = ['node-1', 'node-2'] as const;
 
-/** node-1 has containerd, node-2 has CRI-O. */
+/** Creates a cluster in which node-1 runs containerd and node-2 runs CRI-O. */
 function both(): Cluster {
   return createCluster({
     nodes: [{ name: 'node-1' }, { name: 'node-2', runtime: 'cri-o' }],
   });
 }
 
-/** The same Pod on both nodes, and their containers' statuses. */
+/** Runs the same Pod on both nodes, and returns the two container statuses. */
 function onBoth(
   cluster: Cluster,
   container: object,

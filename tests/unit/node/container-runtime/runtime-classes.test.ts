@@ -1,4 +1,4 @@
-// A RuntimeClass from its creation to the container that it is about.
+// Tests RuntimeClasses end to end: admission, scheduling and sandbox creation.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -9,7 +9,7 @@ import {
   create, podOf, podRunning, POLITE, trouble, written,
 } from '../node-run.ts';
 
-/** As kata-deploy installs it. */
+/** The RuntimeClass that kata-deploy installs. */
 const KATA = {
   handler: 'kata',
   overhead: { podFixed: { memory: '160Mi', cpu: '250m' } },
@@ -37,7 +37,7 @@ function withClasses(...nodes: readonly NodeSpec[]): Cluster {
   return cluster;
 }
 
-/** What kubectl said of the new Pod. */
+/** Creates a Pod with this RuntimeClass, and returns kubectl's stderr. */
 function told(cluster: Cluster, runtimeClassName: string, more = {}): string {
   const spec = { runtimeClassName, ...more };
   const run = cluster.kubectl(['create', '-f', '-'],

@@ -1,4 +1,5 @@
-// kube-proxy and its kernel when something goes wrong, or nobody is there.
+// Tests kube-proxy and a node's packet rules under faults, and for Services
+// without endpoints.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

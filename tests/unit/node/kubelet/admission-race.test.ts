@@ -1,3 +1,5 @@
+// Tests a Pod that is deleted while the kubelet is still admitting it.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '#cluster';

@@ -1,4 +1,4 @@
-// Probes that somebody else sends, as in the exercises.
+// Tests a kubelet with a custom probe loop, as the exercises supply.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

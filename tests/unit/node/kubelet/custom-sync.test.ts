@@ -1,12 +1,12 @@
-// A kubelet whose sync of a Pod is somebody else's, as in the exercises.
+// Tests a kubelet with a custom syncPod, as the exercises supply.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { kubeletWith } from '../../../../engine/seams.ts';
 import { create, oneNode, podOf, podRunning, written } from '../node-run.ts';
 
-/** Lists before and after its steps, as files of the exercises do. `seen` is
- *  told of each call. */
+/** Creates a kubelet whose syncPod lists containers before and after its steps,
+ *  as exercise solutions do. `seen` is called on every sync. */
 function kubelet(seen = () => {}) {
   return kubeletWith({
     *syncPod(steps) {
@@ -23,7 +23,7 @@ function kubelet(seen = () => {}) {
           const id = yield* steps.createContainer(home, container);
           yield* steps.startContainer(id, container);
         } catch {
-          // The others are started all the same.
+          // Ignore the error, so that the other containers still start.
         }
       }
       yield* steps.list();
@@ -39,7 +39,7 @@ test('a wait is told of about as often as by a real kubelet', () => {
   cluster.run('90s');
   const backOffs = written(cluster, from).filter((line) =>
     line.startsWith('BackOff: Back-off restarting'));
-  // The recordings crash-loop have 3 or 4 until then.
+  // The crash-loop recordings have 3 or 4 such Events by this time.
   assert.ok(backOffs.length >= 2 && backOffs.length <= 5, `${backOffs.length}`);
 });
 

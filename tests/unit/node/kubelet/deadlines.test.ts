@@ -1,4 +1,5 @@
-// What ends a Pod or a container early, and what lets it begin again early.
+// Tests activeDeadlineSeconds, probe grace periods, and which state a container
+// keeps across restarts.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {

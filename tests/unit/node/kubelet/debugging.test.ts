@@ -1,3 +1,5 @@
+// Tests ephemeral containers added with `kubectl debug`.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {

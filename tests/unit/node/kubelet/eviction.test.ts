@@ -96,7 +96,8 @@ test('a full disk costs unused images first, and Pods only after them', () => {
   create(cluster, podRunning('big', POLITE, {
     image: 'big/app:1', command: undefined,
   }));
-  // Images younger than two minutes are left alone.
+  // Wait, because image garbage collection skips images younger than two
+  // minutes.
   cluster.run(150_000);
   const images = () => cluster.object<v1.Node>('nodes', 'node-1')!
     .status!.images!.flatMap(({ names }) => names ?? []).join(' ');

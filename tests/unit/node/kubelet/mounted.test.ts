@@ -1,5 +1,5 @@
-// What containers find in their files: what was mounted, what changes later,
-// and what they may not write.
+// Tests the files that containers see: mounted volumes, later updates to them,
+// and read-only paths.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Cluster, v1 } from '../../../../engine/index.ts';
@@ -37,11 +37,12 @@ test('a changed ConfigMap reaches the files, but not by subPath', () => {
   assert.equal(exec(cluster, both), 'one\none');
   cluster.kubectl(['apply', '-f', '-'], configMap('two'));
   cluster.run(5_000);
-  // The kubelet comes by again 60 to 90 s after its last look.
+  // The files are not updated until the kubelet's next periodic sync, 60 to 90
+  // s after the last one.
   assert.equal(exec(cluster, both), 'one\none');
   cluster.run(90_000);
   assert.equal(exec(cluster, both), 'two\none');
-  // Whoever starts anew gets what there is now.
+  // A restarted container sees the current content, even through subPath.
   cluster.tell('shim/node-1', { exit: 'p/main', code: 1 });
   cluster.run(5_000);
   assert.equal(exec(cluster, both), 'two\ntwo');
@@ -118,7 +119,8 @@ test('volumes are tried ever more rarely, whatever syncs come and go', () => {
   const volumes = [{ name: 'c', configMap: { name: 'conf' } }];
   create(cluster, podRunning('p', POLITE, {}, { volumes }));
   cluster.run('6m');
-  // Tried after 0, 0.5, 1.5, 3.5, 7.5, 15.5, 31.5, 63.5, 127.5 and 249.5 s.
+  // The mount is attempted after 0, 0.5, 1.5, 3.5, 7.5, 15.5, 31.5, 63.5, 127.5
+  // and 249.5 s.
   const said = cluster.objects<v1.Event>('events')
     .filter(({ reason }) => reason === 'FailedMount')
     .map(({ message, count }) => `${count} ${message}`);

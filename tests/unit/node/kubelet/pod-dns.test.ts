@@ -1,5 +1,5 @@
-// Tests what a container is called, whom it finds by name, and where a Pod has
-// a say in that. The texts of the files are upstream's.
+// Tests a Pod's hostname, /etc/hosts and /etc/resolv.conf, and the spec fields
+// that control them. The expected file contents are upstream's.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Cluster } from '../../../../engine/index.ts';
@@ -12,7 +12,8 @@ function exec(cluster: Cluster, script: string, pod = 'p'): string {
   return `${run.result?.stdout}${run.result?.stderr}`.trim();
 }
 
-/** Makes a cluster with a Service named web, and a Pod p with such a spec. */
+/** Creates a cluster with a Service `web`, and a Pod `p` with these spec
+ *  fields. */
 function withPod(spec: object): Cluster {
   const cluster = oneNode();
   cluster.kubectl(['run', 'web', '--image=nginx:1.27', '--port=80',

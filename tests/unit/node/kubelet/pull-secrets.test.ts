@@ -1,4 +1,4 @@
-// Secrets that a Pod names for the pulling of its images.
+// Tests a Pod whose imagePullSecrets do not exist.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

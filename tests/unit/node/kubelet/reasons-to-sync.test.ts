@@ -1,5 +1,5 @@
-// What makes a kubelet look at a Pod again, at once and not with the next
-// round of all Pods.
+// Tests the changes that make the kubelet sync a Pod immediately, without
+// waiting for the periodic sync.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { JournalEntry }
@@ -10,7 +10,7 @@ import {
 
 const SLEEPER = { image: 'busybox:1.36', command: ['sleep', '3600'] };
 
-/** Container -> when its program first started, in microseconds. */
+/** Maps each container's name to its first start time, in microseconds. */
 function starts(cluster: ReturnType<typeof oneNode>): Map<string, number> {
   const found = new Map<string, number>();
   for (const each of cluster.journal.entries()) {

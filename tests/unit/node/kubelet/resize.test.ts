@@ -1,4 +1,4 @@
-// More or less of the node for a Pod that runs.
+// Tests resizing a running Pod's CPU and memory in place.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Cluster } from '../../../../engine/index.ts';

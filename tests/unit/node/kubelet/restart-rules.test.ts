@@ -1,3 +1,5 @@
+// Tests per-container restartPolicy and restartPolicyRules.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {

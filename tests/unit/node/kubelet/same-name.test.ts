@@ -1,4 +1,5 @@
-// A Pod that is made anew under its old name, while its kubelet hears nothing.
+// Tests a Pod that is recreated under the same name while its kubelet is
+// partitioned from the API server.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,7 +8,8 @@ import type { v1 } from '@clusterwright/engine';
 
 const CONTROL_PLANE = ['etcd', 'kube-apiserver', 'kube-scheduler'];
 
-/** It stays, however long its node is silent. */
+/** A Pod that tolerates every taint, so it is never evicted from an unreachable
+ *  node. */
 const WEB = `
 apiVersion: v1
 kind: Pod
@@ -30,7 +32,7 @@ test('a kubelet that lists anew ends the old one and starts the new', () => {
   cluster.kubectl(['delete', 'pod', 'web', '--force']);
   cluster.run('1s');
   cluster.kubectl(['apply', '-f', '-'], WEB);
-  // By then its watch has broken off, and cannot go on where it was.
+  // Break the kubelet's watch and expire it, so that the kubelet must relist.
   cluster.run('2m');
   cluster.expireWatches();
   cluster.heal();

@@ -1,4 +1,4 @@
-// Variables by which containers find Services.
+// Tests the environment variables through which containers discover Services.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

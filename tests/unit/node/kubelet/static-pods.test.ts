@@ -1,4 +1,4 @@
-// Pods whose manifests lie on their node.
+// Tests static Pods and their mirror Pods.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Cluster } from '../../../../engine/index.ts';

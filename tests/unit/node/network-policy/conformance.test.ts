@@ -1,5 +1,5 @@
-// Cases of upstream's test/e2e/network/netpol: for each set of policies, which
-// of nine Pods cannot reach which.
+// Cases from upstream's test/e2e/network/netpol. Each checks which of nine Pods
+// cannot reach which under a set of policies.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -26,8 +26,8 @@ const host = (key: string) => `${model.pod(key).status!.podIP}/32`;
 const A = pod('a');
 const NAME = 'kubernetes.io/metadata.name';
 
-/** Rows: what holds, the policies, and by port a pattern for the pairs 'from
- *  to' that are dropped. */
+/** Each row has a title, the policies, and for each port a pattern that matches
+ *  the dropped 'from to' pairs. */
 const CASES: [string, Policy[], Record<string, RegExp>][] = [
   ['no policy drops nothing', [], { 80: /^$/ }],
   ['default deny for ingress', [into(ALL)], { 80: / x/, '80/UDP': / x/ }],

@@ -1,5 +1,5 @@
-// NetworkPolicies among the rest: probes, Services, standing connections, an
-// agent that has crashed, and what the API server refuses.
+// Tests how NetworkPolicies interact with probes, Services, established
+// connections and a crashed agent, and how they are validated.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,6 @@
+// Tests the playground's command line: history, tab completion and dropped
+// files.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {

@@ -1,3 +1,5 @@
+// Tests tab completion in the playground's terminal.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { VERBS } from '../../../../engine/kubectl/verbs/index.ts';
@@ -26,7 +28,7 @@ const THERE: KnownNames = {
   files: ['web.yaml'],
 };
 
-/** What `line` may go on with. */
+/** Maps each partial command line to its expected completions. */
 const LINES: Readonly<Record<string, readonly string[]>> = {
   'kubec': ['kubectl'],
   'trace ': ['node/node-1', 'node/node-2', 'outside', 'pod/web-1', 'pod/web-2'],

@@ -1,4 +1,5 @@
-// Passengers of the shop on /cluster/ come through its Ingress.
+// Tests that the playground's default application serves requests through its
+// Ingress.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ScriptRunner } from '../../../../site/cluster/script-runner.ts';

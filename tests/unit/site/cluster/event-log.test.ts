@@ -1,3 +1,5 @@
+// Tests how the playground's event log collapses repeated lines.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { lastTold } from '../../../../site/cluster/event-log.ts';

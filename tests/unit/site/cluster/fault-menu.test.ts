@@ -1,5 +1,5 @@
-// Menus type lines; each has to be one that the cluster takes, and what it
-// breaks has to be mended by the line beside it.
+// Tests the playground's fault menus: every entry must be a valid command, and
+// its repair command must undo the fault.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { censusOf } from '../../../../grader/scenario/cluster-summary.ts';

@@ -1,4 +1,4 @@
-// What plays a story in a test.
+// A session host and a manifest shared by the playground's tests.
 import { hop } from '../../../../cli/hop.ts';
 import type { SessionHost } from '../../../../grader/scenario/session.ts';
 import { parseYaml } from '../../../../grader/base/yaml.ts';

@@ -1,4 +1,5 @@
-// Parts of a learner find their slot in whichever cluster is chosen.
+// Tests that a learner's component can run in its slot in every cluster type
+// that the playground offers.
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -13,7 +14,8 @@ import { HOST } from './host.ts';
 const SLOTS = new Set(globSync('exercises/*/*/exercise.yaml').map((path) =>
   /^slot: (\S+)$/m.exec(readFileSync(path, 'utf8'))![1]!));
 
-/** Begins a cluster, and tells whether it has started the part in `slot`. */
+/** Creates a cluster, and returns whether it started the custom component in
+ *  `slot`. */
 async function starts(fixture: string, slot: string): Promise<boolean> {
   let hasStarted = false;
   const part = (): void => {

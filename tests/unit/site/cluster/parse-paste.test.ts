@@ -1,4 +1,4 @@
-// What people bring along from other terminals: pasted lines, habits, slips.
+// Tests how the playground handles pasted text, shell habits and typos.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { spelledOut } from '../../../../site/cluster/command-line.ts';
@@ -33,7 +33,7 @@ test('k is kubectl, and the sign of a prompt is no command', () => {
   assert.equal(spelledOut('kill'), 'kill');
 });
 
-/** What each line may have been meant to be. */
+/** Maps each mistyped line to the suggested correction, if there is one. */
 const MEANT: Readonly<Record<string, string | undefined>> = {
   'kubctl get pods': 'kubectl get pods',
   'kubeclt get pods': 'kubectl get pods',

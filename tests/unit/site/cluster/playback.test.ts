@@ -1,4 +1,5 @@
-// Time in the page: it plays, stands, goes back, and goes another way.
+// Tests the playground's time controls: playing, pausing, rewinding and
+// branching.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PageUpdate } from '../../../../site/cluster/worker-messages.ts';
@@ -17,7 +18,7 @@ ${WEB}
 at 30s crash node-2
 `;
 
-/** A projector with a wall clock that the test turns. */
+/** Opens a playback with a fake wall clock, which `pass` advances. */
 async function opened(at = 0, text = STORY) {
   const wall = { now: 0 };
   let shown: PageUpdate = { at: -1, end: -1, isPlaying: false };
@@ -50,7 +51,7 @@ test('it opens paused, and time does not pass', async () => {
 
 test('a new shop has DNS Pods, which its picture leaves out', async () => {
   const { shown } = await opened(12_000, shopStory('1'));
-  // Two counters, two Pods of the front door, and two of CoreDNS.
+  // Two application Pods, two Ingress controller Pods and two CoreDNS Pods.
   assert.equal(podsIn(shown()), 6);
   const picture = JSON.stringify(shown().figure);
   assert.match(picture, /tickets-/);

@@ -1,4 +1,5 @@
-// A session is its text: whoever plays it comes to the same bytes.
+// Tests that a playground session is fully described by its script: replaying
+// the script gives an identical run.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readScenario } from '../../../../grader/scenario/read.ts';
@@ -12,7 +13,7 @@ function begun(): Promise<ScriptRunner> {
   return ScriptRunner.begin(readStory('cluster trio seed=7\n'), HOST);
 }
 
-/** Somebody types and breaks things while time passes unevenly. */
+/** Simulates a user's session, with commands and faults at irregular times. */
 async function lived(): Promise<ScriptRunner> {
   const playing = await begun();
   await playing.playTo(17);
@@ -90,7 +91,7 @@ spec: {minAvailable: 4, selector: {matchLabels: {app: web}}}`);
     await playing.playTo(40_000);
     const words = playing.done[1]!.output.split('\n')
       .map((line) => line.slice(0, 8));
-    // Two Pods are there, and drain asks for both again after 5 s.
+    // The node has two Pods, and drain retries both after 5 s.
     assert.deepEqual(words.slice(0, 7), [
       'node/nod', 'evicting', 'evicting', 'error wh', 'error wh',
       'evicting', 'evicting',

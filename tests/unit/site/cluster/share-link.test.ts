@@ -1,4 +1,5 @@
-// A link holds a session and a moment of it, and is refused in words.
+// Tests share links, which encode a session and a point in time, and the errors
+// for invalid links.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { packed } from '../../../../site/client/compressed-fragment.ts';

@@ -1,4 +1,5 @@
-// Each question of /cluster/ has the answer that it promises.
+// Checks that each what-if scenario on /cluster/ has the outcome that it
+// promises.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -11,9 +12,9 @@ import { HOST } from './host.ts';
 type Census = ReturnType<typeof censusOf>;
 
 interface Answer {
-  /** Seconds. */
+  /** The time at which to check the cluster, in seconds. */
   readonly at: number;
-  /** A line that somebody enters before. */
+  /** A command to enter beforehand, with its time in seconds. */
   readonly entered?: readonly [number, string];
   readonly says: (census: Census) => readonly unknown[];
   readonly expected: readonly unknown[];
@@ -73,7 +74,7 @@ const ANSWERS: Readonly<Record<string, readonly Answer[]>> = {
     says: (census) => [census.nodes.map(({ name }) => name), workloads(census)],
     expected: [['node-1', 'node-2'], ['2 of 3 ready']],
   }, { at: 420, says: workloads, expected: ['3 of 3 ready'] }],
-  // tests/unit/site/requests has what the figure says about it.
+  // The figure for this scenario is tested in tests/unit/site/request-tracing/.
   'two-of-three': [
     { at: 60, says: (census) => [counted(census, 'Ready')], expected: [3] },
   ],

@@ -1,3 +1,5 @@
+// Tests the picture and the accessible text of the ferry shop demo.
+
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import type { FilmReader } from '../../../../site/run-history/reader.ts';

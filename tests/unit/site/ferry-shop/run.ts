@@ -1,4 +1,4 @@
-// Plays the ferry shop for the tests of its pictures and sentences.
+// Runs the ferry shop demo's scenario, for tests of its pictures and captions.
 import { readFileSync } from 'node:fs';
 import { filmOf } from '../../../../site/run-history/from-journal.ts';
 import { FilmReader } from '../../../../site/run-history/reader.ts';
@@ -8,7 +8,8 @@ import { parseYaml } from '../../../../grader/base/yaml.ts';
 
 const SHOP = new URL('../../../../site/ferry-shop/shop.txt', import.meta.url);
 
-/** Plays the shop for so many seconds, with a deed at each second given. */
+/** Runs the scenario for `until` seconds. `deeds` maps times in seconds to
+ *  extra commands. */
 export async function shopRun(
   deeds: Readonly<Record<number, string>>, until: number,
 ): Promise<FilmReader> {

@@ -1,3 +1,6 @@
+// Tests the state that the ferry shop demo derives from a run in which a node
+// crashes.
+
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import type { FilmReader } from '../../../../site/run-history/reader.ts';
@@ -6,7 +9,8 @@ import type { Shop } from '../../../../site/ferry-shop/shop-state.ts';
 import { shopRun } from './run.ts';
 
 const CUT = 35;
-/** Kubernetes notices 50 s after the last word, looking every 5 s. */
+/** The latest time at which the crash is detected: 50 s after the last
+ *  heartbeat, checked every 5 s. */
 const LATEST = CUT + 55;
 const EVICTED = LATEST + 301;
 let reel: FilmReader;
@@ -15,7 +19,7 @@ function at(seconds: number): Shop {
   return shopAt(reel, seconds * 1_000);
 }
 
-/** 'node-1 True: A open, B open' */
+/** Summarizes each node and its Pods, such as 'node-1 True: A open, B open'. */
 function told({ machines }: Shop): readonly string[] {
   return machines.map(({ node, believes, darkFor, booths }) => (
     `${node} ${believes}${darkFor === undefined ? '' : ' dark'}: ${

@@ -1,4 +1,5 @@
-// Figures of a cluster in a cloud: the provider, its machines and its answers.
+// Tests figures of a cloud cluster, which show the provider, its VMs and its
+// API responses.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { listView } from '../../../../site/widgets/figure/alt-text.ts';
@@ -8,7 +9,8 @@ import type { Scene } from '../../../../site/widgets/figure/state-at-step.ts';
 import { figureView } from '../../../../site/widgets/figure/view.ts';
 import { playLesson } from '../../../../site/client/lesson-run.ts';
 
-/** Plays the commands, and gives the last scene and all sentences. */
+/** Runs the commands, and returns the final scene, its text and SVG renderings,
+ *  and all captions. */
 async function shown(...commands: string[]): Promise<{
   scene: Scene; words: string; drawn: string; said: string[];
 }> {

@@ -1,4 +1,5 @@
-// Figures show what there is below what is written, also where they differ.
+// Tests that figures show both the API objects and what is actually running,
+// even when the two differ.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { lanesOf } from '../../../../engine/index.ts';
@@ -108,7 +109,8 @@ run for 60s`);
   assert.equal(live.data().steps[1]!.says, whole.steps.at(-1)!.says);
 });
 
-/** `nodes` machines in three zones with `pods` Pods, one machine dark. */
+/** Builds a figure with `nodes` nodes in three zones and `pods` Pods. The
+ *  seventh node is powered off. */
 function crowd(nodes: number, pods: number): FigureData {
   const node = (index: number): string => `node-${index % nodes + 1}`;
   const rooms = Array.from({ length: nodes }, (_, index): Change => (

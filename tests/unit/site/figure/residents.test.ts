@@ -1,4 +1,5 @@
-// kube-proxy and its like work in their machine's room, not above the counter.
+// Tests that figures draw per-node agents such as kube-proxy inside their node,
+// not with the control plane.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';

@@ -1,3 +1,5 @@
+// Tests the phases and captions of the home page's demo.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { html } from '../../../../engine/entry/drawing.ts';
@@ -11,12 +13,13 @@ import {
 import { shopRun } from '../ferry-shop/run.ts';
 
 const BEGINS = 29;
-/** Letters that fit into one line of a wide page. */
+/** The number of characters that fit on one line of a wide page. */
 const LENGTH_MAX = 92;
 
 const mention: Mention = (word) => html`${word}`;
 
-/** Chapters with their sentences, plain and with Kubernetes' names. */
+/** Runs the demo and returns each phase with its caption. Also checks the
+ *  caption's variant that uses Kubernetes terms. */
 async function told(
   deeds: Readonly<Record<number, string>>, until: number,
 ): Promise<readonly string[]> {

@@ -1,5 +1,5 @@
-// Cards have their size, and their words stay where they belong and can be read
-// in a chat, which shows them at a third of it.
+// Tests link preview cards: their size, and that their text fits and stays
+// legible when a chat app shows them at one-third scale.
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -20,10 +20,12 @@ import { QUESTIONS } from '../../../../site/cluster/what-if-questions.ts';
 import { readStory } from '../../../../site/cluster/session-script.ts';
 
 const MARGIN = 50;
-/** Upper end of the highest roof and all that lies on it. */
+/** The y coordinate of the top of the tallest illustration. Text must end above
+ *  it. */
 const PICTURE = 304;
 const LETTERS_MIN = 26;
-/** Height without the ship, which comes where there are no houses. */
+/** The height of the area to measure. It excludes the ship, which is drawn when
+ *  there are no nodes. */
 const SKY = 440;
 
 function filesBelow(folder: string, ending: string): readonly string[] {
@@ -51,7 +53,8 @@ async function questions(): Promise<readonly Card[]> {
   }));
 }
 
-/** Measures the box around all that a card without its picture shows. */
+/** Renders a card without its illustration, and returns the bounding box of the
+ *  rest. */
 async function inkOf(card: Card): Promise<Record<string, number>> {
   const svg = cardSvg({ ...card, scene: { machines: [] } });
   const sky = await sharp(Buffer.from(svg))
@@ -96,7 +99,7 @@ test('words that are far too long stay on the card', async () => {
   await assertFits({ ...lesson!, title: 'PodDisruptionBudget'.repeat(20) });
 });
 
-/** Sizes of a picture's words, in pixels of the card. */
+/** Returns the font sizes of an illustration's text, in card pixels. */
 function lettersOf(picture: string, theme: Theme): readonly number[] {
   const scales = [1];
   const sizes: number[] = [];

@@ -1,5 +1,5 @@
-// Plays the ferry shop of each exercise with our solution: the sentence and the
-// last picture tell what has happened there.
+// Runs each exercise's ferry shop demo with its solution, and checks that the
+// caption and final picture match what happened.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadExercise } from '../../../../cli/course/exercises.ts';
@@ -15,7 +15,8 @@ import { headlineOf, sentenceOf } from '../../../../site/pass-demo/captions.ts';
 interface Expected {
   readonly headline: string;
   readonly sentence: RegExp;
-  /** Counters that are open at the end, by machine; a dark one has none. */
+  /** For each of the two nodes, the letters of the Pods that are serving at the
+   *  end. A powered-off node has none. */
   readonly open: readonly [string, string];
 }
 

@@ -1,4 +1,4 @@
-// Changes one number of a scenario by a dial, and nothing else.
+// Tests the slider that changes one parameter of a scenario.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { checkDial, dialled, dialView }

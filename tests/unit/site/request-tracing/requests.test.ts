@@ -1,4 +1,5 @@
-// Strips count each request once, and a press finds its way and its reason.
+// Tests that request charts count each request once, and that clicking one
+// shows its path and why it failed.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -45,7 +46,8 @@ test('a rolling update shows its price at each step, exactly', async () => {
     assert.equal(shown![1], counted(entries, 19_000, until));
   }
   assert.match(counted(entries, 19_000, Infinity), /: \d{3} of \d{4} lost/);
-  // Pages hold far fewer numbers than there were requests.
+  // The page's data is aggregated, so it has far fewer entries than there were
+  // requests.
   const [strip] = data.traffic!.strips.clients;
   assert.ok(strip!.marks.length <= COLUMNS + stops.length);
   assert.ok(data.figure.asks!.length < 100);

@@ -1,7 +1,7 @@
-// Scenarios with requests that are lost in different ways.
+// Scenarios in which requests are lost in different ways.
 
-/** Rolling update of a server that takes 2 s to listen. `care` is what its
- *  container has beside that. */
+/** A rolling update of a server that takes 2 s to start listening. `care` adds
+ *  container fields, such as probes and hooks. */
 export function rollingUpdate(care: string, rate: number): string {
   return `cluster trio seed=1
 
@@ -38,7 +38,7 @@ run for 2s`;
 export const CARE = `readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 1}
         lifecycle: {preStop: {sleep: {seconds: 3}}}`;
 
-/** Three Pods behind a Service, and a Pod that asks. */
+/** Three Pods behind a Service, and a client Pod. */
 export const SHOP = `cluster trio seed=1
 
 kubectl create deployment web --image=nginx:1.27 --replicas=3

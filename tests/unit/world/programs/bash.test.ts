@@ -1,11 +1,12 @@
-// Scripts that bash runs and a smaller shell does not. Answers are those of
+// Tests bash features that a plain sh lacks. The expected output is that of
 // bash 5.2.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { start } from './bench.ts';
 
-/** Runs a script in a shell of that name, to its end. */
+/** Runs a script to completion in the named shell, and returns its output and
+ *  exit code. */
 function ran(shell: string, script: string): readonly [string, number] {
   const run = start([shell, '-c', script]);
   run.clock.advance(60_000);

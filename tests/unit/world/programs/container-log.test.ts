@@ -1,3 +1,5 @@
+// Tests line buffering and size limits of a container's log.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Log } from '../../../../engine/world/programs/container-log.ts';

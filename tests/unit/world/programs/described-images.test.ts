@@ -1,4 +1,4 @@
-// Images whose behaviour somebody described, in a cluster.
+// Tests images whose simulated behavior is set through the `images` option.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,4 @@
-// A machine's disk, as its Pods find it.
+// Tests a node's simulated disk, as seen from its Pods.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,12 +1,13 @@
-// Programs that come with an image: its server, that server's clients, and
-// those that only the image knows.
+// Tests the programs in simulated images: servers, their command-line clients,
+// and unknown image-specific binaries.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { v1 } from '@clusterwright/engine';
 import { Shell, words } from '../../kubectl/run.ts';
 
-/** 'ready', or how often its container was restarted within 90 s. */
+/** Runs a container for 90 s. Returns 'ready' if it is ready and never
+ *  restarted, or else its restart count. */
 function fate(container: object, shell = new Shell()): string {
   const said = shell.run('apply -f -', JSON.stringify({
     apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' },
@@ -20,7 +21,7 @@ function fate(container: object, shell = new Shell()): string {
   return ready && restartCount === 0 ? 'ready' : `${restartCount} restarts`;
 }
 
-/** Probes that run a command each. */
+/** Builds readiness and liveness probes that both run this command. */
 function probes(line: string): object {
   const exec = { command: words(line) };
   return { readinessProbe: { exec }, livenessProbe: { exec } };
@@ -49,7 +50,8 @@ for (const [image, line] of [
   });
 }
 
-/** Probes of a port; the container declares another. */
+/** Builds a liveness probe for `port`, in a container that declares only port
+ *  8443. */
 function asking(port: number): object {
   const httpGet = { path: '/', port };
   return { ports: [{ containerPort: 8443 }], livenessProbe: { httpGet } };

@@ -1,3 +1,5 @@
+// Tests `nginx -v` in a simulated container.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '@clusterwright/engine';

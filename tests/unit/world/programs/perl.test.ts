@@ -1,4 +1,5 @@
-// The Job of Kubernetes' tutorial prints pi, and ends.
+// Tests the simulated perl, mainly with the Job from the Kubernetes
+// documentation that prints pi.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -36,7 +37,7 @@ test('the tutorial\'s Job takes ten seconds and prints 2000 digits', () => {
   assert.match(text, /8658326459958133904780275901$/);
 });
 
-/** What a Pod prints that runs once, and its exit status. */
+/** Runs a Pod once, and returns its log and exit code. */
 function ran(image: string, command: string): readonly [string, number] {
   const shell = new Shell();
   shell.run(`run a --image=${image} --restart=Never -- ${command}`);

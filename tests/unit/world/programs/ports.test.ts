@@ -1,4 +1,4 @@
-// Ports within a Pod, in the host's network, and of the host.
+// Tests ports shared within a Pod, hostNetwork and hostPort.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// How containers find others, and what they are told where they do not.
+// Tests how containers resolve Service names, and the errors when they cannot
+// connect.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

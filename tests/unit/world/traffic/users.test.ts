@@ -1,4 +1,5 @@
-// Users whose connections stand, whose requests take time, or who try again.
+// Tests simulated clients that use keep-alive connections, slow requests or
+// retries.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -13,7 +14,7 @@ test('a standing connection stays until its Pod ends', () => {
   const standing = web.during('3s');
   assert.deepEqual(distinct(standing, 'endpoint'), [first]);
   assert.ok(standing.every((request) => ruleOf(request) === undefined));
-  // Connections outlive the Pod's place in the rules.
+  // An established connection survives the Pod's removal from the proxy rules.
   web.must(`label pod ${first} app-`);
   web.cluster.run('10s');
   assert.deepEqual(distinct(web.during('3s'), 'endpoint'), [first]);
@@ -32,7 +33,7 @@ test('a connection is opened anew after a long silence, too', () => {
   assert.deepEqual(distinct(web.during('1m'), 'outcome'), ['ok']);
 });
 
-/** Gives the outcome of a request of 5 s, whose Pod is ended after 1 s. */
+/** Returns the outcome of a 5 s request whose Pod is deleted after 1 s. */
 function outcomeOfLong(pod: object): string {
   const web = new WebCluster({ replicas: 1, pod });
   web.send({ once: true, latencyMs: 5_000, timeoutMs: 10_000 });

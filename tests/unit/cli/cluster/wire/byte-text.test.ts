@@ -1,3 +1,5 @@
+// Tests the lossless encoding of arbitrary bytes as strings.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -18,7 +20,8 @@ test('any bytes come back from their text, wherever a stream cuts them', () => {
     const text = reader.read(bytes.subarray(0, at))
       + reader.read(bytes.subarray(at)) + reader.end();
     assert.equal(text, textOf(bytes));
-    // Disks keep a file's text as UTF-8.
+    // Round-trip through UTF-8, because simulated disks store file contents
+    // that way.
     assert.deepEqual(bytesOf(Buffer.from(text).toString()), bytes);
   }), { seed: 1, numRuns: 1_000 });
 });

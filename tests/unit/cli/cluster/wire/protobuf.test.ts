@@ -1,3 +1,5 @@
+// Tests the protobuf codec against objects encoded by upstream's Go code.
+
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// Forms of the wire at a running server, without a real client.
+// Tests protobuf, OpenAPI and the streaming protocols against a running server,
+// without a real Kubernetes client.
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -125,7 +126,8 @@ test('kinds that a scheduler waits for are empty, for whoever may list them',
     assert.match(JSON.stringify(value), /BOOKMARK.*initial-events-end/);
   });
 
-/** Gives the text of channel 1 and the Status, or the code of a refusal. */
+/** Opens a WebSocket stream to a Pod. Returns its stdout and final Status, or
+ *  the HTTP status code if the upgrade is rejected. */
 function stream(
   path: string,
   headers: Record<string, string> = {},

@@ -1,3 +1,5 @@
+// Tests that file saves are detected even when fs.watch is silent or fails.
+
 import assert from 'node:assert/strict';
 import { EventEmitter } from 'node:events';
 import fs, { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

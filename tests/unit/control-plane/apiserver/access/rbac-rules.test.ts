@@ -1,3 +1,5 @@
+// Tests which requests an RBAC PolicyRule allows.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { allows } from

@@ -1,6 +1,6 @@
-// Pod Security in a whole cluster: what the labels of a namespace ask of its
-// Pods, and the sentences for those that do not keep it. The sentences are
-// those of k8s.io/pod-security-admission.
+// Tests Pod Security admission in a full cluster: what namespace labels require
+// of Pods, and the violation messages, which match
+// k8s.io/pod-security-admission.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -16,7 +16,8 @@ function kubectl(cluster: Cluster, args: string, stdin?: string): string {
   return `${run.result?.stderr}${run.result?.stdout}`;
 }
 
-/** Makes a cluster with the namespace bank, whose labels are `labels`. */
+/** Creates a cluster with a namespace `bank` that has the given Pod Security
+ *  labels. */
 function bank(...labels: readonly string[]): Cluster {
   const cluster = createCluster({ seed: 1 });
   kubectl(cluster, 'create namespace bank');
@@ -27,7 +28,8 @@ function bank(...labels: readonly string[]): Cluster {
   return cluster;
 }
 
-/** Gives the answer to a Pod with such a spec, without its usual words. */
+/** Dry-runs the creation of a Pod with this spec, and returns kubectl's output
+ *  without the boilerplate prefix. */
 function said(cluster: Cluster, spec: object, annotations = {}): string {
   const pod = {
     apiVersion: 'v1', kind: 'Pod',
@@ -48,7 +50,7 @@ const PLAIN = 'allowPrivilegeEscalation != false (container "c" must set '
   + '(pod or container "c" must set securityContext.seccompProfile.type to '
   + '"RuntimeDefault" or "Localhost")';
 
-/** Container that keeps every rule. */
+/** A container that satisfies the restricted profile. */
 const CAREFUL = {
   name: 'c', image: 'nginx:1.27', securityContext: {
     allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] },

@@ -1,4 +1,4 @@
-// YAML at the HTTP door, in bodies and in answers.
+// Tests YAML request and response bodies at the API server's HTTP endpoint.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,6 @@
+// Tests the matcher for CRD schema patterns against JavaScript's RegExp and
+// Go's regexp.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { patternOf } from
@@ -25,7 +28,8 @@ test('a pattern matches what it matches elsewhere', () => {
   }
 });
 
-/** What Go 1.26 finds, and what it does not. */
+/** Each row has a pattern, the strings that it matches in Go 1.26, and strings
+ *  that it does not. */
 const OF_GO: readonly (readonly [string, string[], string[]])[] = [
   ['^(?i)(abort|warn)?$', ['', 'Warn', 'ABORT'], ['later', 'warned']],
   ['^((?i)january|May)$', ['JANUARY', 'may'], ['March']],
@@ -60,7 +64,7 @@ test('a pattern means what it means in Go', () => {
   }
 });
 
-/** What Go 1.26 says of them. */
+/** Invalid patterns, with the error messages of Go 1.26. */
 const WRONG: readonly (readonly [string, string])[] = [
   ['(', 'missing closing ): `(`'], ['a)', 'unexpected ): `a)`'],
   ['*a', 'missing argument to repetition operator: `*`'],

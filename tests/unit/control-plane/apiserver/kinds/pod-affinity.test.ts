@@ -1,3 +1,6 @@
+// Tests merging matchLabelKeys and mismatchLabelKeys into a Pod affinity term's
+// selector.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { withLabelKeys } from

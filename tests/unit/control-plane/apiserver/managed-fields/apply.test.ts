@@ -1,5 +1,5 @@
-// Server-side apply as a component meets it. What a real server answered to
-// such requests is in tests/parity.
+// Tests server-side apply through the component client. tests/parity compares
+// it with a real API server's responses.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -94,7 +94,8 @@ function refusal(run: () => unknown): string {
   return 'none';
 }
 
-/** 'manager operation subresource' -> what it owns. */
+/** Maps each 'manager operation subresource' in managedFields to the fields
+ *  that it owns. */
 function owners({ metadata }: ApiObject): Record<string, unknown> {
   return Object.fromEntries((metadata.managedFields ?? []).map((entry) => [
     [entry.manager, entry.operation, entry.subresource].join(' ').trim(),

@@ -1,3 +1,6 @@
+// Checks our list and map merge strategies against a real API server's OpenAPI
+// documents.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
@@ -45,8 +48,9 @@ test('structs have one owner exactly where the documents say so', () => {
   }
 });
 
-/** Of groups whose documents were not recorded: what client-go's schema
- *  (applyconfigurations/internal) says to have one owner. */
+/** Whether fields are atomic, according to client-go's schema
+ *  (applyconfigurations/internal), for API groups with no recorded OpenAPI
+ *  document. */
 const OTHERS = [
   'ClusterRole.aggregationRule false', 'ClusterRoleBinding.roleRef true',
   'IngressServiceBackend.port true', 'IngressSpec.defaultBackend false',

@@ -1,5 +1,5 @@
-// Addresses, ranges and balancers' fields that the API server objects to, in
-// upstream's words.
+// Tests that invalid IP addresses, CIDR ranges and load balancer fields are
+// rejected with upstream's messages.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,5 @@
+// Tests the random number sources for UIDs and generated names.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createRandom } from '#cluster';

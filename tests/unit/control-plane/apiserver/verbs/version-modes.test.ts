@@ -1,6 +1,6 @@
-// Tries each way to name a version in a get, a list and a watch, at both doors.
-// The rows are the tables of kubernetes.io's "API concepts", and what the
-// sources of the cacher say where these are silent.
+// Tests every resourceVersion mode of get, list and watch, over both the typed
+// client and HTTP. The cases follow the tables in kubernetes.io's "API
+// concepts", and the cacher's source where those are silent.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -50,8 +50,9 @@ function firstPage(): string {
   return (read('api', { limit: 1 }) as List<ApiObject>).metadata.continue!;
 }
 
-// History: `a` and `b` at the version OLD, which is then compacted and leaves
-// the window of watches; `c` at PAST, which is still known; and `d` after that.
+// Build the history: `a` and `b` exist at version OLD, which is then compacted
+// and falls out of the watch cache. `c` is created at PAST, which is still
+// available, and `d` after that.
 create('a');
 const OLD = create('b');
 const OLD_PAGE = firstPage();
@@ -66,7 +67,8 @@ const PAGE = firstPage();
 create('d');
 const AHEAD = '99999';
 
-/** Names a version by its place in the history. */
+/** Labels a resourceVersion as 'past' or 'now', relative to the history
+ *  above. */
 function when(version: string | undefined): string {
   return Number(version) > Number(PAST) ? 'now'
     : version === PAST ? 'past' : String(version);
@@ -83,7 +85,8 @@ function wordsOf(answer: Answer): string {
   return `${names}${next === undefined ? '' : '+'} ${when(resourceVersion)}`;
 }
 
-/** Gives the answer in words, and whether the server has waited its 3 s. */
+/** Summarizes the response, with a prefix if the server first waited out its 3
+ *  s timeout. */
 function timed(ask: () => Answer): string {
   const before = plane.now;
   const words = wordsOf(ask());
@@ -131,7 +134,8 @@ for (const [version, wanted] of Object.entries(GETS)) {
   });
 }
 
-/** Version, match, the answer without a limit, and that with a limit of 2. */
+/** Each row has the resourceVersion, resourceVersionMatch, and the expected
+ *  response without a limit and with a limit of 2. */
 const LISTS: readonly (readonly [Version, string, Wanted, Wanted])[] = [
   ['unset', '', 'abcd now', 'ab+ now'],
   ['empty', '', 'abcd now', 'ab+ now'],
@@ -241,8 +245,9 @@ test('refuses a query whose limit or time-out is no number', () => {
 const SIGNS: Readonly<Record<string, string>> =
   { ADDED: '+', MODIFIED: '~', DELETED: '-' };
 
-/** Watches for 5 s. `|` is the bookmark behind initial events, and `.` any
- *  other; of these a client cannot know how many come, so they count as one. */
+/** Watches for 5 s and summarizes the events. `|` is the bookmark that ends the
+ *  initial events. `.` is any run of other bookmarks, whose number is
+ *  unspecified. */
 function watched(door: Door, asked: RequestOptions): string {
   const options = { ...asked, timeoutSeconds: 5 };
   const log = plane.watch(door === 'api'
@@ -269,7 +274,8 @@ const EXPIRED = /^ERROR 410 Expired too old resource version: \d+ \(\d+\)$/;
 const NEVER = /^ERROR 504 Timeout .*Too large resource version: 99999,/;
 const BROKEN = `500 - ${NO_NUMBER}`;
 
-/** Version, sendInitialEvents, the events without bookmarks, and with them. */
+/** Each row has the resourceVersion, sendInitialEvents, and the expected events
+ *  without and with bookmarks. */
 const WATCHES: readonly (
   readonly [Version, boolean | undefined, Wanted, Wanted]
 )[] = [

@@ -1,4 +1,4 @@
-// CronJobs in a whole cluster: by which clock they go, and what they tell.
+// Tests CronJobs in a full cluster: their schedules, time zones and Events.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -24,7 +24,7 @@ function cronJobOf(spec: object, command = 'date'): string {
 const EPOCH = '2026-11-21T09:30:00Z';
 const SCHEDULED = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
 
-/** Lists the times for which there are Jobs. */
+/** Lists the scheduled times of the existing Jobs. */
 function timesIn(cluster: Cluster): readonly (string | undefined)[] {
   return cluster.objects<batchv1.Job>('jobs.batch').map(({ metadata }) =>
     metadata.annotations?.[SCHEDULED]).sort();

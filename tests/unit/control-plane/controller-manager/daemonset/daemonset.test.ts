@@ -1,4 +1,4 @@
-// DaemonSets in a whole cluster: how they renew and replace their Pods.
+// Tests how DaemonSets update and replace their Pods in a full cluster.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -62,7 +62,8 @@ test('the first Pod that fails is replaced at once, with each template', () => {
       + '-p {"status":{"phase":"Failed"}}');
     return name;
   };
-  /** Fails the Pod and says whether another is there 100 ms later. */
+  /** Marks the Pod as failed, and returns whether it has been replaced 100 ms
+   *  later. */
   const isReplacedAtOnce = (): boolean => {
     const name = fail();
     cluster.run('100ms');

@@ -1,5 +1,5 @@
-// Rolling updates whose steps somebody else decides, and sets that people scale
-// by hand.
+// Tests Deployments with a custom rolling update step, and ReplicaSets that a
+// user scales manually.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '../../../../../engine/index.ts';
@@ -22,7 +22,7 @@ function sizesOf(cluster: Cluster): number[] {
     .map(({ spec }) => spec.replicas ?? 1);
 }
 
-/** Sizes as they were written, in order: 'new=1', 'old=2'. */
+/** Lists each change of a ReplicaSet's size in order, as 'image=replicas'. */
 function writtenIn(cluster: Cluster): string[] {
   const written: string[] = [];
   for (const entry of cluster.entries()) {

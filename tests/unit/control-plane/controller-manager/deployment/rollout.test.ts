@@ -1,4 +1,4 @@
-// What a Deployment says and does on its way from one template to the next.
+// Tests a Deployment's conditions, Events and scaling steps during a rollout.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '../../../../../engine/index.ts';
@@ -35,7 +35,7 @@ function statusOf(cluster: Cluster): appsv1.DeploymentStatus {
   )!.status!;
 }
 
-/** 'Progressing=Unknown DeploymentPaused' */
+/** Formats each condition like 'Progressing=Unknown DeploymentPaused'. */
 function conditionsOf({ conditions = [] }: {
   readonly conditions?: readonly (v1.PodCondition
     | appsv1.DeploymentCondition)[];
@@ -44,7 +44,7 @@ function conditionsOf({ conditions = [] }: {
     `${type}=${status} ${reason}`);
 }
 
-/** Oldest first. */
+/** Returns the ReplicaSets, oldest revision first. */
 function setsOf(cluster: Cluster): readonly appsv1.ReplicaSet[] {
   const revision = ({ metadata }: appsv1.ReplicaSet): number =>
     Number(metadata.annotations?.['deployment.kubernetes.io/revision']);
@@ -131,7 +131,8 @@ test('what is not available goes in a step of its own', () => {
   cluster.run('10s');
   const [old] = setsOf(cluster);
   const [pod] = cluster.objects<v1.Pod>('pods');
-  // The first restart comes at once, the second after ten seconds.
+  // Crash the container twice, because the first restart is immediate and only
+  // the second waits ten seconds.
   for (let time = 1; time <= 2; time += 1) {
     cluster.tell(`shim/${pod!.spec.nodeName}`,
       { exit: `${pod!.metadata.name}/web`, code: 1 });

@@ -1,4 +1,5 @@
-// trafficDistribution: the hints in slices, and where requests go by them.
+// Tests trafficDistribution: the hints in EndpointSlices, and how requests are
+// routed by them.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

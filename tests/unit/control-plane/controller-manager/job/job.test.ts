@@ -34,7 +34,7 @@ function countsIn(cluster: Cluster): readonly (number | undefined)[] {
   return [active, succeeded, failed];
 }
 
-/** Type and reason of the condition that ended the Job. */
+/** Returns the type and reason of the Job's Complete or Failed condition. */
 function endOf(cluster: Cluster): string {
   return (jobIn(cluster).status.conditions ?? [])
     .filter(({ type }) => type === 'Complete' || type === 'Failed')
@@ -221,7 +221,7 @@ test('the server says what is wrong with a policy', () => {
   ] as const) assert.ok(wrong(spec).includes(text), wrong(spec));
 });
 
-/** Lists what has become of all Pods that there ever were. */
+/** Counts all Pods that were ever created. */
 function everMadeIn(cluster: Cluster): number {
   return [...cluster.entries()].filter((entry) => entry.kind === 'stored'
     && entry.resource === 'pods' && entry.before === undefined).length;
@@ -233,7 +233,8 @@ test('no Pod is made anew while the Job that counted it is not seen', () => {
   apply(cluster, jobOf(spec, 'sleep 4'));
   const isDone = ({ status }: v1.Pod): boolean => status.phase === 'Succeeded';
   cluster.runUntil(() => podsIn(cluster).some(isDone));
-  // Pods are seen again at once, and the Job only some seconds later.
+  // After the watches expire, the controller relists Pods at once but Jobs only
+  // 5 s later.
   cluster.interfere({
     method: 'jobs.list', of: 'job-controller', what: 'delay',
     ms: [5_000, 5_000], once: true,

@@ -1,4 +1,5 @@
-// Ranges of nodes: who gives them, and what waits for them.
+// Tests how nodes get their Pod CIDRs, and what cannot proceed until they have
+// one.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

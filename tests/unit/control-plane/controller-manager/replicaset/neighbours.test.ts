@@ -1,4 +1,5 @@
-// Two Pods stand on node-1 and a far younger one on node-2; then one is to go.
+// Puts two Pods on node-1 and a much newer one on node-2, scales down by one,
+// and returns the remaining Pods' nodes.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '@clusterwright/engine';

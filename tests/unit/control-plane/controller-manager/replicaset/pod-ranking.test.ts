@@ -1,4 +1,4 @@
-// Who goes when a ReplicaSet has too many Pods.
+// Tests the order in which a ReplicaSet deletes surplus Pods.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inOrderOfDeletion } from
@@ -7,7 +7,8 @@ import type * as v1 from '../../../../../engine/machinery/api/v1.ts';
 
 const NOW = Date.parse('2026-01-01T01:00:00Z');
 
-/** A ready Pod on a node of its own, created and ready so many seconds ago. */
+/** Builds a Pod on its own node that was created and became ready `age` seconds
+ *  ago. */
 function pod(uid: string, age: number): v1.Pod {
   const time = new Date(NOW - age * 1_000).toISOString()
     .replace('.000Z', 'Z');

@@ -1,5 +1,5 @@
-// ReplicationControllers: what their API fills in and refuses, and that the
-// ReplicaSets' controller looks after them.
+// Tests ReplicationControllers: defaulting, validation, and reconciliation by
+// the ReplicaSet controller's logic.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -21,7 +21,7 @@ function manifest(spec: object = {}, name = 'web'): string {
   });
 }
 
-/** Makes a cluster with two Pods of a ReplicationController. */
+/** Creates a cluster with a ReplicationController that has two Pods. */
 function withTwo(): Shell {
   const shell = new Shell({ nodes: 2 });
   shell.say('apply -f -', manifest({ replicas: 2 }));

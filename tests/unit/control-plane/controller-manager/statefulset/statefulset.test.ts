@@ -1,5 +1,5 @@
-// StatefulSets in a whole cluster: what becomes of their claims, and which Pods
-// they renew.
+// Tests StatefulSets in a full cluster: the lifecycle of their claims, and
+// which Pods they update.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

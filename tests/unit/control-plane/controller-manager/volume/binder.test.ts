@@ -1,12 +1,12 @@
-// Claims, volumes and the Pods that need them, in a whole cluster. What goes
-// well is held against the recording pv-pvc; here is what can go wrong.
+// Tests binding claims to volumes in a full cluster, mainly failure cases. The
+// normal path is compared with the `pv-pvc` recording elsewhere.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '@clusterwright/engine';
 import type { Cluster, v1 } from '@clusterwright/engine';
 
-/** The one folder that Kubernetes itself empties. */
+/** The only directory under which Kubernetes deletes hostPath volumes. */
 const TEMPORARY = ['', 'tmp', ''].join('/');
 
 function volumeOf(name: string, more = ''): string {
@@ -66,7 +66,7 @@ function apply(cluster: Cluster, ...manifests: string[]): void {
   assert.match(said, /^(\S+ created\n)+(Warning: .*Recycle.*\n)?$/);
 }
 
-/** The Events' texts about an object, once each. */
+/** Returns the distinct Events about an object, as 'Reason: message'. */
 function toldOf(cluster: Cluster, name: string): string[] {
   const { items } = JSON.parse(kubectl(cluster, 'get events -o json')) as
     { readonly items: readonly v1.Event[] };
@@ -165,7 +165,7 @@ test('a claim whose volume is taken away is lost', () => {
   apply(cluster, volumeOf('disk'), claimOf('data'));
   cluster.run('2s');
   kubectl(cluster, 'delete pv disk --wait=false');
-  // It is in use, and stays until somebody takes its finalizer.
+  // The volume is in use, so it stays until its finalizer is removed.
   cluster.run('5s');
   assert.deepEqual(phases(cluster, 'persistentvolumes'), ['Bound']);
   kubectl(cluster,

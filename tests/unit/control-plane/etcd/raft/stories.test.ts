@@ -1,5 +1,6 @@
-// Goldens of Raft's core. Entries are written index/term:data. `messages` and
-// `logs` deliver all that is under way, and print that or what it has led to.
+// Golden tests of the Raft core. Entries are written as index/term:data. The
+// commands `messages` and `logs` both deliver all messages in flight, and print
+// the messages or the resulting logs.
 import assert from 'node:assert/strict';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

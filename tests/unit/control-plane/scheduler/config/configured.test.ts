@@ -1,3 +1,5 @@
+// Tests how a KubeSchedulerConfiguration affects scheduling in a full cluster.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '../../../../../engine/index.ts';

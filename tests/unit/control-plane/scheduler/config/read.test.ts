@@ -1,3 +1,5 @@
+// Tests parsing and validating a KubeSchedulerConfiguration.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { OWN_PLUGINS }
@@ -92,7 +94,7 @@ profiles: null
 `), 'none');
 });
 
-/** Profiles, and upstream's answer to each. */
+/** Invalid profiles, each with upstream's error message. */
 const WRONG_PROFILES: readonly (readonly [string, string])[] = [
   ['{plugin: {}}', 'strict decoding error: unknown field "profiles[0].plugin"'],
   ['{schedulername: a}', 'strict decoding error: unknown field '
@@ -133,7 +135,8 @@ test('refuses wrong profiles with upstream\'s words', () => {
   assert.deepEqual(found, WRONG_PROFILES.map(([, expected]) => expected));
 });
 
-/** Arguments of a plugin, and upstream's answer below their path. */
+/** Invalid plugin arguments: the plugin's name, its args, and upstream's error
+ *  message after the common path prefix. */
 const WRONG_ARGS: readonly (readonly [string, string, string])[] = [
   ['NodeResourcesFit', '{scoringStrategy: {type: Most}}',
     '.scoringStrategy.type: Unsupported value: "Most": supported values: '

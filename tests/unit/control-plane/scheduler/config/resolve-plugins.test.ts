@@ -1,3 +1,6 @@
+// Tests how a profile's enabled and disabled plugins are merged with the
+// defaults.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { planOf }

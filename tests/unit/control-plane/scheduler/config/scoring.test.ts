@@ -1,4 +1,5 @@
-// Expected numbers are worked out from upstream's formulas.
+// Tests configurable scoring strategies. The expected numbers are derived from
+// upstream's formulas.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Cache } from '../../../../../engine/control-plane/scheduler/cache.ts';
@@ -21,7 +22,8 @@ function podOf(uid: string, requests: Readonly<Record<string, string>>) {
   } as unknown as v1.Pod);
 }
 
-/** Scores a node of 4 CPUs, 8Gi and 4 GPUs on which a Pod has 1, 4Gi and 1. */
+/** Scores a new Pod on a node with 4 CPUs, 8Gi and 4 GPUs, of which an existing
+ *  Pod requests 1 CPU, 4Gi and 1 GPU. */
 function scoreOf(
   plugin: ScorePlugin,
   requests: Readonly<Record<string, string>>,
@@ -46,7 +48,7 @@ test('packs by the resources and weights that are named', () => {
   });
   // cpu (1 + 1) / 4 = 50, GPU (1 + 2) / 4 = 75: (3 * 50 + 75) / 4.
   assert.equal(scoreOf(plugin, { cpu: '1', [GPU]: '2' }), 56);
-  // GPUs do not count for a Pod that wants none.
+  // GPUs do not count for a Pod that requests none.
   assert.equal(scoreOf(plugin, { cpu: '1' }), 50);
 });
 
@@ -63,9 +65,9 @@ test('follows the lines of a shape', () => {
       },
     },
   });
-  // cpu is half full: 100. Memory is at 75 %: half of the way down, 50.
+  // CPU is at 50%, which scores 100. Memory is at 75%, which scores 50.
   assert.equal(scoreOf(plugin, { cpu: '1', memory: '2Gi' }), 75);
-  // Resources with a score of 0 do not count, as upstream has it.
+  // As in upstream, a resource with a score of 0 is left out of the average.
   assert.equal(scoreOf(plugin, { cpu: '1', memory: '4Gi' }), 100);
 });
 
@@ -73,7 +75,8 @@ test('balances three resources by their standard deviation', () => {
   const plugin = balancedScoreBy({
     resources: [{ name: 'cpu' }, { name: 'memory' }, { name: GPU }],
   });
-  // Shares of 25, 50 and 25 % deviate by 11.8: 88. Then all have 50 %: 100.
+  // Before the Pod, utilizations of 25, 50 and 25% have a standard deviation of
+  // 11.8, for a balance of 88. With it, all are at 50%, for 100.
   assert.equal(scoreOf(plugin, { cpu: '1', [GPU]: '1' }), 81);
   assert.equal(scoreOf(plugin, {}), undefined);
 });

@@ -1,3 +1,5 @@
+// Tests user-written scheduler plugins at each extension point.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster, schedulerWithPlugins }
@@ -9,7 +11,8 @@ const HEAD = `apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration
 `;
 
-/** Makes a cluster whose default profile has the plugin at all its points. */
+/** Creates a cluster whose default profile enables the plugin, by default at
+ *  all its extension points. */
 function clusterWith(
   plugin: SchedulerPlugin,
   plugins = `multiPoint: {enabled: [{name: ${plugin.name}}]}`,

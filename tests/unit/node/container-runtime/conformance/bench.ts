@@ -1,5 +1,5 @@
-// A node with a runtime and no cluster: a test stands where its kubelet would,
-// and speaks the CRI.
+// A fixture for CRI conformance tests: one node with a container runtime and no
+// control plane. The test takes the kubelet's place.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -21,7 +21,7 @@ import type {
 
 export type NodeOptions = Omit<NodeSpec, 'name'>;
 
-/** What a test is given: the node's runtime, and a clock. */
+/** The context passed to a test: the node's CRI client, a clock and `spawn`. */
 export interface Bench extends Pick<KubeletContext, 'clock' | 'spawn'> {
   readonly cri: Cri;
 }
@@ -32,13 +32,13 @@ const NOBODY = Object.fromEntries(
 );
 export const ABOUT: About = { pod: 'default/web' };
 
-/** Every runtime that a node may have. Each has to pass each test. */
+/** All supported runtimes. Each must pass every test. */
 const RUNTIMES: Readonly<Record<string, NodeOptions>> = {
   containerd: {},
   'cri-o': { runtime: 'cri-o' },
 };
 
-/** One sentence of the contract, held against every runtime. */
+/** Declares a test of one rule of the CRI contract, for every runtime. */
 export function everyRuntime(
   sentence: string,
   run: (bench: Bench) => Process,
@@ -49,8 +49,8 @@ export function everyRuntime(
   }
 }
 
-/** Runs a test beside the runtime of a node; `meanwhile` is what happens to
- *  the node from outside. Throws what the test threw. */
+/** Runs a test against a node's runtime, and rethrows its error. `meanwhile`
+ *  can inject faults from outside. */
 export function onNode(
   node: NodeOptions,
   test: (bench: Bench) => Process,
@@ -79,7 +79,8 @@ export function onNode(
   assert.ok(hasEnded, 'the runtime answers within ten minutes');
 }
 
-/** What a call failed with; a call that did not fail fails the test. */
+/** Returns the error that a call throws. Fails the test if the call
+ *  succeeds. */
 export function* failure(
   call: () => Call<unknown> | Process<unknown>,
 ): Process<ApiError> {
@@ -98,7 +99,7 @@ export function sandbox(name = 'web', attempt = 0): SandboxConfig {
   };
 }
 
-/** One that runs a script of busybox. */
+/** Builds the config of a busybox container that runs a shell script. */
 export function container(
   script: string,
   more: Partial<ContainerConfig> = {},
@@ -110,7 +111,7 @@ export function container(
   };
 }
 
-/** A container of a new sandbox, with its image, started. */
+/** Pulls the image, creates a sandbox, and starts a container in it. */
 export function* started(
   cri: Cri,
   config: ContainerConfig,

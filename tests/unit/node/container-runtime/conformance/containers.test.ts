@@ -1,4 +1,4 @@
-// What engine/node/kubelet/cri.ts says of a runtime and its containers.
+// Tests the container calls of the CRI contract in engine/node/kubelet/cri.ts.
 
 import assert from 'node:assert/strict';
 import type { Process } from '../../../../../engine/kernel/process.ts';
@@ -187,7 +187,7 @@ everyRuntime('containers live on while their runtime is away',
     const short = yield* cri.containerStatus(id);
     yield* clock.sleep(2_000);
     yield* untilItAnswers(bench);
-    // It looks after its containers as soon as it is there.
+    // Give the restarted runtime a moment to recover its containers' state.
     yield* clock.sleep(100);
     const now = yield* cri.containerStatus(id);
     assert.equal(now.startedAt, short.startedAt);

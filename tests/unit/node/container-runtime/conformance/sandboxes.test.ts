@@ -1,4 +1,4 @@
-// What engine/node/kubelet/cri.ts says of a runtime and its sandboxes.
+// Tests the sandbox calls of the CRI contract in engine/node/kubelet/cri.ts.
 
 import assert from 'node:assert/strict';
 import type { ContainerEvent }
