@@ -16,7 +16,8 @@ import type { Arguments }
 import { textOf } from '../../../exercises/06-network/cluster-dns/messages.ts';
 import { Zone } from '../../../exercises/06-network/cluster-dns/model.ts';
 
-/** The kit's default output limit, beyond which an answer is truncated. */
+/** The exercise kit's default output limit, in characters. Longer answers are
+ *  truncated. */
 const TEXT_MAX = 100;
 
 function ofEngine({ question, services, slices }: Arguments): string {

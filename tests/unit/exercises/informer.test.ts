@@ -1,5 +1,6 @@
-// Tests the informer exercise: its scripts match the recording, malformed
-// transcripts prove nothing, and the engine's controllers work on the solution.
+// Tests the informer exercise: its scripted responses match a real cluster's
+// recording, malformed transcripts earn no points, and the engine's controllers
+// work with the solution's informer.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,6 @@
-// Each check of the kubelet's stages pays for what it has seen happen: a file
-// that does nothing proves nothing, and one wrong number costs its own check.
+// Tests scoring in the kubelet exercises. A check awards points only for
+// behavior that it observed, so a no-op answer earns nothing, and one wrong
+// value fails only the check that covers it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ownComponent } from '../../../cli/check/load-unsandboxed.ts';
@@ -8,7 +9,8 @@ import type { LoadedExercise } from '../../../cli/course/exercises.ts';
 import { hop } from '../../../cli/hop.ts';
 import { playTrial } from '../../../grader/judge/trial.ts';
 
-/** The checks that hold in all scenarios and are proven in one. */
+/** Returns the IDs of the checks that hold in every scenario and were exercised
+ *  in at least one. */
 async function earned(
   { exercise, folder }: LoadedExercise, text: string,
 ): Promise<string[]> {
@@ -31,9 +33,11 @@ async function earned(
 }
 
 interface Stage {
-  /** What it adds, once empty and once only looking around. */
+  /** The functions that this stage adds, by name. Each source text only reads
+   *  state and changes nothing. */
   readonly functions: Readonly<Record<string, string>>;
-  /** A slip in the solution, and the one check that it costs. */
+  /** A small mistake to patch into the solution, and the only check that it
+   *  should fail. */
   readonly slip: readonly [from: string, to: string, check: string];
 }
 
@@ -72,7 +76,7 @@ const STAGES: Readonly<Record<string, Stage>> = {
   },
 };
 
-/** The starter with other functions in the place of its own. */
+/** Returns the starter code with the named functions replaced. */
 function withFunctions(
   starter: string, functions: readonly (readonly [string, string])[],
 ): string {

@@ -55,7 +55,7 @@ async function failuresIn(name: string, create: () => MvccStore) {
 }
 
 test('the solution and the engine\'s store agree on every question', () => {
-  // The kit can store 500 distinct outputs.
+  // The exercise kit can store at most 500 distinct outputs.
   assert.ok(ALL.length > 400 && ALL.length < 500);
   assert.deepEqual(ALL.map((each) => expectedOutput(createStore, each)),
     ALL.map((each) => expectedOutput(model, each)));

@@ -1,5 +1,5 @@
-// The checks of node-taint say what the real controller's rate would be. Here
-// the engine's own is asked.
+// Compares the tainting rates that the node-taint exercise expects with those
+// of the engine's node lifecycle controller.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,6 @@
-// Tests what the raft-election verdicts rely on: the search finishes within its
-// limits, covers every kind of step, and does not trust the record.
+// Tests what grading raft-election relies on: the state space search finishes
+// within its limits, covers every kind of step, and validates the recorded
+// answers that it replays.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -20,7 +21,7 @@ import * as ours
 
 const solution: Learner = ours;
 const SETUPS = setupsIn({});
-/** One candidate among three. */
+/** Only the first setup: three members, one of which is a candidate. */
 const FIRST = SETUPS.slice(0, 1);
 
 function explored(learner: Learner, setups = SETUPS) {

@@ -1,5 +1,5 @@
-// Compares the rollout exercise's rules with the engine's own step, which
-// behaves like upstream's.
+// Checks that the engine's rolling update step, which behaves like upstream's,
+// satisfies the rules of the rollout exercise.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { appsv1 } from '#engine';

@@ -1,4 +1,5 @@
-// Compares the oracle of scheduler-filter with the engine's scheduler.
+// Compares the expected answers of the scheduler-filter exercise with the
+// engine's scheduler.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

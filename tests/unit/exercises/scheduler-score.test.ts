@@ -1,5 +1,6 @@
-// Compares the oracle of scheduler-score with the engine's scheduler, which in
-// turn is compared with recordings of the real one.
+// Compares the expected answers of the scheduler-score exercise with the
+// engine's scheduler, which is itself tested against recordings of the real
+// one.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,6 @@
-// Compares the workqueue model with the engine's queue, and the engine's
-// controllers on the solution's queue with the same controllers on their own.
+// Compares the workqueue exercise's model with the engine's queue, and checks
+// that the engine's controllers make the same writes with the solution's queue
+// as with their own.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

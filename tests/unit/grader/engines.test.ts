@@ -1,5 +1,6 @@
-// Several engines play one submission: the verdict is that of a single one,
-// and what is known is told at once.
+// Tests grading one submission on several engines in parallel. The verdict must
+// match that of a single engine, and failures are reported as soon as they are
+// known.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -46,7 +47,8 @@ function verdictOn(
 
 const baselines = new Map<Component, Verdict>();
 
-/** The verdict of a single engine, which several tests compare with. */
+/** Returns the cached single-engine verdict, which several tests compare
+ *  with. */
 async function baselineOf(component: Component): Promise<Verdict> {
   const verdict = baselines.get(component) ?? await verdictOn(component);
   baselines.set(component, verdict);
@@ -54,7 +56,8 @@ async function baselineOf(component: Component): Promise<Verdict> {
 }
 
 const right = harness(solution);
-/** Fails some checks, in some scenarios. */
+/** An answer that stops working after 20 s, so it fails some checks in some
+ *  scenarios. */
 const forgetful = harness({
   ...solution,
   keepOne: async (...given: Parameters<typeof solution.keepOne>) => {
@@ -62,7 +65,8 @@ const forgetful = harness({
     if (clock.now() < 20_000) await solution.keepOne(...given);
   },
 });
-/** Ends early, but only in one scenario. */
+/** An answer that floods the API server after 40 s, which ends the run early in
+ *  one scenario. */
 const flooding = harness({
   ...solution,
   keepOne: async (...given: Parameters<typeof solution.keepOne>) => {
@@ -83,7 +87,7 @@ for (const [name, component] of Object.entries(components)) {
   });
 }
 
-/** All but how many runs it was asked in by then. */
+/** Serializes a check result without `tried`, the number of runs so far. */
 function wordsOf(check: CheckResult): string {
   return JSON.stringify({ ...check, tried: undefined });
 }
@@ -121,7 +125,7 @@ test('who abandons a verdict gets none', async () => {
   await assert.rejects(judged, Abandoned);
 });
 
-/** Both ends of a wire that carries clones. */
+/** Returns both ends of a message channel that delivers structured clones. */
 function wire(): [Link, Link] {
   const hears: ((message: unknown) => void)[] = [() => {}, () => {}];
   const end = (own: number): Link => ({

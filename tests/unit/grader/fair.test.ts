@@ -1,4 +1,5 @@
-// Every check pays for what it has seen hold, whatever else is wrong.
+// Tests partial credit: each check that passes awards its points, whatever else
+// is wrong with the submission.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { loadExercise } from '../../../cli/course/exercises.ts';
@@ -8,7 +9,7 @@ const loaded = await loadExercise('first-loop');
 const judge = new TextJudge(1);
 after(() => judge.close());
 
-/** The solution with something else in it. */
+/** Grades the solution with `from` replaced by `to`. */
 async function judged(from: string, to: string) {
   const code = loaded.solution.replace(from, to);
   assert.notEqual(code, loaded.solution);

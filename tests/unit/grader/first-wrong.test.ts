@@ -1,5 +1,6 @@
-// The first wrong step is the learner's own: what a failure names, or what was
-// due by then. A row that both runs have is never marked.
+// Tests which timeline row is marked as the learner's first wrong step: the
+// step that the failure names, or the one that was due by then. A row that is
+// the same in the reference run is never marked.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { EntryBody, JournalEntry } from '../../../engine/index.ts';
@@ -22,7 +23,7 @@ function node(name: string, by = OWN): EntryBody {
   return stored({ resource: 'nodes', key: name, by, after });
 }
 
-/** The marked row, and what stands in its two cells. */
+/** Returns the marked row's time and the text of its two cells. */
 function marked(
   yours: readonly JournalEntry[], reference: readonly JournalEntry[],
   failure: Partial<Failure>,
@@ -93,6 +94,6 @@ test('no near-miss of first-loop has its mark on an equal row', async () => {
   } finally {
     judge.close();
   }
-  // One piles up reads, which no timeline shows.
+  // One wrong answer only makes too many reads, which timelines do not show.
   assert.equal(marks, misses.size - 1);
 });

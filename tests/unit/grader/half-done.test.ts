@@ -1,5 +1,6 @@
-// Filling one more gap of a starter never costs points. It would where a check
-// is paid for because what it speaks about did not happen.
+// Completing one more part of an exercise must never lower the score. That
+// could happen if a check passed only because the behavior it tests never
+// occurred.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,11 +9,13 @@ import { paidFor } from './paid-for.ts';
 
 interface Gap {
   readonly about: string;
-  /** Parts of the solution, and what stands there before. */
+  /** Pairs of solution code and the stub that stands in for it while this part
+   *  is unfinished. */
   readonly undone: readonly (readonly [filled: string, empty: string])[];
 }
 
-/** Gaps left to somebody who has filled the others, in order. */
+/** The last unfinished parts of each exercise, in the order in which a learner
+ *  would complete them. */
 const LEFT: Readonly<Record<string, readonly Gap[]>> = {
   'scheduler-filter': [{
     about: 'taints',

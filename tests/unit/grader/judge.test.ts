@@ -1,3 +1,5 @@
+// Tests that a partly correct answer earns some points but fails overall.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadExercise } from '../../../cli/course/exercises.ts';

@@ -1,5 +1,5 @@
-// A failed check points at the learner's line, with what the names there
-// stood for.
+// Tests that a failed check points to a line of the learner's code and shows
+// the values of the variables on that line.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { loadExercise } from '../../../cli/course/exercises.ts';
@@ -74,7 +74,8 @@ test('a wrong answer is pointed at where it was decided', async () => {
 
 test('what one function lets pass, another question tells', async () => {
   const { lens } = await filterFailure('taint-first-only');
-  // The end of tainted(), which refuses others for the reason that was missed.
+  // The marked line is the end of tainted(), the function that returns the
+  // missing reason in other test cases.
   assert.equal(lens!.code, 'return undefined;');
   assert.equal(lens!.other?.isCaller, false);
   assert.match(lens!.other.code, /tolerates\(/);
@@ -132,7 +133,8 @@ test('who wants no line waits for none', async () => {
   assert.deepEqual(told, []);
 });
 
-/** What code may look like; the last line gives what became of it. */
+/** Sample code with a wide range of syntax, to test instrumentation. The last
+ *  line collects the results. */
 const ODD = `let count = 0
 const twice = (n) => n * 2, boxed = () => ({ count })
 function* numbers(a, { b: [c] } = { b: [1] }, ...rest) {

@@ -1,5 +1,5 @@
-// Code that runs into an error of the language has not passed, and is told
-// where; what it prints is kept.
+// Tests that a runtime error such as a TypeError fails the submission and is
+// reported with its line, and that console output is captured.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { loadExercise } from '../../../cli/course/exercises.ts';
@@ -9,7 +9,7 @@ const loaded = await loadExercise('first-loop');
 const judge = new TextJudge(1);
 after(() => judge.close());
 
-/** The solution with a line more at its beginning. */
+/** Grades the solution with `line` inserted at the start of keepOne(). */
 function judged(line: string) {
   const code = loaded.solution.replace('  const pod = await read(',
     `  ${line}\n  const pod = await read(`);

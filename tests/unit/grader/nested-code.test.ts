@@ -1,4 +1,5 @@
-// Code that fills the compiler's stack is its author's affair alone.
+// Code that is nested deeply enough to overflow the compiler's stack must be
+// reported as a compile error, not crash the grader.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadExercise } from '../../../cli/course/exercises.ts';

@@ -1,5 +1,5 @@
-// Plays a text of ours in an exercise's scenarios, as a learner's file, and
-// tells what it would be paid for.
+// Runs trusted source code as an answer in an exercise's scenarios, to find out
+// which checks would award points.
 
 import { ownComponent } from '../../../cli/check/load-unsandboxed.ts';
 import { hop } from '../../../cli/hop.ts';
@@ -7,7 +7,8 @@ import { isOn } from '../../../grader/exercise/exercise.ts';
 import type { Exercise } from '../../../grader/exercise/exercise.ts';
 import { playTrial } from '../../../grader/judge/trial.ts';
 
-/** Lists the checks that hold in each run and are shown by one. */
+/** Returns the IDs of the checks that hold in every run and were exercised in
+ *  at least one. */
 export async function paidFor(
   exercise: Exercise, folder: string, text: string,
 ): Promise<readonly string[]> {

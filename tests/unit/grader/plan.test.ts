@@ -1,3 +1,5 @@
+// Tests which scenarios are run for an exercise that builds on earlier stages.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { playsOf } from '../../../grader/judge/trial-plan.ts';

@@ -1,4 +1,5 @@
-// The probe knows who has called a function, while others run in between.
+// Tests that tracing attributes each line to the right caller, even when async
+// functions interleave.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { shown } from '../../../grader/sandbox/console.ts';

@@ -1,3 +1,6 @@
+// Tests combinations() and deepFreeze(), which are used to build test case
+// inputs.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { combinations, deepFreeze }

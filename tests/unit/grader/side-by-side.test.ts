@@ -1,4 +1,5 @@
-// Checks the two runs that follow a pass, and what the terminal shows of them.
+// Tests the side-by-side comparison of the learner's run and the reference run
+// that is shown after passing, including its terminal output.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadExercise } from '../../../cli/course/exercises.ts';
@@ -11,7 +12,8 @@ import { playSideBySide } from '../../../grader/judge/side-by-side.ts';
 
 const LOOK = { width: 100, ink: (_: string, text: string) => text };
 
-/** Plays first-loop, whose slot has no component of the engine's. */
+/** Runs first-loop side by side with its solution, since the engine has no
+ *  built-in component for that exercise. */
 async function besideSolution(yours: (solution: Component) => Component) {
   const { exercise, reference } = await loadExercise('first-loop');
   const { spec } = exercise;

@@ -1,3 +1,6 @@
+// Tests joining a multi-stage exercise's files into the single file that the
+// learner edits.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { joinStages } from '../../../grader/base/join-stages.ts';

@@ -1,5 +1,6 @@
-// A check pays where a run has shown it hold. So a file that does nothing, or
-// only reads, is paid for nothing; and one with a wrong number loses one check.
+// A check awards points only if a run exercised it and it held. So an answer
+// that does nothing, or only reads, earns nothing, and an answer with one wrong
+// value loses exactly one check.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -10,8 +11,8 @@ import type { ScenarioSpec } from '../../../grader/exercise/exercise.ts';
 import { playTrial } from '../../../grader/judge/trial.ts';
 import { paidFor } from './paid-for.ts';
 
-/** By exercise, files that do not do what was asked, beside the starter. They
- *  stand in the exercise's folder. */
+/** Answers that should earn no points, like the starter code, by exercise.
+ *  Their imports are resolved from the exercise's folder. */
 const IDLE: Readonly<Record<string, readonly string[]>> = {
   'first-loop': [`
     export async function keepOne() {}
@@ -123,7 +124,8 @@ const IDLE: Readonly<Record<string, readonly string[]>> = {
   `],
 };
 
-/** A change of one number in the solution, and the check that is about it. */
+/** Each entry changes one value in a solution and names the check that should
+ *  fail as a result. */
 const WRONG_NUMBERS = [
   ['scheduler-filter', "allocatable(node)['pods'] ?? 0", '110_000',
     'no-overcommit'],
@@ -167,7 +169,8 @@ for (const [slug, from, to, check] of WRONG_NUMBERS) {
   });
 }
 
-/** Somebody else wrote to the Pod right before. */
+/** The first status patch and the first delete each get a 409 Conflict, as if
+ *  another client had just updated the Pod. */
 const REFUSED: ScenarioSpec = {
   name: 'refused', fixture: 'solo epoch=2026-12-01T00:00:00Z', run: '40s',
   seeds: [1],

@@ -1,3 +1,6 @@
+// Tests that the YAML parser rejects duplicate keys and handles very large
+// maps.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseYaml } from '../../../grader/base/yaml.ts';

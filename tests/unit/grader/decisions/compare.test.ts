@@ -1,3 +1,6 @@
+// Tests comparing a scheduler's decisions with recorded decisions of the real
+// kube-scheduler, and how differences are explained.
+
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -25,7 +28,8 @@ function compared(
 const by = (decisions: SchedulerDecisions): SlotFill =>
   schedulerWithDecisions(() => decisions);
 
-// Finds nothing in the engine's own scheduler, which decides as the real one.
+// The engine's scheduler decides like the real one, so the comparison must find
+// no differences.
 for (const table of [
   't05-pod-affinity', 't08-ports-extended-images', 't20-preemption',
   't21-preemption-51', 't63-two-profiles-311',
@@ -53,7 +57,8 @@ test('names the filter that refuses a node, and whether the file has it',
   });
 
 test('names the score that makes the difference', async () => {
-  // Nodes differ in nothing but what is free there, and the fullest one wins.
+  // The nodes differ only in free capacity, and this scheduler prefers the
+  // fullest one.
   const packing = by({
     filter: (_, { pods }) => (pods.length > 3 ? 'full' : undefined),
     score: (_, feasible) => new Map(feasible.map(({ node, pods }) =>

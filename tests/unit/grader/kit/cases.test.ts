@@ -1,3 +1,6 @@
+// Tests the exercise kit's cases(), which runs the learner's code on a list of
+// inputs and grades the outputs.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '#cluster';
@@ -5,7 +8,8 @@ import { runOf } from '#grader';
 import { cases, pass, ruleChecks, runInLockstep } from '#kit';
 import { hop } from '../../../../cli/hop.ts';
 
-/** The learner must double a number. Negative numbers are a rule apart. */
+/** A sample exercise: double a number. Negative inputs are graded under a
+ *  separate rule. */
 const DOUBLING = {
   inputs: () => [1, 2, -1, 3],
   check(input, output, { proven }) {

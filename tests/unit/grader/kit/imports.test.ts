@@ -1,3 +1,5 @@
+// Tests how imports from '#kit' are resolved and bundled for the sandbox.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as kit from '#kit';

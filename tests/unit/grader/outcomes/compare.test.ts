@@ -1,11 +1,13 @@
-// Two runs beside each other: what lasts is told, and a moment is not.
+// Tests comparing the outcomes of two runs: lasting differences are reported,
+// and brief ones are ignored.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compare, valuesAt } from '../../../../grader/outcomes/index.ts';
 import type { Outcome } from '../../../../grader/outcomes/index.ts';
 
-/** Of one thing: [seconds, value], undefined for "not there". */
+/** Builds an outcome for one Pod from [seconds, value] pairs. An undefined
+ *  value means that the Pod does not exist. */
 function outcome(...versions: [number, object | undefined][]): Outcome {
   const course = versions.map(([at, value]) =>
     ({ at, text: value === undefined ? '' : JSON.stringify(value) }));

@@ -1,4 +1,5 @@
-// Pods that a component makes for an owner are compared as a whole.
+// Tests that the Pods a controller creates for one owner are compared as a
+// group, ignoring their names and nodes.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -9,7 +10,7 @@ import type { Outcome } from '../../../../grader/outcomes/index.ts';
 const BY = 'replicaset-controller';
 const WEB = { kind: 'ReplicaSet', name: 'web', uid: 'w', controller: true };
 
-/** Makes a Pod of the set web, by the letters after its name. */
+/** Returns a Pod of the ReplicaSet web, with `letters` as its name suffix. */
 function podOf(letters: string, nodeName: string, image = 'nginx') {
   return {
     kind: 'Pod', status: {}, spec: { nodeName, containers: [{ image }] },

@@ -1,3 +1,6 @@
+// Tests reducing a scenario to the steps and manifests that are needed to
+// reproduce a difference from the solution.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { JournalEntry } from '@clusterwright/engine';
@@ -20,7 +23,8 @@ const WORLD: World = {
   files: { 'pods.yaml': `${POD}---\n${DOOR}---\n${POD}`, 'more.yaml': POD },
 };
 
-/** Plays whoever leaves a Pod ready if the right things happen. */
+/** Returns a fake scenario runner whose outcome is one Pod, ready if `isReady`
+ *  returns true for the scenario. */
 const leaves = (isReady: (world: World) => boolean): Play => (world) =>
   Promise.resolve({
     outcome: outcomeOf([{

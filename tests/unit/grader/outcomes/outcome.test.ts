@@ -1,4 +1,4 @@
-// What users can see of a run, read from a small journal.
+// Tests extracting a run's user-visible outcome from its journal.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +8,8 @@ import {
 } from '../../../../grader/outcomes/index.ts';
 import type { Outcome } from '../../../../grader/outcomes/index.ts';
 
-/** Only what is read of an entry is there. */
+/** Builds an outcome from partial entries that have only the fields outcomeOf()
+ *  reads. */
 const read = (entries: readonly object[]): Outcome =>
   outcomeOf(entries as JournalEntry[], 9);
 

@@ -1,4 +1,5 @@
-// Tests what a failed comparison says, in a learner's words.
+// Tests the message that a learner sees when their run's outcome differs from
+// the solution's.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,6 @@
+// Tests merging two saved progress files, and which earlier versions of a
+// learner's code are kept.
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -16,7 +19,8 @@ function at(minute: number): string {
   return new Date(Date.UTC(2026, 10, 21, 9, minute)).toISOString();
 }
 
-/** Few texts and times, so that equal ones meet. */
+/** Draws from only a few strings and timestamps, so that duplicates are
+ *  common. */
 const written: fc.Arbitrary<Written> = fc.record({
   text: fc.string({ maxLength: 2, unit: fc.constantFrom('a', 'b', 'c') }),
   savedAt: fc.nat({ max: 9 }).map(at),

@@ -1,3 +1,5 @@
+// Tests reading, migrating and validating saved progress files.
+
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +10,7 @@ import {
   ProgressError, readProgress,
 } from '../../../../grader/progress/schema.ts';
 
-/** As the released version 1 wrote them. */
+/** Reads a fixture that was saved by the released version 1. */
 function saved(name: string): string {
   return readFileSync(join(import.meta.dirname, 'saved', name), 'utf8');
 }

@@ -1,4 +1,5 @@
-// Tests of what a recorded metrics server answered at first.
+// Tests reading the initial CPU load from a recording of metrics server
+// responses.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

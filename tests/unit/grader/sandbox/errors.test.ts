@@ -1,5 +1,6 @@
-// What a learner's file reads of errors, in the runner's realm. The browsers'
-// realms are held to the same bytes by tests/browser/engines.test.ts.
+// Tests the error messages and stack traces that a learner's code sees in the
+// CLI's sandbox. tests/browser/engines.test.ts checks that browsers produce
+// identical output.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { ChildSandboxes } from '../../../../cli/sandbox/child-sandbox.ts';
@@ -8,7 +9,7 @@ import { tinyProgram } from '../../../harness/tiny-exercise.ts';
 const makers = new ChildSandboxes({ turnMs: 60_000, loadMs: 60_000 });
 after(() => makers.close());
 
-/** What the file logs when it starts. */
+/** Runs `text` in a sandbox and returns what it logs at startup. */
 async function logged(text: string): Promise<string[]> {
   const sandbox = await makers.open();
   try {
@@ -44,7 +45,7 @@ test('the engine\'s own words are ours, however an error is heard of',
     const lines = [3, 4, 6, 8].map((line) => `${UNDEFINED} (go.ts:${line})`);
     lines[1] = `TypeError${lines[1]}`;
     assert.deepEqual(texts.slice(0, 4), lines);
-    // The fifth effect is the timer of the sleep, which nobody lets fire here.
+    // The fifth effect is the sleep's timer, which this test never fires.
     assert.equal(texts.length, 5);
   });
 

@@ -1,5 +1,6 @@
-// A learner's file may call what ES2023 has, on every host: the list of allowed
-// members is held against the pinned Node and TypeScript's library.
+// A learner's code may use the ES2023 built-ins in every runtime. These tests
+// compare the allowlist with the pinned Node version and with TypeScript's
+// library declarations.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -14,7 +15,8 @@ import { stripTypes } from '../../../../grader/sandbox/strip.ts';
 
 const FILE = 'grader/sandbox/builtin-allowlist.ts';
 
-/** A fresh global with the file in it: Node changes some of its own. */
+/** Loads the allowlist into a fresh global object, because Node modifies some
+ *  built-ins of its main one. */
 function freshRealm(): { global: object; list: typeof members } {
   const context = vm.createContext(vm.constants.DONT_CONTEXTIFY);
   const text = partText({
@@ -46,7 +48,8 @@ test('the pinned Node has all that is on the list', () => {
   assert.deepEqual(gone, []);
 });
 
-/** The members that an editor, which knows ES2023, offers for each one. */
+/** Returns, for each expression, the members that TypeScript's ES2023 library
+ *  declares. */
 function offered(expressions: readonly string[]): string[][] {
   const file = 'expressions.ts';
   const options = {
@@ -67,10 +70,11 @@ function offered(expressions: readonly string[]): string[][] {
   });
 }
 
-/** What an object has itself, where the library says it of each instance. */
+/** Members that TypeScript declares on the prototype's type, but that exist
+ *  only on instances. */
 const OF_INSTANCES = ['cause', 'errors', 'lastIndex', 'stack'];
-/** Older than ES2023, or harmless for a reason that builtin-allowlist.ts gives,
- *  and not declared by TypeScript's library. */
+/** Allowed members that TypeScript's library does not declare. Each is older
+ *  than ES2023, or harmless for a reason given in builtin-allowlist.ts. */
 const UNDECLARED = [
   '@species', '@toStringTag', 'toString', '__defineGetter__',
   '__defineSetter__', '__lookupGetter__', '__lookupSetter__', '__proto__',
@@ -99,7 +103,8 @@ test('the list has what an editor offers, and nothing else', () => {
   assert.deepEqual(differences, []);
 });
 
-/** What a program finds from the allowed names on, path by path. */
+/** Returns every object that is reachable from the allowed globals, with the
+ *  path that leads to it. */
 function reachedFrom(global: object): Map<object, string> {
   const reached = new Map<object, string>();
   const walk = (value: unknown, path: string): void => {
@@ -114,7 +119,8 @@ function reachedFrom(global: object): Map<object, string> {
     walk(Reflect.getPrototypeOf(object), `${path}.__proto__`);
   };
   for (const name of ALLOWED) {
-    // globals.ts has a list for Math, as many of its members are refused.
+    // Math has its own list in globals.ts, because many of its members are
+    // blocked.
     if (name === 'globalThis' || name === 'Math') continue;
     walk((global as Record<string, unknown>)[name], name);
   }

@@ -1,4 +1,5 @@
-// Symbols as weak keys, in an engine that does not take them.
+// Tests the polyfill that allows symbols as WeakMap and WeakSet keys in
+// JavaScript engines that reject them.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -8,7 +9,8 @@ import { stripTypes } from '../../../../grader/sandbox/strip.ts';
 
 const FILE = 'grader/sandbox/weakmap-polyfill.ts';
 
-/** Each line is what a learner's code may ask. */
+/** A script that exercises the WeakMap and WeakSet operations that a learner's
+ *  code might use. */
 const ASKED = `(() => {
   const [one, two] = [Symbol('one'), Symbol('two')];
   const map = new WeakMap([[one, 1], [map1 = {}, 2]]);
@@ -22,7 +24,8 @@ const ASKED = `(() => {
   ].join();
 })()`;
 
-/** As Firefox has them before 146. */
+/** A script that makes WeakMap and WeakSet reject symbols, as Firefox does
+ *  before version 146. */
 const WITHOUT = `
 for (const [owner, name] of [
   [WeakMap.prototype, 'set'], [WeakSet.prototype, 'add'],

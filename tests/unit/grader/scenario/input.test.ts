@@ -1,4 +1,4 @@
-// Which files a kubectl line of a scenario is given.
+// Tests which files are loaded for a kubectl command in a scenario.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// Lines with kubectl in them, as people type them into a shell.
+// Tests scenario lines that combine kubectl with shell syntax, such as pipes,
+// redirects and heredocs.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -10,7 +11,7 @@ const FILES: Readonly<Record<string, string>> = {
   'web.yaml': 'kind: ConfigMap\napiVersion: v1\nmetadata: {name: NAME}\n',
 };
 
-/** Plays a scenario; the result is what each command but the first prints. */
+/** Runs `text` in a new cluster and returns the output of each command. */
 async function printed(text: string): Promise<readonly string[]> {
   const session = new Session({
     parseYaml,
@@ -27,7 +28,7 @@ async function printed(text: string): Promise<readonly string[]> {
   return outputs.slice(1);
 }
 
-/** Plays a single line; the result is what it prints. */
+/** Runs a single line and returns its output. */
 async function says(line: string): Promise<string> {
   return (await printed(line)).join('\n');
 }
@@ -125,6 +126,7 @@ test('kubectl need not be the first word of a shell\'s line', async () => {
     'configmap/kube-root-ca.crt');
   assert.equal(await says('cat <<EOF | kubectl apply -f -\nkind: ConfigMap\n'
     + 'apiVersion: v1\nmetadata: {name: a}\nEOF'), 'configmap/a created');
-  // Naming the component is no command line.
+  // Here kubectl is the name of a component, so the line is not a shell
+  // command.
   assert.equal(await says('pause kubectl for 1s'), 'ok');
 });

@@ -1,5 +1,5 @@
-// Each format is held against the rules of its reader: these schemas allow no
-// key that the reader does not know.
+// Validates each output format against the rules of the tool that reads it. The
+// schemas reject keys that the tool does not know.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -287,7 +287,8 @@ test('a report of one learner speaks of no class', () => {
   assert.match(text, /## First reasons/);
 });
 
-/** What a learner may have thrown, logged or called their folder. */
+/** Control sequences that a learner could put in an error, a log line or a
+ *  folder name. */
 const HOSTILE = '::stop-commands::x\n  ::error ::no\n##[error]\u009b2J'
   + '\u202eabc';
 
