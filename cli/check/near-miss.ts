@@ -15,11 +15,13 @@ const PATTERNS: Readonly<Record<string, string>> = {
   name: '[a-z0-9]+(?:[-./][a-z0-9]+)*',
 };
 
-/** {t} stands for a time, {name} for an object's name; all else is exact. */
+/** {t} stands for a time and {name} for an object's name. All else is exact,
+ *  except that the template may break a long word across lines. */
 export function isWordedAs(message: string, template: string): boolean {
   const parts = template.split(/\{(t|name)\}/);
   const source = parts.map((part, i) => (i % 2 === 1 ? PATTERNS[part]!
-    : part.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))).join('');
+    : part.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replaceAll(' ', ' ?')))
+    .join('');
   return new RegExp(`^${source}$`).test(message);
 }
 
@@ -33,23 +35,23 @@ export function nearMissProof(
   if (error !== undefined) {
     return broken(title, `${error.kind}: ${error.message} ${
       error.where ?? ''}`.trim(),
-    'A near-miss has to run: correct it until only its check fails.');
+    'A near-miss must compile and run. Fix it so that only its check fails.');
   }
   const first = firstFailed(verdict);
   if (first === undefined) {
     const gate = verdict.gates.find(({ status }) => status === 'fail');
     return broken(title, gate === undefined
       ? 'it passes' : `the gate ${gate.id} stops it: ${gate.message}`,
-    `Add to a scenario what makes it fail on ${check}.`);
+    `Extend a scenario so that this answer fails ${check}.`);
   }
   if (first.id !== check) {
     return broken(title, `fails first on ${first.id}: ${first.message}`,
-      `Let it break nothing before ${check}, or declare ${first.id}.`);
+      `Change it to fail ${check} first, or write "expect ${first.id}".`);
   }
   if (!isWordedAs(first.message, message)) {
-    return broken(title, `is told: ${first.message}`,
-      'Write these words as its message, with {t} for times, or change the '
-      + 'check\'s.');
+    return broken(title, `has another message: ${first.message}`,
+      'Copy this text to its "message" line, with {t} in place of each time, '
+      + 'or change the check.');
   }
   const { lens } = first;
   const words = `fails first on ${first.id}, in its words`;
@@ -60,10 +62,10 @@ export function nearMissProof(
   }
   return isMarked
     ? broken(title, `marks line ${lens.line}, in a function that it changes`,
-      'Take its "elsewhere" away.')
+      'Remove its "elsewhere" line.')
     : broken(title, `marks line ${lens.line}, in a function that it does not `
-      + `change: ${lens.code}`, 'Let the failure of the check name the wrong '
-      + 'step among its entries, or say why below it: "elsewhere WHY".');
+      + `change: ${lens.code}`, 'Add the request at fault to the failure\'s '
+      + '"entries", or give the near-miss a line "elsewhere REASON".');
 }
 
 function marksChange(

@@ -81,19 +81,19 @@ function starterProof({ exercise }: LoadedExercise, verdict: Verdict): Proof {
   if (error !== undefined) {
     return broken('starter', `${error.kind}: ${error.message} ${
       error.where ?? ''}`.trim(),
-    'The starter has to compile and run, with its gaps.');
+    'The starter must compile and run before its TODOs are filled in.');
   }
   if (points > 0) {
     const paid = checks.find((check) => check.points > 0)!;
     return broken('starter', `scores ${points} of ${pointsMax}, for ${paid.id}`,
-      'Name as the witness a check that holds only if something is done.');
+      'Choose a witness check that passes only when the code does something.');
   }
   const wanted = exercise.spec.starter_fails;
   const spared = wanted.find((id) =>
     checks.find((check) => check.id === id)?.status !== 'fail');
   if (spared !== undefined) {
     return broken('starter', `does not fail ${spared}`,
-      'Correct starter_fails, or leave out of the starter what it does.');
+      'Correct starter_fails, or remove the code that passes from the starter.');
   }
   return holds('starter',
     `scores 0 of ${pointsMax} and fails ${wanted.join(', ')}`);
@@ -103,8 +103,8 @@ function starterProof({ exercise }: LoadedExercise, verdict: Verdict): Proof {
 function solutionProof(title: string, verdict: Verdict): Proof {
   const { status, points, pointsMax, runs } = verdict;
   if (status !== 'pass') {
-    return broken(title, whyNot(verdict),
-      'Correct it, or the check that asks too much.');
+    return broken(title, whyNot(verdict), 'Fix this answer, or relax the '
+      + 'check. "clusterwright run EXERCISE --file FILE" shows the details.');
   }
   return holds(title,
     `${points} of ${pointsMax} points in ${counted(runs, 'run')}`);
@@ -165,7 +165,7 @@ async function* nearMissProofs(
   judge: Judge,
   extent: Extent['nearMisses'],
 ): AsyncGenerator<Proof, void, void> {
-  const fired = new Set<string>();
+  const fired = new Set([...nearMisses.values()].map(({ check }) => check));
   const whole: Part = extent === 'all' ? {} : { seeds: 'public' };
   for (const miss of nearMisses.values()) {
     const prove = async (part: Part): Promise<Proof> => nearMissProof(miss,
@@ -173,12 +173,11 @@ async function* nearMissProofs(
     let proof = await prove({ ...whole, stopAtFirst: extent === 'first' });
     // Another check may have failed in that run.
     if (!proof.holds && extent === 'first') proof = await prove(whole);
-    if (proof.holds) fired.add(miss.check);
     yield proof;
   }
   const idle = Object.keys(spec.hints).filter((id) => !fired.has(id));
   yield idle.length === 0
     ? holds('hints fire', 'each for a near-miss, none for the solution')
-    : broken('hints fire', `none meets ${idle.join(', ')}`,
-      'Add a near-miss that fails first on it, or drop its hints.');
+    : broken('hints fire', `no near-miss expects ${idle.join(', ')}`,
+      'Add a near-miss that fails that check first, or remove its hints.');
 }

@@ -44,18 +44,33 @@ export async function loadExercise(
   const textOf = (name: string): string => learnerText(folder, name, root);
   const solution = textOf('solution.ts');
   const misses = `${folder}/${proofFile(folder, 'near-misses.txt', root)}`;
+  // Proofs are read on first use. They edit the solution, so they may not match
+  // while an author is changing it, and that must not stop the grading.
+  const nearMisses = once(() =>
+    readNearMisses(readTextIfThere(root, misses) ?? '', solution, misses));
+  const equalMutants = once(() => equalMutantsIn(root, folder, solution));
+  const rightAnswers = once(() => rightAnswersIn(root, folder));
   return {
     folder, slug, exercise,
     reference: await referenceOf(root, folder),
     starter: textOf('starter.ts'),
     solution,
     contract: textOf('contract.ts'),
-    nearMisses:
-      readNearMisses(readTextIfThere(root, misses) ?? '', solution, misses),
-    equalMutants: equalMutantsIn(root, folder, solution),
-    rightAnswers: rightAnswersIn(root, folder),
+    get nearMisses() { return nearMisses(); },
+    get equalMutants() { return equalMutants(); },
+    get rightAnswers() { return rightAnswers(); },
     ground: groundOf(folder, (path) => readSource(root, path)),
   };
+}
+
+/** Like `loadExercise`, but also throws if a file in proofs/ is invalid. */
+export async function loadWithProofs(slug: string): Promise<LoadedExercise> {
+  return { ...await loadExercise(slug) };
+}
+
+function once<T extends object>(compute: () => T): () => T {
+  let value: T | undefined;
+  return () => value ??= compute();
 }
 
 function equalMutantsIn(

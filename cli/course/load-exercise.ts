@@ -80,8 +80,17 @@ export async function partOf<T>(
     ? load<T>(root, folder, name) : undefined;
 }
 
-function load<T>(root: string, folder: string, name: string): Promise<T> {
+async function load<T>(root: string, folder: string, name: string): Promise<T> {
   resolveAliasesIn(root);
   const path = runnable(root, join(folder, name));
-  return import(pathToFileURL(path).href) as Promise<T>;
+  try {
+    return await import(pathToFileURL(path).href) as T;
+  } catch (cause) {
+    // Node names the file of a syntax error or a missing export only in the
+    // first line of the stack.
+    if (!(cause instanceof SyntaxError)) throw cause;
+    const where = /^.*?(exercises[/\\].*:\d+)\n/.exec(cause.stack ?? '')?.[1];
+    throw new Error(`${where ?? `${folder}/${name}`}: ${cause.message}`,
+      { cause });
+  }
 }

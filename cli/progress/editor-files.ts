@@ -9,6 +9,7 @@ import { digestOf } from '@clusterwright/engine';
 import { globalTypes } from '../../grader/sandbox/index.ts';
 import type { Place } from '../course/course.ts';
 import { learnerText } from '../course/exercise-files.ts';
+import { topOf } from '../course/custom-exercises.ts';
 import { ROOT, runnable } from '../course/files.ts';
 
 const HEAD = `// For your editor; the grader does not read it. Every run makes
@@ -19,6 +20,11 @@ const DIGEST = /^[0-9a-f]{16}\n/;
 export function refreshEditorFiles(work: string, place: Place): void {
   const contract = learnerText(place.folder, 'contract.ts');
   refresh(join(work, place.slug, 'contract.ts'), contract);
+  // A teacher's exercise has no page on the course site to show its task.
+  if (topOf(place.folder) !== ROOT) {
+    const { title, task } = place.spec;
+    refresh(join(work, place.slug, 'task.txt'), `\n${title}\n\n${task}`);
+  }
   refresh(join(work, 'globals.d.ts'), globalTypes());
   refresh(join(work, 'tsconfig.json'), projectText(work));
 }

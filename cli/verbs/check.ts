@@ -12,7 +12,8 @@ import type { Proof } from '../check/proof.ts';
 import type { Extent } from '../check/runs.ts';
 import { worldProofs } from '../check/property-testing.ts';
 import { places } from '../course/course.ts';
-import { loadExercise } from '../course/exercises.ts';
+import { OWN_EXERCISES } from '../course/custom-exercises.ts';
+import { loadWithProofs } from '../course/exercises.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
 import { TextJudge } from '../judging/judging.ts';
 import { readArguments, UsageError } from '../terminal/arguments.ts';
@@ -127,8 +128,10 @@ function slugsFrom(words: readonly string[]): readonly string[] {
   const known = places().map(({ slug }) => slug);
   const stranger = words.find((word) => !known.includes(word));
   if (stranger !== undefined) {
+    const advice = process.env[OWN_EXERCISES] ? ''
+      : `. For an exercise of your own, set ${OWN_EXERCISES}`;
     throw new UsageError(`expected exercises (${known.join(', ')}), found `
-      + `"${stranger}"`);
+      + `"${stranger}"${advice}`);
   }
   return words.length === 0 ? known : words;
 }
@@ -140,10 +143,10 @@ async function* allProofs(
 ): AsyncGenerator<Proof, void, void> {
   let loaded: LoadedExercise;
   try {
-    loaded = await loadExercise(slug);
+    loaded = await loadWithProofs(slug);
   } catch (error) {
     yield broken('parts', (error as Error).message,
-      'Correct the file that it names; nothing else was tried.');
+      'Fix this first. Nothing else was checked.');
     return;
   }
   const judge = new TextJudge(cores);
@@ -165,7 +168,7 @@ async function* partProofs(
   }: Asked,
   terminal: Terminal,
 ): AsyncGenerator<Proof, void, void> {
-  const loaded = await loadExercise(slug);
+  const loaded = await loadWithProofs(slug);
   const passing = new Map(loaded.equalMutants);
   const progress = (text: string): void => terminal.progress(text);
   if (isMutants) {

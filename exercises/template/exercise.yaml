@@ -28,6 +28,10 @@ checks:
 witness: creates-when-missing
 starter_fails: [creates-when-missing]
 hints:
+  creates-when-missing:
+    - What does your function do when there is no Pod?
+    - Decide from the current state on every call, not from earlier calls.
+    - If `current` is undefined, create the Pod from the template.
   quiet-when-right:
     - What does your function do when the Pod is already there?
     - Look at the second argument before you send a request.

@@ -50,6 +50,30 @@ test('the template passes all of its proofs', () => {
   assert.match(said, /✓ near-miss always-creates/);
 });
 
+test('a learner gets its task next to their file', () => {
+  runner('run', 'fresh');
+  assert.match(readFileSync(join(folder, 'work/fresh/task.txt'), 'utf8'),
+    /Write a controller that keeps one Pod running/);
+});
+
+function edit(path, from, to) {
+  const file = join(folder, 'mine/exercises/90-own', path);
+  writeFileSync(file, readFileSync(file, 'utf8').replaceAll(from, to));
+}
+
+test('outdated proofs stop check, but not the grading', () => {
+  edit('fresh/solution.ts', 'current', 'pod');
+  const { status, said } = runner('run', 'fresh', '--file',
+    'mine/exercises/90-own/fresh/solution.ts');
+  assert.equal(status, 0, said);
+  assert.match(runner('check', 'fresh').said, /✗ parts .*near-misses\.txt/);
+});
+
+test('a wrong import is reported with its file and line', () => {
+  edit('fresh/harness.ts', '{ pods }', '{ Pods }');
+  assert.match(runner('check', 'fresh').said, /fresh\/harness\.ts:3:/);
+});
+
 test('its worlds are made with the packages of the runner', () => {
   runner('new', 'exercise', 'copied', '--from', 'first-loop');
   const { status, said } = runner('check', 'copied', '--worlds', '1');
