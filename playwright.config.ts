@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 import { BROWSER_ARGS, browserPath } from './scripts/browser.mjs';
-import { COURSE_BUILD, FIXTURE_BUILD } from './tests/browser/folders.ts';
+import { COURSE_BUILD, FIXTURE_BUILD } from './tests/browser/build-paths.ts';
 
 const WORKERS_MAX = 2;
 /** Timeouts only end a hang. A passing test never waits for one. */

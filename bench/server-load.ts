@@ -5,9 +5,9 @@
 import assert from 'node:assert/strict';
 import { globalAgent } from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ask, open } from '../tests/harness/served.ts';
-import type { Target } from '../tests/harness/served.ts';
-import { serveInProcess } from '../tests/harness/served-process.ts';
+import { ask, open } from '../tests/harness/https-client.ts';
+import type { Target } from '../tests/harness/https-client.ts';
+import { serveInProcess } from '../tests/harness/server-process.ts';
 
 const OBJECTS = 1_000;
 const PATH = '/api/v1/namespaces/default/configmaps';

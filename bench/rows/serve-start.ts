@@ -2,8 +2,8 @@
 // responds.
 
 import assert from 'node:assert/strict';
-import { ask } from '../../tests/harness/served.ts';
-import { serveInProcess } from '../../tests/harness/served-process.ts';
+import { ask } from '../../tests/harness/https-client.ts';
+import { serveInProcess } from '../../tests/harness/server-process.ts';
 import type { Row } from '../row.ts';
 
 const AIM_MS = 1_000;

@@ -15,7 +15,7 @@ export function exerciseFolders(): string[] {
     .map((path) => posix.dirname(path));
 }
 
-const LESSON_CHECKS = ['lessons.test', 'lesson-checks', 'every-page', 'axe']
+const LESSON_CHECKS = ['lessons.test', 'lesson-checks', 'page-checks', 'axe']
   .map((name) => `tests/browser/${name}.ts`);
 
 export interface Lesson {

@@ -37,7 +37,8 @@ export const TIDY: Suite =
 
 export const REAL_KUBECTL: Suite = {
   title: 'tests with a real kubectl', tier: 'long', reads: RUNNER,
-  tests: testsIn('clients', 'book', 'kubectl-streams', 'kubectl-text'),
+  tests: testsIn('clients', 'kubectl-tutorials', 'kubectl-streams',
+    'kubectl-output-parity'),
 };
 
 /** Suites that name single files. They take them out of the folders' suites. */
@@ -51,9 +52,10 @@ const SPECIAL: readonly Suite[] = [
   {
     title: 'slow tests of the grader', tier: 'keyed', reads: ['grader'],
     tests: [
-      ...testsIn('unit/grader', 'decisions/compare', 'earlier', 'engines',
-        'fair', 'first-wrong', 'grown-file', 'half-done', 'kubelet-witnesses',
-        'lens', 'witnesses'),
+      ...testsIn('unit/grader', 'scheduler-parity/compare', 'earlier',
+        'parallel-grading', 'partial-credit', 'first-wrong-step', 'grown-file',
+        'monotonic-scoring', 'kubelet-witnesses', 'locate-line',
+        'unearned-points'),
       ...testsIn('unit/exercises', 'raft-election'),
     ],
   },
@@ -61,15 +63,16 @@ const SPECIAL: readonly Suite[] = [
     title: 'slow tests of attach', tier: 'keyed', reads: RUNNER,
     tests: testsIn('unit/cli/attach', 'attached-kubelet', 'attached-run',
       'attached-scheduler', 'hostile-file', 'kubeconfigs', 'kubelet-outage',
-      'lease-holder', 'unplugged', 'verb'),
+      'lease-holder', 'api-server-outage', 'verb'),
   },
   {
     title: 'slow tests of the runner', tier: 'keyed',
     reads: [...RUNNER, 'kits', 'exercises/template'],
     tests: [
-      ...testsIn('unit/cli', 'cluster/verb', 'progress/editor-files', 'worlds'),
-      ...testsIn('cli', 'bytes', 'encodings', 'grade-goes-on', 'kits',
-        'own-exercises', 'watch'),
+      ...testsIn('unit/cli', 'cluster/command', 'progress/editor-files',
+        'property-testing'),
+      ...testsIn('cli', 'bytes', 'encodings', 'grade-resume', 'classroom-kits',
+        'custom-exercises', 'watch'),
     ],
   },
   {

@@ -4,7 +4,7 @@ import { FAILING, NOT_COMPILING, PASSING } from './fixture/verdicts.ts';
 import { SAMPLE } from './fixture/sample-run.ts';
 import { violationsOf } from './axe.ts';
 import { openWorkbench, showIn } from './course.ts';
-import { expectNoViolation } from './every-page.ts';
+import { expectNoViolation } from './page-checks.ts';
 import { expect, long, test } from './setup.ts';
 import { open } from './waiting.ts';
 

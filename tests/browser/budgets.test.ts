@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { openWorkbench, READING_PATHS } from './course.ts';
-import { countShifts, painted } from './every-page.ts';
+import { countShifts, painted } from './page-checks.ts';
 import { expect, test } from './setup.ts';
 import { open, stopClock } from './waiting.ts';
 

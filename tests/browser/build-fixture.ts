@@ -2,7 +2,7 @@
 //   node tests/browser/build-fixture.ts
 import { cpSync, rmSync } from 'node:fs';
 import { fixtureProject } from './fixture-course.ts';
-import { FIXTURE_BUILD } from './folders.ts';
+import { FIXTURE_BUILD } from './build-paths.ts';
 
 // If this build fails, the tests must not run against the previous one.
 rmSync(FIXTURE_BUILD, { recursive: true, force: true });

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { FIXTURE_SOURCES } from './folders.ts';
+import { FIXTURE_SOURCES } from './build-paths.ts';
 import { ProjectCopy } from './project-copy.ts';
 import { expect, long, SLOW } from './setup.ts';
 

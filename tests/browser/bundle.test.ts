@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { parse } from 'es-module-lexer/js';
-import { cardFaults } from './named-cards.ts';
+import { cardFaults } from './share-card-checks.ts';
 import { expect, realCourseIsLong, test } from './setup.ts';
 
 realCourseIsLong();

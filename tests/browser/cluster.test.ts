@@ -5,7 +5,7 @@ import { violationsOf } from './axe.ts';
 import { watch } from './course.ts';
 import { expect, long, SLOW, test } from './setup.ts';
 import { open } from './waiting.ts';
-import { openSolved } from './without-network.ts';
+import { openSolved } from './offline-steps.ts';
 
 /** The number of commands that the initial scenario has already run. */
 const SHOP_DEEDS = 4;

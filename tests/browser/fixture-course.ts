@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
-import { FIXTURE_SOURCES } from './folders.ts';
+import { FIXTURE_SOURCES } from './build-paths.ts';
 import { ProjectCopy } from './project-copy.ts';
 
 /** Maps each exercise to the fixture lesson that links to it. */

@@ -6,7 +6,7 @@ import type { Browser, Locator, Page } from '@playwright/test';
 import { violationsOf } from './axe.ts';
 import {
   expectAccessible, expectFits, expectSilence, openSlowly,
-} from './every-page.ts';
+} from './page-checks.ts';
 import { expect, isLong } from './setup.ts';
 import { firstTouch, open } from './waiting.ts';
 

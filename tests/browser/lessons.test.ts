@@ -1,7 +1,7 @@
 // The real lessons. The default tier checks those named in
 // CLUSTERWRIGHT_LESSONS (comma-separated slugs), and the long tier all of them.
 // Each title begins with the slug and a space, for the test runner to read.
-import { GIVE_AWAY } from '../content/give-away.ts';
+import { GIVE_AWAY } from '../content/prediction-spoilers.ts';
 import {
   checkOnDesktop, checkOnPhone, checkWithoutScripts, lessonsIn,
 } from './lesson-checks.ts';

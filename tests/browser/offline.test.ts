@@ -2,12 +2,12 @@
 // page survives a new deployment or offers to reload.
 import type { Page } from '@playwright/test';
 import { withoutReflection } from './course.ts';
-import { ServedCopy } from './served-copy.ts';
-import type { OwnWay } from './served-copy.ts';
+import { ServedCopy } from './stoppable-server.ts';
+import type { OwnWay } from './stoppable-server.ts';
 import { expect, long, SLOW, test } from './setup.ts';
 import {
   expectPass, expectWorks, openSolved, untilKept,
-} from './without-network.ts';
+} from './offline-steps.ts';
 
 const SENTENCE
   = 'The course has changed or the network is away. Your code is saved.';

@@ -3,7 +3,7 @@
 import { PAGES } from './course.ts';
 import {
   expectAccessible, expectFits, expectSilence, openSlowly,
-} from './every-page.ts';
+} from './page-checks.ts';
 import { expect, realCourseIsLong, test } from './setup.ts';
 
 realCourseIsLong();

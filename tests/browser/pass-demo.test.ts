@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { openExercise, pasteCode, startChecks, watch } from './course.ts';
-import { expectNoViolation } from './every-page.ts';
+import { expectNoViolation } from './page-checks.ts';
 import { expect, long, SLOW } from './setup.ts';
 
 const SOLUTION = readFileSync(

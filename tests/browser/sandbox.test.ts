@@ -8,7 +8,7 @@ import { ALLOWED } from '../../grader/sandbox/globals.ts';
 import type { ModuleText, Program } from '../../grader/sandbox/sandbox.ts';
 import { loadGround } from '../../site/sandbox-programs/load.ts';
 import { expect, long, test } from './setup.ts';
-import { untilKept } from './without-network.ts';
+import { untilKept } from './offline-steps.ts';
 
 /** What the realm of a program says first, in a frame made as the page makes
  *  it: the file makes the sandboxed frame within. */

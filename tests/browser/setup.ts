@@ -4,7 +4,7 @@
 import { existsSync } from 'node:fs';
 import { test as base } from '@playwright/test';
 import { serve } from '../../scripts/serve.mjs';
-import { COURSE_BUILD } from './folders.ts';
+import { COURSE_BUILD } from './build-paths.ts';
 
 export { expect } from '@playwright/test';
 

@@ -1,6 +1,6 @@
 // Pages name share cards only if the build knows the course's address, so this
 // test builds the real course once more, with an address.
-import { cardFaults } from './named-cards.ts';
+import { cardFaults } from './share-card-checks.ts';
 import { ProjectCopy } from './project-copy.ts';
 import { expect, long, test } from './setup.ts';
 

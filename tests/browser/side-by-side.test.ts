@@ -2,7 +2,7 @@
 // learner's component and the engine's.
 import { readFileSync } from 'node:fs';
 import { openExercise, pasteCode, watch } from './course.ts';
-import { expectNoViolation } from './every-page.ts';
+import { expectNoViolation } from './page-checks.ts';
 import { expect, SLOW, test } from './setup.ts';
 
 const SOLUTION = readFileSync('exercises/01-state/mvcc-store/solution.ts',

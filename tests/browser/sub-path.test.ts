@@ -9,11 +9,11 @@ import {
   pasteCode, READING_PATHS, showRuns, strictPolicy, watch,
 } from './course.ts';
 import { fixtureProject } from './fixture-course.ts';
-import { cardFaults } from './named-cards.ts';
-import { ServedCopy } from './served-copy.ts';
+import { cardFaults } from './share-card-checks.ts';
+import { ServedCopy } from './stoppable-server.ts';
 import { expect, long, SLOW, test } from './setup.ts';
 import { open, widgetsReady } from './waiting.ts';
-import { expectWorks, untilKept } from './without-network.ts';
+import { expectWorks, untilKept } from './offline-steps.ts';
 
 const BASE = '/learn/it/';
 /** Address of the course, as its build is told. */

@@ -1,8 +1,8 @@
 // The page and the runner give the same verdict, byte for byte.
 import type { Page } from '@playwright/test';
 import { importForms } from '../harness/import-forms.ts';
-import { judgedInNode } from './judged-in-node.ts';
-import type { Submitted } from './judged-in-node.ts';
+import { judgedInNode } from './expected-verdicts.ts';
+import type { Submitted } from './expected-verdicts.ts';
 import { expect, long, test } from './setup.ts';
 
 /** What the page for test runners offers. */

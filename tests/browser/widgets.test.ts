@@ -2,7 +2,7 @@
 // together use every widget.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { FIXTURE_SOURCES } from './folders.ts';
+import { FIXTURE_SOURCES } from './build-paths.ts';
 import {
   checkOnDesktop, checkOnPhone, checkWithoutScripts, lessonsIn,
 } from './lesson-checks.ts';

@@ -7,7 +7,7 @@ import { violationsOf } from './axe.ts';
 import {
   leaveShop, openExercise, pasteCode, showRuns, startChecks,
 } from './course.ts';
-import { expectNoViolation } from './every-page.ts';
+import { expectNoViolation } from './page-checks.ts';
 import { expect, long, SLOW, test } from './setup.ts';
 import { open } from './waiting.ts';
 

@@ -6,7 +6,7 @@ import { PassThrough } from 'node:stream';
 import { after, test } from 'node:test';
 import * as k8s from '@kubernetes/client-node';
 import { startServer } from '../../cli/cluster/server.ts';
-import { until } from '../harness/served.ts';
+import { until } from '../harness/https-client.ts';
 
 const server = await startServer({ nodes: 1, speed: 10 });
 after(() => server.stop());

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { test } from 'node:test';
 import { startServer } from '../../cli/cluster/server.ts';
 import type { List, v1 } from '../../engine/index.ts';
-import { ask, until } from '../harness/served.ts';
+import { ask, until } from '../harness/https-client.ts';
 
 const skip = spawnSync('kube-scheduler', ['--version']).status !== 0
   && 'There is no kube-scheduler on the path.';

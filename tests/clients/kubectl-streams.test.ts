@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { RealKubectl, WITH_KUBECTL } from '../harness/real-kubectl.ts';
-import { until } from '../harness/served.ts';
+import { until } from '../harness/https-client.ts';
 
 /** At this verbosity, kubectl logs when it falls back from WebSocket to
  *  SPDY. */

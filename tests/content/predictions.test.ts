@@ -9,13 +9,13 @@ import {
 } from './availability-outcomes.ts';
 import {
   bornInTheGap, lineDeleted, passesAfterTheStorm, secondWriter,
-} from './change-outcomes.ts';
+} from './write-and-watch-outcomes.ts';
 import { crashedOrSold, providerAway } from './cloud-outcomes.ts';
 import {
   afterTenMinutes, afterTheLabel, askedForThree, ledgerReturns, oldOnesLeft,
   stayAfterTheRush, toldToLeave, whichOfFour,
 } from './controller-outcomes.ts';
-import { GIVE_AWAY } from './give-away.ts';
+import { GIVE_AWAY } from './prediction-spoilers.ts';
 import { LESSONS, all, strings } from './lessons.ts';
 import type { Lesson } from './lessons.ts';
 import {
@@ -408,7 +408,7 @@ for (const { props, lesson } of all('Predict')) {
 
   test(`${lesson.slug} does not give ${id} away`, () => {
     const words = GIVE_AWAY[id];
-    assert.ok(words, 'which words would? Write them into give-away.ts');
+    assert.ok(words, 'list its spoilers in prediction-spoilers.ts');
     assert.doesNotMatch(readBefore(lesson, id), words);
   });
 }

@@ -10,9 +10,9 @@ import { pathToFileURL } from 'node:url';
 import { VERBS } from '../../cli/verbs.ts';
 import {
   install, output, ROOT, run, scratchFolder, writeExamples,
-} from '../harness/elsewhere.ts';
-import { ask } from '../harness/served.ts';
-import { serveInProcess } from '../harness/served-process.ts';
+} from '../harness/package-install.ts';
+import { ask } from '../harness/https-client.ts';
+import { serveInProcess } from '../harness/server-process.ts';
 
 const VITEST = 'vitest@5.1.2';
 

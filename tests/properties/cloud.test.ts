@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import type { v1 } from '@clusterwright/engine';
 import fc from 'fast-check';
 import { CloudCluster } from '../harness/cloud.ts';
-import '../harness/seeded.ts';
+import '../harness/fast-check-seed.ts';
 
 const DEEDS = {
   sell: ({ cluster }, n) => cluster.sell(`node-${n}`),

@@ -4,14 +4,14 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
-import { faultAtRest } from '../harness/workloads/at-rest.ts';
+import { faultAtRest } from '../harness/workloads/convergence-checker.ts';
 import { fixtures } from '../harness/workloads/fixture.ts';
 import { assertInWorlds, madeWorld }
-  from '../harness/workloads/made-runs.ts';
-import type { MadeWorld } from '../harness/workloads/made-runs.ts';
+  from '../harness/workloads/generated-scenarios.ts';
+import type { MadeWorld } from '../harness/workloads/generated-scenarios.ts';
 import type { Made } from '../harness/workloads/manifests.ts';
 import { applied, controlTrouble, deedsOn, nodeTrouble }
-  from '../harness/workloads/people.ts';
+  from '../harness/workloads/generate-steps.ts';
 
 /** Seconds to allow for convergence: enough for any request timeout, node
  *  outage and backoff to end. */

@@ -8,12 +8,12 @@ import type { Cluster } from '@clusterwright/engine';
 import { worldOf } from '@clusterwright/grader';
 import type { Happening } from '@clusterwright/grader';
 import fc from 'fast-check';
-import { faultAtRest } from '../harness/workloads/at-rest.ts';
+import { faultAtRest } from '../harness/workloads/convergence-checker.ts';
 import { fixtureOf } from '../harness/workloads/fixture.ts';
 import { isLong, playText, scenarioText }
-  from '../harness/workloads/made-runs.ts';
+  from '../harness/workloads/generated-scenarios.ts';
 import type { Made } from '../harness/workloads/manifests.ts';
-import { applied, typed } from '../harness/workloads/people.ts';
+import { applied, typed } from '../harness/workloads/generate-steps.ts';
 
 interface Story {
   readonly made: Made;

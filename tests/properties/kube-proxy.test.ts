@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { actionOf } from '@clusterwright/engine';
 import type { EndpointSlice } from '@clusterwright/engine';
-import '../harness/seeded.ts';
+import '../harness/fast-check-seed.ts';
 import { distinct, MODES, ruleOf, WebCluster }
   from '../harness/web-cluster.ts';
 

@@ -7,8 +7,8 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { createCluster } from '../../engine/index.ts';
 import type { CallFault, Cluster } from '../../engine/index.ts';
-import { brokenBindings, needlessWaits } from '../harness/placement.ts';
-import '../harness/seeded.ts';
+import { brokenBindings, needlessWaits } from '../harness/placement-checker.ts';
+import '../harness/fast-check-seed.ts';
 
 const ZONE = 'zone';
 const HOST = 'kubernetes.io/hostname';

@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { Raft } from '../../engine/control-plane/etcd/raft/index.ts';
-import { coreWith, PLANTED } from '../harness/raft/planted.ts';
+import { coreWith, PLANTED } from '../harness/raft/planted-bugs.ts';
 import { Violation } from '../harness/raft/safety.ts';
-import { storm } from '../harness/raft/storm.ts';
+import { storm } from '../harness/raft/fuzzer.ts';
 
 const SEEDS = process.env['CLUSTERWRIGHT_LONG'] === '1' ? 100_000 : 2_000;
 

@@ -4,15 +4,15 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
-import { breachIn } from '../harness/workloads/bounds.ts';
+import { breachIn } from '../harness/workloads/rollout-bounds.ts';
 import { fixtures } from '../harness/workloads/fixture.ts';
 import { assertInWorlds, madeWorld }
-  from '../harness/workloads/made-runs.ts';
-import type { MadeWorld } from '../harness/workloads/made-runs.ts';
+  from '../harness/workloads/generated-scenarios.ts';
+import type { MadeWorld } from '../harness/workloads/generated-scenarios.ts';
 import { IMAGES } from '../harness/workloads/manifests.ts';
 import type { Made } from '../harness/workloads/manifests.ts';
 import { applied, controlTrouble, moment, typed }
-  from '../harness/workloads/people.ts';
+  from '../harness/workloads/generate-steps.ts';
 
 /** Seconds to wait for the initial Pods to become ready. */
 const BEFORE = 8;

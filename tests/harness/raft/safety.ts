@@ -5,7 +5,7 @@ import type {
   Entry, Message, Read, Stored,
 } from '../../../engine/control-plane/etcd/raft/index.ts';
 import { storedIn } from '../../../engine/control-plane/etcd/raft-storage.ts';
-import type { Member, Witness } from './world.ts';
+import type { Member, Witness } from './stepped-group.ts';
 
 export const PROPERTIES = [
   'one leader a term', 'one vote a term', 'votes are on the disk', 'logs match',

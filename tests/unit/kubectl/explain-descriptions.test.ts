@@ -12,7 +12,7 @@ import { sentenceOf } from '../../../engine/kubectl/explain/schema.ts';
 import { valuesOf } from '../../../engine/kubectl/explain/enum-values.ts';
 import { KINDS } from '../../harness/kinds.ts';
 import { published, publishedNames }
-  from '../control-plane/apiserver/published.ts';
+  from '../control-plane/apiserver/recorded-openapi.ts';
 
 const TYPES = join(import.meta.dirname, '../../../engine/machinery/api');
 

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { allVerbs } from '../../../grader/scenario/load-kubectl-verbs.ts';
-import { NGINX, typedTo } from '../../harness/typed.ts';
-import type { Typed } from '../../harness/typed.ts';
+import { NGINX, typedTo } from '../../harness/scenario-session.ts';
+import type { Typed } from '../../harness/scenario-session.ts';
 
 const WELCOME = /Welcome to nginx/;
 const REFUSED = /^curl: \(7\)/;

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { removedFrom } from '../../../site/workbench/saved-text.ts';
 import { timeAfter, whenText } from '../../../site/workbench/timestamps.ts';
-import '../../harness/seeded.ts';
+import '../../harness/fast-check-seed.ts';
 
 test('a time has its date unless it is today', () => {
   const now = new Date(2026, 11, 20, 18, 0);

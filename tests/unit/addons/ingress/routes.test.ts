@@ -1,6 +1,6 @@
 // Tests which Ingress rule matches a given host and path.
 
-import '../../../harness/seeded.ts';
+import '../../../harness/fast-check-seed.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';

@@ -1,6 +1,6 @@
 // Tests extracting host names from X.509 certificates.
 
-import '../../../harness/seeded.ts';
+import '../../../harness/fast-check-seed.ts';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';

@@ -11,9 +11,9 @@ import { after, before, test } from 'node:test';
 import { Connection } from '../../../../cli/attach/connection.ts';
 import { loadAccess } from '../../../../cli/attach/kubeconfig.ts';
 import { loopback } from '../../../harness/loopback-server.ts';
-import { Witness } from '../../../harness/loopback-witness.ts';
-import { BEARER, config, lab, ROWS } from './kubeconfig-table.ts';
-import type { Places, Row } from './kubeconfig-table.ts';
+import { Witness } from '../../../harness/recording-server.ts';
+import { BEARER, config, lab, ROWS } from './kubeconfig-cases.ts';
+import type { Places, Row } from './kubeconfig-cases.ts';
 
 const VERSION = { method: 'GET', path: '/version' } as const;
 

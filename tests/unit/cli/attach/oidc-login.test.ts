@@ -10,8 +10,8 @@ import { parse } from 'yaml';
 import { Connection } from '../../../../cli/attach/connection.ts';
 import { loadAccess } from '../../../../cli/attach/kubeconfig.ts';
 import { LoopbackServer } from '../../../harness/loopback-server.ts';
-import { Witness } from '../../../harness/loopback-witness.ts';
-import { config, lab } from './kubeconfig-table.ts';
+import { Witness } from '../../../harness/recording-server.ts';
+import { config, lab } from './kubeconfig-cases.ts';
 
 function tokenUntil(seconds: number): string {
   const part = (value: object): string =>

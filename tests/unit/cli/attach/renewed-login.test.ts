@@ -7,8 +7,8 @@ import { test } from 'node:test';
 import { Connection, TooLate } from '../../../../cli/attach/connection.ts';
 import { loadAccess } from '../../../../cli/attach/kubeconfig.ts';
 import { loopback } from '../../../harness/loopback-server.ts';
-import { Witness } from '../../../harness/loopback-witness.ts';
-import { config, lab } from './kubeconfig-table.ts';
+import { Witness } from '../../../harness/recording-server.ts';
+import { config, lab } from './kubeconfig-cases.ts';
 
 const API = 'client.authentication.k8s.io/v1';
 const READ = { method: 'GET', path: '/version' } as const;

@@ -7,8 +7,8 @@ import {
   clientCertificate, newAuthority, serverCertificate,
 } from '../../../../cli/cluster/access/certificates.ts';
 import { startServer } from '../../../../cli/cluster/server.ts';
-import { ask } from '../../../harness/served.ts';
-import type { Asking } from '../../../harness/served.ts';
+import { ask } from '../../../harness/https-client.ts';
+import type { Asking } from '../../../harness/https-client.ts';
 
 const server = await startServer({ nodes: 1 });
 after(() => server.stop());

@@ -15,7 +15,7 @@ import { startServer } from '../../../../cli/cluster/server.ts';
 import type {
   RunningServer, ServerOptions,
 } from '../../../../cli/cluster/server.ts';
-import { ask, eventsOf, open, until } from '../../../harness/served.ts';
+import { ask, eventsOf, open, until } from '../../../harness/https-client.ts';
 
 const server = await startServer({ nodes: 1, speed: 20 });
 after(() => server.stop());

@@ -7,7 +7,7 @@ import type {
   Compare, Op,
 } from '../../../../engine/control-plane/etcd/index.ts';
 import { ModelStore } from './model.ts';
-import '../../../harness/seeded.ts';
+import '../../../harness/fast-check-seed.ts';
 
 const put = (key: string, value: unknown): Op => ({ op: 'put', key, value });
 const remove = (key: string, to?: string): Op =>

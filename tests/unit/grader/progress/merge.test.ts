@@ -13,7 +13,7 @@ import { readProgress } from '../../../../grader/progress/schema.ts';
 import type {
   ExerciseProgress, Progress, Written,
 } from '../../../../grader/progress/schema.ts';
-import '../../../harness/seeded.ts';
+import '../../../harness/fast-check-seed.ts';
 
 function at(minute: number): string {
   return new Date(Date.UTC(2026, 10, 21, 9, minute)).toISOString();

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { fromBase64, toBase64 }
   from '../../../../engine/machinery/api/base64.ts';
-import '../../../harness/seeded.ts';
+import '../../../harness/fast-check-seed.ts';
 
 test('reads base64', () => {
   assert.equal(fromBase64('aGVsbG8='), 'hello');

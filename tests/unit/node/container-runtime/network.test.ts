@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { NGINX, typedTo } from '../../../harness/typed.ts';
+import { NGINX, typedTo } from '../../../harness/scenario-session.ts';
 
 const wide = (pod: string): string => `kubectl get pod ${pod} -o wide`;
 

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '@clusterwright/engine';
 import type { v1 } from '@clusterwright/engine';
-import { apply, kubectl } from '../../../harness/asked.ts';
+import { apply, kubectl } from '../../../harness/sync-kubectl.ts';
 
 test('a Pod runs without its pull secret, and an Event says so', () => {
   const cluster = createCluster();

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { apiRequestOf } from '../../../../engine/cluster/untrusted.ts';
 import { ApiError } from '../../../../engine/machinery/api/errors.ts';
 import { apiErrors } from '../../../../engine/machinery/client/realm-errors.ts';
-import { IDLE, typedTo } from '../../../harness/typed.ts';
+import { IDLE, typedTo } from '../../../harness/scenario-session.ts';
 
 const variables = (pod: string, pattern: string): string =>
   `kubectl exec ${pod} -- printenv | grep -E '${pattern}' | sort`;

@@ -3,8 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { PODS, PolicyModel } from '../../../harness/policy-model.ts';
-import type { Policy } from '../../../harness/policy-model.ts';
+import { PODS, PolicyModel } from '../../../harness/network-policy-model.ts';
+import type { Policy } from '../../../harness/network-policy-model.ts';
 
 const model = new PolicyModel();
 

@@ -6,7 +6,7 @@ import { ScriptRunner } from '../../../../site/cluster/script-runner.ts';
 import { SHOP_OPEN_MS, shopStory }
   from '../../../../site/cluster/default-app.ts';
 import { readStory } from '../../../../site/cluster/session-script.ts';
-import { HOST } from './host.ts';
+import { HOST } from './session-host.ts';
 
 test('the shop sells through its front door from the first ask', async () => {
   for (const seed of ['1', '2', '3']) {

@@ -9,7 +9,7 @@ import {
   choicesForComponent, choicesForNode, choicesForPod, choicesForService,
   choiceToRent, mendsOf, troublesIn,
 } from '../../../../site/cluster/fault-menu.ts';
-import { HOST } from './host.ts';
+import { HOST } from './session-host.ts';
 
 const PROBED = `apiVersion: v1
 kind: Pod

@@ -9,7 +9,7 @@ import {
 import { ScriptRunner } from '../../../../site/cluster/script-runner.ts';
 import { readStory } from '../../../../site/cluster/session-script.ts';
 import { called } from '../../../../site/widgets/figure/component-names.ts';
-import { HOST } from './host.ts';
+import { HOST } from './session-host.ts';
 
 const SLOTS = new Set(globSync('exercises/*/*/exercise.yaml').map((path) =>
   /^slot: (\S+)$/m.exec(readFileSync(path, 'utf8'))![1]!));

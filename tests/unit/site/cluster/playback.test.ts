@@ -8,7 +8,7 @@ import { shopStory } from '../../../../site/cluster/default-app.ts';
 import { readStory, storyText }
   from '../../../../site/cluster/session-script.ts';
 import { sceneAt } from '../../../../site/widgets/figure/state-at-step.ts';
-import { HOST, WEB } from './host.ts';
+import { HOST, WEB } from './session-host.ts';
 
 const STORY = `cluster trio
 

@@ -6,7 +6,7 @@ import { Playback } from '../../../../site/cluster/playback.ts';
 import { readStory } from '../../../../site/cluster/session-script.ts';
 import { decisionAt }
   from '../../../../site/widgets/why-this-node/score-table.ts';
-import { HOST } from './host.ts';
+import { HOST } from './session-host.ts';
 
 const OVERRIDES = JSON.stringify({ spec: { nodeSelector: { disk: 'fast' } } });
 const STORY = `cluster trio

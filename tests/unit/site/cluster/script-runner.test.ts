@@ -7,7 +7,7 @@ import { Session } from '../../../../grader/scenario/session.ts';
 import { ScriptRunner } from '../../../../site/cluster/script-runner.ts';
 import { readStory, storyText }
   from '../../../../site/cluster/session-script.ts';
-import { HOST, WEB } from './host.ts';
+import { HOST, WEB } from './session-host.ts';
 
 function begun(): Promise<ScriptRunner> {
   return ScriptRunner.begin(readStory('cluster trio seed=7\n'), HOST);

@@ -8,7 +8,7 @@ import {
   inputOf, readStory, storyText,
 } from '../../../../site/cluster/session-script.ts';
 import type { Script } from '../../../../site/cluster/session-script.ts';
-import { WEB } from './host.ts';
+import { WEB } from './session-host.ts';
 
 const STORY: Script = {
   about: 'Will it stay?\n\nPress Play.',

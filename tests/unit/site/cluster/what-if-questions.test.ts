@@ -7,7 +7,7 @@ import { censusOf } from '../../../../grader/scenario/cluster-summary.ts';
 import { ScriptRunner } from '../../../../site/cluster/script-runner.ts';
 import { QUESTIONS } from '../../../../site/cluster/what-if-questions.ts';
 import { readStory } from '../../../../site/cluster/session-script.ts';
-import { HOST } from './host.ts';
+import { HOST } from './session-host.ts';
 
 type Census = ReturnType<typeof censusOf>;
 

@@ -13,7 +13,7 @@ import { listView } from '../../../../site/widgets/figure/alt-text.ts';
 import { podsOn, roomsOf, sceneAt }
   from '../../../../site/widgets/figure/state-at-step.ts';
 import { figureView } from '../../../../site/widgets/figure/view.ts';
-import { HOST } from '../cluster/host.ts';
+import { HOST } from '../cluster/session-host.ts';
 
 async function played(text: string) {
   const session = new Session(HOST);

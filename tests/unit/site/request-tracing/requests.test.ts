@@ -21,7 +21,7 @@ import { StripReader }
   from '../../../../site/widgets/request-tracing/traffic-strip-reader.ts';
 import { COLUMNS, tallyOf }
   from '../../../../site/widgets/request-tracing/traffic-strips.ts';
-import { HOST } from '../cluster/host.ts';
+import { HOST } from '../cluster/session-host.ts';
 import { CARE, OLD_RULES, rollingUpdate, SHOP } from './scenarios.ts';
 
 const LANES = ['kubectl', 'endpointslice-controller'];

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { IDLE, typedTo } from '../../../harness/typed.ts';
+import { IDLE, typedTo } from '../../../harness/scenario-session.ts';
 
 const WELCOME = /Welcome to nginx/;
 const beside = (other: string): string =>

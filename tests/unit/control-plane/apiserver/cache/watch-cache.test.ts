@@ -7,7 +7,7 @@ import type { ApiError } from '../../../../../engine/machinery/api/errors.ts';
 import type { ApiObject } from '../../../../../engine/machinery/api/meta.ts';
 import { createStore } from
   '../../../../../engine/control-plane/etcd/index.ts';
-import '../../../../harness/seeded.ts';
+import '../../../../harness/fast-check-seed.ts';
 
 const pod = (name: string, resourceVersion: number) => ({
   apiVersion: 'v1', kind: 'Pod',

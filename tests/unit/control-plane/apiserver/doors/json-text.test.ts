@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { JsonError, readJson } from
   '../../../../../engine/control-plane/apiserver/doors/json-text.ts';
-import '../../../../harness/seeded.ts';
+import '../../../../harness/fast-check-seed.ts';
 
 function complaint(text: string): string {
   try {

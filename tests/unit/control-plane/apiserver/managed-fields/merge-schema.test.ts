@@ -11,7 +11,7 @@ import type { Shape } from
   '../../../../../engine/control-plane/apiserver/managed-fields/merge-schema.ts';
 import { structOf } from
   '../../../../../engine/control-plane/apiserver/schema/index.ts';
-import { published, publishedNames } from '../published.ts';
+import { published, publishedNames } from '../recorded-openapi.ts';
 import '../../../../harness/kinds.ts';
 
 const ROOT = (name: string): Shape => ({

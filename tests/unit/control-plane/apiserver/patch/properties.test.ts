@@ -21,7 +21,7 @@ import {
 import { bodies } from '../arbitrary.ts';
 import type { Json } from '../semantics.ts';
 import '../../../../harness/kinds.ts';
-import '../../../../harness/seeded.ts';
+import '../../../../harness/fast-check-seed.ts';
 
 const RUNS = { numRuns: 200 };
 

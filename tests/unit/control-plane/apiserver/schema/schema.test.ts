@@ -6,7 +6,7 @@ import {
 import type {
   Field, Type,
 } from '../../../../../engine/control-plane/apiserver/schema/index.ts';
-import { published, publishedNames } from '../published.ts';
+import { published, publishedNames } from '../recorded-openapi.ts';
 import type { Json } from '../semantics.ts';
 import '../../../../harness/kinds.ts';
 

@@ -11,7 +11,7 @@ import { ApiError } from '../../../../../engine/machinery/api/errors.ts';
 import { RESOURCES } from '../../../../../engine/machinery/api/resource.ts';
 import { bodies } from '../arbitrary.ts';
 import { kindOf } from '../../../../harness/kinds.ts';
-import '../../../../harness/seeded.ts';
+import '../../../../harness/fast-check-seed.ts';
 
 const RUNS = 60;
 

@@ -28,7 +28,7 @@ import type { ApiObject } from '../../../../../engine/machinery/api/meta.ts';
 import { pods } from '../../../../../engine/machinery/api/resource.ts';
 import type { Json } from '../semantics.ts';
 import { kindOf, KINDS } from '../../../../harness/kinds.ts';
-import '../../../../harness/seeded.ts';
+import '../../../../harness/fast-check-seed.ts';
 
 const KEY = '/registry/pods/default/web';
 const TARGET: Target = {

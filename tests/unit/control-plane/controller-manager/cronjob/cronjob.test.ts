@@ -6,7 +6,7 @@ import { createCluster } from '@clusterwright/engine';
 import type { Cluster } from '@clusterwright/engine';
 import type * as batchv1
   from '../../../../../engine/machinery/api/batchv1.ts';
-import { apply, kubectl } from '../../../../harness/asked.ts';
+import { apply, kubectl } from '../../../../harness/sync-kubectl.ts';
 
 function cronJobOf(spec: object, command = 'date'): string {
   const container = {

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '@clusterwright/engine';
 import type { Cluster, v1 } from '@clusterwright/engine';
-import { apply, kubectl } from '../../../../harness/asked.ts';
+import { apply, kubectl } from '../../../../harness/sync-kubectl.ts';
 
 function setOf(rollingUpdate: object, more: object = {}): string {
   const container = {

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { IDLE, typedTo } from '../../../../harness/typed.ts';
+import { IDLE, typedTo } from '../../../../harness/scenario-session.ts';
 
 test('requests stay as near as trafficDistribution asks', async () => {
   const { type, pod } = await typedTo('two-zones seed=1');

@@ -7,7 +7,7 @@ import { createCluster } from '@clusterwright/engine';
 import type { Cluster, v1 } from '@clusterwright/engine';
 import type * as batchv1
   from '../../../../../engine/machinery/api/batchv1.ts';
-import { apply, kubectl } from '../../../../harness/asked.ts';
+import { apply, kubectl } from '../../../../harness/sync-kubectl.ts';
 
 function jobOf(spec: object, command: string): string {
   const container = {

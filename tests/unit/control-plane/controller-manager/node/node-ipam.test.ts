@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { createCluster } from '@clusterwright/engine';
 import { CidrSet } from
   '../../../../../engine/control-plane/controller-manager/node/cidr-set.ts';
-import { NGINX, typedTo } from '../../../../harness/typed.ts';
+import { NGINX, typedTo } from '../../../../harness/scenario-session.ts';
 
 const ON = 'trio seed=1 allocate-node-cidrs=true';
 const RANGES = 'kubectl get nodes -o jsonpath={.items[*].spec.podCIDR}';

@@ -7,7 +7,7 @@ import { createCluster } from '@clusterwright/engine';
 import type { Cluster, v1 } from '@clusterwright/engine';
 import type * as appsv1
   from '../../../../../engine/machinery/api/appsv1.ts';
-import { apply, kubectl } from '../../../../harness/asked.ts';
+import { apply, kubectl } from '../../../../harness/sync-kubectl.ts';
 
 const CLAIM = {
   metadata: { name: 'data' },

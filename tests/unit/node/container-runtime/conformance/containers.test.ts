@@ -6,8 +6,8 @@ import type { ApiError }
   from '../../../../../engine/machinery/api/errors.ts';
 import {
   ABOUT, container, everyRuntime, failure, sandbox, started,
-} from './bench.ts';
-import type { Bench } from './bench.ts';
+} from './cri-fixture.ts';
+import type { Bench } from './cri-fixture.ts';
 
 const DEAF = 'trap "" TERM; while :; do sleep 1; done';
 

@@ -1,7 +1,7 @@
 // Tests the image calls of the CRI contract in engine/node/kubelet/cri.ts.
 
 import assert from 'node:assert/strict';
-import { ABOUT, everyRuntime, failure } from './bench.ts';
+import { ABOUT, everyRuntime, failure } from './cri-fixture.ts';
 
 const BUSYBOX = /^docker\.io\/library\/busybox@sha256:[0-9a-f]{64}$/;
 

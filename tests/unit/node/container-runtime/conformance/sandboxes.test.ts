@@ -5,7 +5,7 @@ import type { ContainerEvent }
   from '../../../../../engine/node/kubelet/cri.ts';
 import {
   ABOUT, container, everyRuntime, failure, sandbox, started,
-} from './bench.ts';
+} from './cri-fixture.ts';
 
 const MICROSECONDS = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z$/;
 

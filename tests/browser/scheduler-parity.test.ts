@@ -1,7 +1,7 @@
 // Checks that the exercise page compares a learner's scheduler with the real
 // kube-scheduler, in the same words as the CLI.
 import { openExercise, pasteCode, watch } from './course.ts';
-import { expectNoViolation } from './every-page.ts';
+import { expectNoViolation } from './page-checks.ts';
 import { expect, SLOW, test } from './setup.ts';
 
 const ENDLESS = 'export const filter = () => { for (;;) {} };';

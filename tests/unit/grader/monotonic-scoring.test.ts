@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadExercise } from '../../../cli/course/exercises.ts';
-import { paidFor } from './paid-for.ts';
+import { paidFor } from './earned-checks.ts';
 
 interface Gap {
   readonly about: string;

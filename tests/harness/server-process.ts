@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parse } from 'yaml';
-import type { Target } from './served.ts';
+import type { Target } from './https-client.ts';
 
 export const BIN =
   fileURLToPath(new URL('../../cli/bin.mjs', import.meta.url));

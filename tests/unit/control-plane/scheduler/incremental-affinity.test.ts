@@ -8,10 +8,11 @@ import { Cache } from '../../../../engine/control-plane/scheduler/cache.ts';
 import type { Snapshot }
   from '../../../../engine/control-plane/scheduler/framework.ts';
 import { interPodAffinity }
-  from '../../../../engine/control-plane/scheduler/plugins/inter-pod-affinity.ts';
+  from
+  '../../../../engine/control-plane/scheduler/plugins/inter-pod-affinity.ts';
 import { podInfoOf }
   from '../../../../engine/control-plane/scheduler/pod-info.ts';
-import '../../../harness/seeded.ts';
+import '../../../harness/fast-check-seed.ts';
 
 const LABELS = ['web', 'db'].map((app) => ({ app }));
 const TERMS = LABELS.flatMap((matchLabels) => ['zone', 'host'].map(

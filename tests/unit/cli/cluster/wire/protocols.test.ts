@@ -17,8 +17,9 @@ import { decodeObject, encodeObject }
 import { messageIn, META }
   from '../../../../../cli/cluster/wire/protobuf/messages.ts';
 import type { v1 } from '../../../../../engine/index.ts';
-import { ask, eventsOf, open, until } from '../../../../harness/served.ts';
-import type { Loose } from '../../../../harness/served.ts';
+import { ask, eventsOf, open, until }
+  from '../../../../harness/https-client.ts';
+import type { Loose } from '../../../../harness/https-client.ts';
 
 const PROTOBUF = 'application/vnd.kubernetes.protobuf';
 const SPACE = '/api/v1/namespaces/default';

@@ -7,14 +7,14 @@ import { test } from 'node:test';
 import { createCluster } from '@clusterwright/engine';
 import type { v1 } from '@clusterwright/engine';
 import fc from 'fast-check';
-import { apply, kubectl } from '../harness/asked.ts';
+import { apply, kubectl } from '../harness/sync-kubectl.ts';
 import { fixtures, NODES } from '../harness/workloads/fixture.ts';
 import { assertInWorlds, madeWorld }
-  from '../harness/workloads/made-runs.ts';
+  from '../harness/workloads/generated-scenarios.ts';
 import { manifestOf } from '../harness/workloads/manifests.ts';
 import { applied, controlTrouble, deedsOn, moment, nodeTrouble }
-  from '../harness/workloads/people.ts';
-import { twinIn } from '../harness/workloads/twins.ts';
+  from '../harness/workloads/generate-steps.ts';
+import { twinIn } from '../harness/workloads/duplicate-pods.ts';
 
 /** Seconds needed for an unreachable node's Pods to be evicted and
  *  recreated. */

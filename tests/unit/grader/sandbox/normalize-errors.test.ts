@@ -1,6 +1,6 @@
 // Tests the error messages and stack traces that a learner's code sees in the
-// CLI's sandbox. tests/browser/engines.test.ts checks that browsers produce
-// identical output.
+// CLI's sandbox. tests/browser/cross-browser-verdicts.test.ts checks that
+// browsers produce identical output.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { ChildSandboxes } from '../../../../cli/sandbox/child-sandbox.ts';

@@ -3,14 +3,14 @@
 import { otherBrowser } from '../../scripts/firefox-and-webkit.mjs';
 import { FirefoxPage } from '../harness/firefox.ts';
 import { WebKitPage } from '../harness/webkit.ts';
-import { judgedInNode } from './judged-in-node.ts';
-import type { Submitted } from './judged-in-node.ts';
+import { judgedInNode } from './expected-verdicts.ts';
+import type { Submitted } from './expected-verdicts.ts';
 import { expect, long, test } from './setup.ts';
 
 const EXERCISE = 'first-loop';
 /** A submission that exercises the behavior in which JavaScript engines
  *  differ. */
-const OF_EACH_ENGINE = 'tests/harness/each-engine.ts';
+const OF_EACH_ENGINE = 'tests/harness/js-engine-quirks.ts';
 /** The submissions to grade, in order. The starter is included because its
  *  verdict shows the reference run next to the learner's. */
 const PLAYED = ['starter', 'solution', 'starter', OF_EACH_ENGINE] as const;

@@ -9,7 +9,7 @@ import { loadExercise } from '../../../cli/course/exercises.ts';
 import { hop } from '../../../cli/hop.ts';
 import type { ScenarioSpec } from '../../../grader/exercise/exercise.ts';
 import { playTrial } from '../../../grader/judge/trial.ts';
-import { paidFor } from './paid-for.ts';
+import { paidFor } from './earned-checks.ts';
 
 /** Answers that should earn no points, like the starter code, by exercise.
  *  Their imports are resolved from the exercise's folder. */

@@ -13,7 +13,7 @@ import { schedulerOptions }
   from '../../engine/control-plane/scheduler/config/configured-scheduler.ts';
 import { documentsIn } from '../../engine/kubectl/index.ts';
 import { assertInWorlds, madeWorld }
-  from '../harness/workloads/made-runs.ts';
+  from '../harness/workloads/generated-scenarios.ts';
 import { away } from '../../grader/index.ts';
 
 const NODES = `seed=1

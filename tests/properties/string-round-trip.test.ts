@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import '../harness/seeded.ts';
+import '../harness/fast-check-seed.ts';
 import { Shell } from '../unit/kubectl/run.ts';
 
 /** String fragments that a parser or serializer might misinterpret. */

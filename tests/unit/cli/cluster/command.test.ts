@@ -12,8 +12,8 @@ import type { TestContext } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { markupOf } from '../../../../cli/cluster/view/page-html.ts';
 import { runMain } from '../../../../cli/main.ts';
-import { ask, until } from '../../../harness/served.ts';
-import { BIN, serveInProcess } from '../../../harness/served-process.ts';
+import { ask, until } from '../../../harness/https-client.ts';
+import { BIN, serveInProcess } from '../../../harness/server-process.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'cluster-verb-'));
 after(() => rmSync(scratch, { recursive: true }));

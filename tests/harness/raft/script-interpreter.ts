@@ -5,8 +5,8 @@ import { Raft } from '../../../engine/control-plane/etcd/raft/index.ts';
 import type { Entry, Message } from
   '../../../engine/control-plane/etcd/raft/index.ts';
 import { storedIn } from '../../../engine/control-plane/etcd/raft-storage.ts';
-import { World } from './world.ts';
-import type { Member } from './world.ts';
+import { World } from './stepped-group.ts';
+import type { Member } from './stepped-group.ts';
 
 const ELECTION_TICKS = 10;
 

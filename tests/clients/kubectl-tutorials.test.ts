@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { RealKubectl, WITH_KUBECTL } from '../harness/real-kubectl.ts';
-import { until } from '../harness/served.ts';
+import { until } from '../harness/https-client.ts';
 
 const PATIENTLY = '--timeout=4m';
 

@@ -7,8 +7,8 @@ import type { Raft } from '../../../engine/control-plane/etcd/raft/index.ts';
 import { createRandom } from '../../../engine/kernel/random.ts';
 import type { Random } from '../../../engine/kernel/random.ts';
 import { Safety } from './safety.ts';
-import { World } from './world.ts';
-import type { Member } from './world.ts';
+import { World } from './stepped-group.ts';
+import type { Member } from './stepped-group.ts';
 
 const STEPS = 2_500;
 const CALM_TICKS_MAX = 400;

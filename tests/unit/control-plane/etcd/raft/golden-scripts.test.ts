@@ -7,7 +7,7 @@ import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import { readScenario } from '@clusterwright/grader';
 import { difference, rewritten } from '../../../../harness/golden.ts';
-import { Story } from '../../../../harness/raft/story.ts';
+import { Story } from '../../../../harness/raft/script-interpreter.ts';
 
 for (const file of globSync(join(import.meta.dirname, 'stories/*.txt'))) {
   test(basename(file, '.txt').replaceAll('-', ' '), () => {

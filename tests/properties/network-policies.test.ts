@@ -7,8 +7,8 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import {
   podOf, PODS, PolicyModel, PORTS, PROTOCOLS,
-} from '../harness/policy-model.ts';
-import '../harness/seeded.ts';
+} from '../harness/network-policy-model.ts';
+import '../harness/fast-check-seed.ts';
 
 const RUNS = process.env['CLUSTERWRIGHT_LONG'] === '1' ? 1_000 : 40;
 

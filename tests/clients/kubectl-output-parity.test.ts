@@ -8,7 +8,7 @@ import type { KubectlResult } from '../../engine/index.ts';
 import {
   RealKubectl, WITH_KUBECTL, wordsOf,
 } from '../harness/real-kubectl.ts';
-import { until } from '../harness/served.ts';
+import { until } from '../harness/https-client.ts';
 
 const shop = (env: string, more = ''): string => `
 apiVersion: apps/v1

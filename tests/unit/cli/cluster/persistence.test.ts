@@ -13,9 +13,9 @@ import type { v1 } from '#cluster';
 import { newSecrets } from '../../../../cli/cluster/access/secrets.ts';
 import { startServer } from '../../../../cli/cluster/server.ts';
 import type { ServerOptions } from '../../../../cli/cluster/server.ts';
-import { ask, until } from '../../../harness/served.ts';
-import type { Target } from '../../../harness/served.ts';
-import { serveInProcess } from '../../../harness/served-process.ts';
+import { ask, until } from '../../../harness/https-client.ts';
+import type { Target } from '../../../harness/https-client.ts';
+import { serveInProcess } from '../../../harness/server-process.ts';
 
 const scratch = fs.mkdtempSync(join(tmpdir(), 'cluster-data-'));
 after(() => fs.rmSync(scratch, { recursive: true }));

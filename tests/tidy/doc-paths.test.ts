@@ -2,7 +2,7 @@
 
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import { lostPaths } from './documents.ts';
+import { lostPaths } from './doc-paths.ts';
 import { assertTidy, file, wholeTree } from './tree.ts';
 
 test('finds paths in documents that lead nowhere', () => {
