@@ -1,10 +1,10 @@
-// Tracks how stale a component's caches are. Each cache is filled by a list and
-// kept current by watches. While any watch is down, writes are blocked, and
-// after 10 s a controller restarts with empty caches. A kubelet keeps running
-// on its cached state, because it owns its containers.
-// Upstream: a kube-controller-manager that cannot renew its Lease for 10 s
-// exits (OnStoppedLeading in cmd/kube-controller-manager/app) and restarts with
-// empty caches; a kubelet does not.
+// Tracks how stale a component's caches are. Each cache is filled by a list
+// request and kept current by watches. While any watch is down, writes are
+// blocked. After 10 s, a controller restarts with empty caches. A kubelet keeps
+// running on its cached state instead, because it has containers to manage.
+// Upstream: kube-controller-manager exits if it cannot renew its Lease for 10 s
+// (OnStoppedLeading in cmd/kube-controller-manager/app), and then restarts with
+// empty caches. A kubelet does not exit.
 
 import { groupResource } from '../../engine/entry/api-client.ts';
 import type { ApiRequest, Micros } from '../../engine/entry/api-client.ts';
@@ -48,8 +48,9 @@ export class Freshness {
   #ranAtWall: Micros;
   #stopLooking = (): void => {};
 
-  /** `lose` is called at most once. With `isLasting`, the component survives an
-   *  API server outage once its caches are filled, as a kubelet does. */
+  /** `lose` is called at most once, when the component has to restart. If
+   *  `isLasting` is true, an API server outage causes no restart once the
+   *  caches are filled, which is how a kubelet behaves. */
   constructor(
     clock: HostClock,
     lose: (loss: Loss) => void,
@@ -114,8 +115,9 @@ export class Freshness {
     this.#set(request, { deafSince: undefined, caughtUpAt });
   }
 
-  /** Records that a watch failed. A watch that closed normally is not reported
-   *  here: it is reopened at once, which shows whether the server is up. */
+  /** Records that a watch failed. Do not call this for a watch that closed
+   *  normally. Such a watch is reopened at once, and that attempt shows whether
+   *  the server is up. */
   broke(request: ApiRequest): void {
     this.#deafen(request);
   }

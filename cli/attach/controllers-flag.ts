@@ -19,8 +19,9 @@ const NAMES: Readonly<Record<string, Name>> = {
   'replicaset-controller': { since: 28, old: 'replicaset' },
 };
 
-/** Returns the name that --controllers uses for a slot's controller in this
- *  Kubernetes version, or undefined if it cannot be disabled separately. */
+/** Returns the name by which --controllers refers to the controller `slot` in
+ *  this Kubernetes version. Returns undefined if that controller cannot be
+ *  disabled separately. */
 export function controllerName(
   slot: string,
   version: string | undefined,
@@ -43,8 +44,8 @@ export function controllersOf(
   return lists.length === 0 ? undefined : lists.join(',').split(',');
 }
 
-/** Whether these kube-controller-manager arguments enable the slot's
- *  controller. If both `name` and `-name` are listed, the first one wins. */
+/** Whether these kube-controller-manager arguments enable the controller named
+ *  by `slot`. If both `name` and `-name` are listed, the first one wins. */
 export function runsController(
   args: readonly string[],
   slot: string,

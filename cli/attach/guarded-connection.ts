@@ -1,6 +1,6 @@
-// Sits between an attached component and the real cluster, and blocks writes
-// that may be based on stale caches or that the real component would never
-// send.
+// The connection from the learner's component to a real cluster. It blocks
+// writes that may be based on stale caches, and writes that the upstream
+// component would never send.
 
 import type { ApiObject, WatchEvent } from '@clusterwright/engine';
 import { fieldsOf, MICROS_PER_MS } from '../../engine/entry/api-client.ts';
@@ -22,7 +22,8 @@ import type { Right } from './rights.ts';
 import type { HostClock } from './wall-clock.ts';
 import type { Wire } from './wall-host.ts';
 
-/** Receives the events shown to the user, mostly about writes. */
+/** Receives the notifications that are shown to the user, mostly about
+ *  writes. */
 export interface SafeWireObserver extends WireObserver {
   /** Called just before a write is sent. */
   sending(request: ApiRequest): void;
@@ -39,12 +40,12 @@ export interface SafeWireOptions {
   readonly freshness: Freshness;
   readonly clock: HostClock;
   readonly observer: SafeWireObserver;
-  /** Writes are allowed only while the slot's Lease is held. */
+  /** The lock that makes this process the only running copy of the component.
+   *  Writes are allowed only while the lock is held. */
   readonly place: Pick<SlotLock, 'isHeld'>;
-  /** The longest wait for a blocked write. Defaults to the request's
-   *  timeout. */
+  /** How long a blocked write may wait. Defaults to the request's timeout. */
   readonly waitMs?: Millis | undefined;
-  /** The write guard. Defaults to the one for controllers. */
+  /** Decides which writes to block. Defaults to the guard for controllers. */
   readonly net?: WriteGuard | undefined;
 }
 
@@ -70,7 +71,8 @@ export class SafeWire implements Wire {
   async call(message: unknown, patience: Patience): Promise<Outcome> {
     const { inner, rights } = this.#options;
     const asked = readAsked(message);
-    // The inner wire rejects forbidden requests with its own message.
+    // Pass forbidden requests to the inner connection, which rejects them with
+    // its own message.
     if (asked === undefined || !isGranted(rights, asked.request)) {
       return await inner.call(message, patience);
     }
@@ -120,7 +122,8 @@ export class SafeWire implements Wire {
     });
     const isShort = openedAt !== undefined && isSilent
       && clock.now() - openedAt < SHORT_WATCH;
-    // A client also closes a rejected watch, but then has to list again.
+    // A client also closes a watch that the server rejected. In that case the
+    // client still needs the cache, and has to list again.
     const isDropped = patience.signal?.aborted === true && !isRefused;
     if (isDropped) freshness.dropped(request);
     else if (error !== undefined || isShort || isRefused) {
@@ -129,8 +132,9 @@ export class SafeWire implements Wire {
     return error;
   }
 
-  /** Sends a list that fills a cache. Drops resourceVersion=0, because one
-   *  server's watch cache may be older than what another already returned. */
+  /** Sends a list request that fills a cache. Removes resourceVersion=0,
+   *  because one API server's watch cache may be older than the data that
+   *  another API server has already returned. */
   async #list(request: ApiRequest, patience: Patience): Promise<Outcome> {
     const { inner, freshness } = this.#options;
     const { resourceVersion, ...options } = request.options!;
@@ -144,8 +148,8 @@ export class SafeWire implements Wire {
   }
 
   /** Sends a write unless it is unsafe. A write that may be based on stale
-   *  state fails like a connection error, but only after the caches have caught
-   *  up, so that the retry is decided on fresh state. */
+   *  state fails with a connection error. That error is delayed until the
+   *  caches have caught up, so that the component retries with fresh state. */
   async #write(
     request: ApiRequest,
     asked: unknown,
@@ -182,8 +186,8 @@ export class SafeWire implements Wire {
     return outcome;
   }
 
-  /** Passes the objects in a response to the guard, so that it knows as much as
-   *  the component. */
+  /** Passes the objects in a response to the write guard, so that the guard
+   *  sees the same state as the component. */
   #see(request: ApiRequest, value: unknown, isHttp = false): void {
     const answer = fieldsOf(isHttp ? fieldsOf(value)['body'] : value);
     const { items } = answer;
@@ -205,8 +209,8 @@ export class SafeWire implements Wire {
       ? undefined : 'the first lists have not arrived'));
   }
 
-  /** Waits until the slot's Lease is held. If that fails, returns the
-   *  reason. */
+  /** Waits until this process holds the component's Lease. If the wait fails,
+   *  returns the reason. */
   #alone(patience: Patience): Promise<string | undefined> {
     const { freshness, place } = this.#options;
     return this.#wait(patience, () => (freshness.isLost

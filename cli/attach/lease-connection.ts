@@ -1,6 +1,6 @@
 // The API connection for acquiring and renewing a Lease. It waits for each
-// response even if the caller has canceled, because the server may still grant
-// the Lease.
+// response even if the caller has canceled the request, because the server may
+// still grant the Lease.
 
 import { fieldsOf } from '../../engine/entry/api-client.ts';
 import type { ApiRequest, Lease, Outcome }
@@ -45,8 +45,9 @@ export class LeaseWire implements Wire {
   /** Passes watches through unchanged, since Leases are never watched. */
   watch: Wire['watch'] = (...asked) => this.#inner.watch(...asked);
 
-  /** Sets the Lease's owner for all future writes. Removing the owner is
-   *  written at once, so that the Lease is not garbage collected too early. */
+  /** Sets the Lease's owner reference for all future writes. If the owner is
+   *  being removed, the Lease is updated at once, so that it is not garbage
+   *  collected too early. */
   async belongTo(owner: Owner | undefined): Promise<void> {
     const had = this.#owners ?? [];
     this.#owners = owner === undefined ? [] : [owner];
@@ -55,7 +56,7 @@ export class LeaseWire implements Wire {
     if (this.#latest !== undefined) await this.#update(this.#latest);
   }
 
-  /** Releases the Lease if `identity`, which has stopped, still holds it. */
+  /** Releases the Lease if the stopped process `identity` still holds it. */
   async release(identity: string): Promise<void> {
     await this.#underWay;
     const lease = this.#latest;

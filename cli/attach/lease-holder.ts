@@ -1,7 +1,8 @@
-// Leader election for attach. A process that replaces a component acquires that
-// slot's Lease, renews it and releases it on exit, so only one runs at a time.
-// Upstream: the Leases of kube-controller-manager and kube-scheduler, with the
-// same durations.
+// Leader election for `clusterwright attach`. A process that replaces a
+// component acquires a Lease for that component, renews it, and releases it on
+// exit. This ensures that only one such process runs at a time.
+// Upstream: the leader election of kube-controller-manager and kube-scheduler.
+// The Lease durations match theirs.
 
 import {
   apiErrors, createContext, fieldsOf, humanDuration, LeaderElector, localRealm,
@@ -24,7 +25,7 @@ export interface LeaseWait {
   readonly why: string;
   /** Whether another process holds the Lease, or was its last holder. */
   readonly isTaken: boolean;
-  /** The longest possible wait, if known. */
+  /** The longest time that acquiring the Lease can take, if known. */
   readonly seconds?: number;
 }
 
@@ -32,8 +33,8 @@ export interface LeaseHolderOptions {
   readonly connection: Connection;
   readonly clock: HostClock;
   readonly lease: LeaseName;
-  /** The holderIdentity: unique, and recognizable to the cluster's other
-   *  users. */
+  /** The Lease's holderIdentity. It must be unique, and the cluster's other
+   *  users should be able to recognize it. */
   readonly identity: string;
   /** Called while the Lease is unavailable. A reason may be repeated. */
   readonly waits: (hindrance: LeaseWait) => void;
@@ -103,7 +104,8 @@ export class LeaseHolder {
     const elector = new LeaderElector(ctx, {
       lease: `${namespace}/${name}`, identity,
       onStartedLeading: () => this.#hold(),
-      // Deferred, because the callback may kill this realm in mid-turn.
+      // Defer `lost`, because it may kill the election code that is still
+      // running.
       onStoppedLeading: () => queueMicrotask(lost),
     });
     ctx.spawn('election', () => elector.run());
@@ -128,8 +130,9 @@ export class LeaseHolder {
     };
   }
 
-  /** Reports another holder. Clocks differ and a killed process releases
-   *  nothing, so only an observed renewal proves that the holder is alive. */
+  /** Reports that another process holds the Lease. Only an observed renewal
+   *  proves that the holder is alive, because clocks differ and a killed
+   *  process does not release its Lease. */
   #see({ spec }: Lease): void {
     const { clock, identity, lease, waits } = this.#options;
     const { holderIdentity: holder = '', renewTime = '' } = spec;

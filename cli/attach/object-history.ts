@@ -1,5 +1,6 @@
-// Remembers each object's last observed state and its state before each pending
-// write. A watch often delivers a write's result before the response does.
+// Remembers each object's last observed state, and its state before each
+// pending write. Both are needed because a watch often delivers the result of a
+// write before the write's response arrives.
 
 import { fieldsOf } from '../../engine/entry/api-client.ts';
 import type { ApiObject } from '@clusterwright/engine';
@@ -11,8 +12,8 @@ const SEEN_MAX = 20_000;
 interface Sent {
   /** The verb and subresource, such as 'patch status'. */
   readonly what: string;
-  /** The object's state when the write was sent, if known, and each one
-   *  since. */
+  /** The object's state when the write was sent, if known, followed by every
+   *  state observed since. */
   readonly states: ApiObject[];
   readonly wasKnown: boolean;
 }

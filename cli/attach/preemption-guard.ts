@@ -1,8 +1,8 @@
-// Guards the writes of a scheduler that may preempt. It may evict a Pod, and
-// report that in the Pod's status and events, only while one of its own Pods
-// with a higher priority is pending. Otherwise it may only touch Pods that name
-// it in `schedulerName`.
-// Upstream: no such guard; the scheduler's role lets it delete every Pod.
+// Guards the writes of a scheduler that supports preemption. The scheduler may
+// evict a Pod, and report the eviction in that Pod's status and events, only
+// while one of its own Pods with a higher priority is pending. Otherwise it may
+// only touch Pods whose `schedulerName` selects it.
+// Upstream: no equivalent. The scheduler's role lets it delete any Pod.
 
 import { isFinished, isTerminating } from '@clusterwright/engine';
 import type { v1 } from '@clusterwright/engine';

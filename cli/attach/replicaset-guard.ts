@@ -1,7 +1,8 @@
-// Guards the writes of a ReplicaSet controller. It may create Pods for a
-// ReplicaSet with too few, delete Pods of one with too many, and change a Pod's
-// owner. A bug can cost a ReplicaSet some Pods, but affects no other workload.
-// Upstream: no such guard; the controller's role lets it delete every Pod.
+// Guards the writes of a ReplicaSet controller. The controller may create Pods
+// for a ReplicaSet that has too few, delete Pods from a ReplicaSet that has too
+// many, and change a Pod's owner. A bug can cost a ReplicaSet some Pods, but
+// cannot affect other workloads.
+// Upstream: no equivalent. The controller's role lets it delete any Pod.
 
 import { controllerOf, isActive, isTerminating } from '@clusterwright/engine';
 import type { appsv1, v1 } from '@clusterwright/engine';

@@ -1,7 +1,7 @@
 // Retries a request when the server responds with Retry-After.
 // Upstream: client-go/rest/with_retry.go, which also retries reads after a
-// broken connection. Here the component gets that error, as it does in the
-// course, and its informers retry by themselves.
+// broken connection. Here the component receives the connection error, as it
+// does in the simulated cluster, and its informers retry by themselves.
 
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Patience } from './connection.ts';

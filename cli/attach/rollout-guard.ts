@@ -1,6 +1,7 @@
 // Blocks rolling update steps that would leave a Deployment with too few
 // available Pods, in case the learner's controller has a bug.
-// Upstream: the lower bound of pkg/controller/deployment/rolling.go.
+// Upstream: the minimum availability that pkg/controller/deployment/rolling.go
+// maintains.
 
 import type { appsv1 } from '@clusterwright/engine';
 import { boundsOf, fieldsOf, textOf } from '../../engine/entry/api-client.ts';

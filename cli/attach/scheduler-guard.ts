@@ -1,7 +1,7 @@
-// Guards the writes of a scheduler that runs next to the cluster's own. It may
-// bind and report on only the Pods that name it, and may not bind Pods with
-// constraints that the exercises do not cover.
-// Upstream: no such guard; each scheduler ignores other schedulers' Pods.
+// Guards the writes of a scheduler that runs next to the cluster's default
+// scheduler. It may only bind and report on Pods whose `schedulerName` selects
+// it. It may not bind Pods with constraints that the exercises do not cover.
+// Upstream: no equivalent. Each scheduler ignores other schedulers' Pods.
 
 import type { v1 } from '@clusterwright/engine';
 import { fieldsOf, textOf } from '../../engine/entry/api-client.ts';
@@ -49,8 +49,9 @@ export class SchedulerGuard implements WriteGuard {
   }
 }
 
-/** Names a constraint of the Pod that only the cluster's own scheduler handles,
- *  if any. Ignoring it could leave the Pod unable to start. */
+/** Returns the name of a Pod constraint that only the cluster's default
+ *  scheduler handles, if the Pod has one. Ignoring such a constraint could
+ *  leave the Pod unable to start. */
 function needBeyond({ spec }: v1.Pod): string | undefined {
   const { volumes = [], affinity = {} } = spec;
   const isClaimed = volumes.some(({ persistentVolumeClaim, ephemeral }) =>

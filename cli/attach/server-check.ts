@@ -7,8 +7,9 @@ import { parsedJson } from '../json.ts';
 import type { Answer } from './connection.ts';
 import { plainText } from './sanitize-text.ts';
 
-/** Describes what sent this response to `/version`, as a phrase to follow the
- *  server's address. Returns undefined if it could be an API server. */
+/** Describes what kind of server sent this response to `/version`. The text is
+ *  printed after the server's address. Returns undefined if the response could
+ *  be from an API server. */
 export function strangerText(answer: Answer): string | undefined {
   const { code, text } = answer;
   const { kind, gitVersion } = fieldsOf(parsedJson(text));

@@ -1,5 +1,5 @@
-// Exclusive use of a component's slot in a real cluster, which belongs to the
-// holder of the slot's Lease. A process that only reads needs no Lease.
+// A lock, backed by a Lease, that lets only one process at a time replace a
+// given component in a real cluster. A process that only reads needs no Lease.
 
 import type { Connection } from './connection.ts';
 import type { Owner } from './lease-connection.ts';
@@ -14,7 +14,8 @@ export interface SlotLockOptions {
   readonly lease: LeaseName;
   /** The holderIdentity. If undefined, no Lease is acquired. */
   readonly identity: string | undefined;
-  /** Called when the Lease is lost and another process may take the slot. */
+  /** Called when the Lease is lost, after which another process may take
+   *  over. */
   readonly lost: () => void;
 }
 
@@ -29,12 +30,13 @@ export class SlotLock {
     this.#options = options;
   }
 
-  /** Whether this process has exclusive use of the slot. */
+  /** Whether this process holds the lock. */
   get isHeld(): boolean {
     return this.#isHeld;
   }
 
-  /** Resolves once the Lease is acquired. `waits` receives each obstacle. */
+  /** Resolves once the Lease is acquired. Until then, `waits` is called with
+   *  each reason for the delay. */
   async take(waits: (hindrance: LeaseWait) => void): Promise<void> {
     this.abandon();
     const { identity, lost, ...options } = this.#options;
@@ -57,7 +59,8 @@ export class SlotLock {
     if (this.#lease === lease) this.#isHeld = true;
   }
 
-  /** Sets the owner with which an unreleased Lease is garbage collected. */
+  /** Sets the Lease's owner. If the Lease is never released, it is garbage
+   *  collected along with that owner. */
   async belongTo(owner: Owner | null): Promise<void> {
     this.#owner = owner;
     await this.#lease?.belongTo(owner ?? undefined);

@@ -1,8 +1,8 @@
-// Keeps a component running in a real cluster while holding its slot's Lease.
-// If its caches go stale, because the API server was down or this machine was
-// suspended, the component is restarted with empty caches once the server
-// responds. A kubelet keeps running through a server outage.
-// Upstream: a controller manager exits, and the kubelet restarts it.
+// Keeps a component running in a real cluster while holding the component's
+// Lease. The caches can go stale if the API server is down or this computer is
+// suspended. In that case, the component is restarted with empty caches once
+// the server responds. A kubelet keeps running through a server outage.
+// Upstream: kube-controller-manager exits, and the kubelet restarts it.
 
 import type { RealmEnd } from '@clusterwright/engine';
 import { Backoff, createRandom, MICROS_PER_MS }
@@ -35,10 +35,11 @@ export interface SupervisorOptions {
   readonly clock: HostClock;
   readonly report: Report;
   readonly isDry: boolean;
-  /** The holderIdentity for the slot's Lease. If undefined, no Lease is
+  /** The holderIdentity for the component's Lease. If undefined, no Lease is
    *  acquired, since a component that writes nothing does not need one. */
   readonly identity?: string | undefined;
-  /** Factories for a fresh realm of the learner's file and its startup data. */
+  /** `realm` creates a fresh environment in which to run the learner's file,
+   *  and `boot` creates its startup data. */
   readonly realm: () => RealmEnd;
   readonly boot: () => Boot;
 }
@@ -46,9 +47,9 @@ export interface SupervisorOptions {
 /** How often an unreachable server is polled. */
 const ASK_MS: Millis = 2_000;
 const ASK_TIMEOUT_MS: Millis = 5_000;
-/** The backoff before each restart. A server that has just come back may not
- *  have loaded its roles yet, and one that keeps rejecting a watch should be
- *  retried less and less often. */
+/** The backoff before each restart. An API server that has just come back may
+ *  not have loaded its RBAC roles yet. A server that keeps rejecting a watch
+ *  should be retried less and less often. */
 const PAUSES = {
   baseMs: 1_000, capMs: 60_000, jitter: 0, resetAfterMs: 120_000,
 };
@@ -56,7 +57,7 @@ const PAUSES = {
 /** How long to try to reacquire a lost Lease during shutdown. */
 const REGAIN_MS: Millis = 5_000;
 
-/** The longest wait for a kubelet's blocked write. It is short because a
+/** How long a kubelet's blocked write may wait. This is short, because a
  *  kubelet has other work to do and retries anyway. */
 const NODE_WAIT_MS: Millis = 2_000;
 
@@ -76,7 +77,8 @@ export class Supervisor {
   readonly #place: SlotLock;
   #host: Host | undefined;
   #left: Promise<void> | undefined;
-  /** Kills the running component because its caches or its Lease are lost. */
+  /** Kills the running component after its caches go stale or its Lease is
+   *  lost. */
   #lose: (loss: Loss) => void = () => {};
   #settle!: (end: End) => void;
 
@@ -143,7 +145,7 @@ export class Supervisor {
       stopClock();
     }
     if (!place.isHeld) return node.leave();
-    // Remove the Lease's owner, so that it is not deleted with the Node.
+    // Clear the Lease's owner, so that the Lease is not deleted with the Node.
     await place.belongTo(null);
     await node.remove();
   }
@@ -193,7 +195,8 @@ export class Supervisor {
     host.start();
     const end = await host.ended;
     this.#host = undefined;
-    // Check now, since a suspend may have made the component time out.
+    // Check for stale caches now, because the component may have timed out
+    // while this computer was suspended.
     const { doubt } = freshness;
     freshness.stop();
     if (this.#isStopping) return end.how === 'outdated' ? STOPPED : end;
@@ -202,7 +205,8 @@ export class Supervisor {
     return end.how === 'failed' && doubt !== undefined ? DEAF : end;
   }
 
-  /** Waits until the slot's Lease is acquired or the supervisor is stopped. */
+  /** Waits until the component's Lease is acquired or the supervisor is
+   *  stopped. */
   async #takePlace(): Promise<void> {
     const { choice, report } = this.#options;
     const said = new Set<string>();

@@ -49,7 +49,7 @@ export class TerminatingNamespaces {
   }
 
   /** Clears a namespace's cached errors. Call this when a new object appears in
-   *  the namespace, which proves that it has been recreated. */
+   *  the namespace, because then the namespace must have been recreated. */
   added(namespace: string): void {
     this.#refusals.delete(namespace);
   }

@@ -1,8 +1,8 @@
 // Guards a real cluster against bugs in a learner's controller that could evict
 // every Pod. Blocks writes that the real controllers would never make.
-// Upstream: the limits of pkg/controller/nodelifecycle (one node per zone every
-// 10 s, none if most nodes are down) and of pkg/controller/tainteviction (only
-// Pods that do not tolerate a taint).
+// Upstream: pkg/controller/nodelifecycle evicts from one node per zone every 10
+// s, and from none if most nodes are down. pkg/controller/tainteviction only
+// evicts Pods that do not tolerate a taint.
 
 import type { v1 } from '@clusterwright/engine';
 import {
@@ -14,12 +14,13 @@ import type {
 import { RolloutGuard } from './rollout-guard.ts';
 import type { HostClock } from './wall-clock.ts';
 
-/** Upstream's defaults. */
+/** Upstream's default rate limits and thresholds for node eviction. */
 const RATES = {
   primary: 0.1, secondary: 0.01, largeThreshold: 50, unhealthyThreshold: 0.55,
 };
 const SECOND: Micros = 1_000_000;
-/** Tolerance for jitter: writes decided 10 s apart may arrive closer. */
+/** Tolerance for jitter. Writes that the controller issues 10 s apart may
+ *  arrive less than 10 s apart. */
 const SLACK: Micros = SECOND;
 /** The leaseDurationSeconds that a kubelet sets on its Lease by default. */
 const LEASE_SECONDS = 40;
@@ -41,7 +42,8 @@ export interface WriteGuard {
 
 export class ControllerGuard implements WriteGuard {
   readonly #clock: HostClock;
-  /** Includes deleted nodes, because their Pods are still evicted. */
+  /** The known nodes. Deleted nodes are kept, because their Pods may still need
+   *  to be evicted. */
   readonly #nodes = new Map<string, v1.Node>();
   readonly #gone = new Set<string>();
   readonly #pods = new Map<string, v1.Pod>();

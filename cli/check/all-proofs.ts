@@ -1,5 +1,5 @@
-// The proofs that `clusterwright check` runs to validate an exercise, in two
-// groups. `npm test` always runs the quick group, and runs the expensive one
+// Lists the proofs (automated tests of an exercise) that `clusterwright check`
+// runs. `npm test` always runs the quick proofs, but runs the expensive ones
 // only when the exercise's inputs have changed.
 
 import type { Verdict } from '@clusterwright/grader';
@@ -32,12 +32,13 @@ export interface ProofScope {
   readonly extent: Extent;
   /** Seed of the generated scenarios. */
   readonly seed: number;
-  /** Proofs that cannot run because their packages are not installed. */
+  /** The exercise tests that cannot run because their packages are not
+   *  installed. */
   readonly leftOut: readonly OptionalPackage[];
 }
 
-/** Yields the quick proofs, and returns the verdicts of the starter and the
- *  solution. */
+/** Runs the quick tests of an exercise and yields each result. Returns the
+ *  verdicts for the starter code and the solution. */
 export async function* quickProofs(
   loaded: LoadedExercise, tools: ProofTools,
 ): AsyncGenerator<Proof, readonly Verdict[], void> {
@@ -65,7 +66,7 @@ export async function* expensiveProofs(
   });
 }
 
-/** How many proofs `expensiveProofs` yields when all of them hold. */
+/** How many results `expensiveProofs` yields when all of its tests pass. */
 export function expensiveProofCount(loaded: LoadedExercise): number {
   const seedsHintsMutantsAndWorlds = 4;
   return loaded.rightAnswers.size + loaded.nearMisses.size

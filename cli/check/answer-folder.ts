@@ -1,5 +1,6 @@
-// Reads a folder of extra answers, each a complete learner's file. Files named
-// right-* are correct answers, and all others are wrong.
+// Reads a folder of extra answers to an exercise. Each answer is a complete
+// file, as a learner would submit it. Files named right-* are correct answers,
+// and all others are wrong.
 
 import { basename } from 'node:path';
 import { namesIn, readText } from '../course/files.ts';

@@ -1,5 +1,5 @@
-// Runs an answer's trials and reports only the first failure, which is all that
-// mutation testing needs.
+// Runs an answer in an exercise's scenarios and reports only the first failure,
+// which is all that mutation testing needs.
 
 import { PUBLIC_KEY } from '@clusterwright/grader';
 import type { Exercise } from '@clusterwright/grader';
@@ -12,12 +12,14 @@ import type { Fault } from './trial-failure.ts';
 export interface RunOptions {
   /** Which seeds to run. Defaults to the public ones. */
   readonly seeds?: 'public' | 'all';
-  /** Whether the exercise's witness check must pass non-vacuously in some
-   *  scenario, as a verdict requires. */
+  /** If true, the exercise's witness check (the check that shows that the
+   *  component did some work) must apply and pass in at least one scenario, as
+   *  in normal grading. */
   readonly needsWitness?: boolean;
 }
 
-/** Runs the trials of one answer on a pool of trial hosts. */
+/** Runs one answer's trials (one per scenario and seed) on a pool of
+ *  workers. */
 export class AnswerRunner {
   readonly #hosts: readonly TrialHost[];
 
@@ -25,10 +27,10 @@ export class AnswerRunner {
     this.#hosts = hosts;
   }
 
-  /** Returns the first failure in the order a verdict uses, or undefined if all
-   *  trials pass. `exercises` holds the answer's exercise and its earlier
-   *  stages, with any scenarios. Throws SubmissionError if the answer fails to
-   *  load. */
+  /** Returns the failure that grading would report first, or undefined if all
+   *  runs pass. `exercises` holds the answer's exercise and its earlier stages,
+   *  whose scenarios the caller may have replaced. Throws SubmissionError if
+   *  the answer fails to load. */
   async firstFault(
     exercises: readonly Exercise[],
     { seeds = 'public', needsWitness = false }: RunOptions = {},
@@ -37,7 +39,8 @@ export class AnswerRunner {
       seeds, stopAtFirst: true,
     });
     await this.#hosts[0]!.loaded();
-    // Skip collecting evidence, which costs two more runs and is unused here.
+    // Skip collecting details about failed checks. That takes two more runs,
+    // and the details are not used here.
     const shown = exercises.flatMap(({ checks }) => [...checks.keys()]);
     for (const host of this.#hosts) {
       trials.join({

@@ -12,7 +12,8 @@ export interface Catch {
   /** The only scenario that catches the answer. Undefined if several do, or if
    *  the answer fails to load. */
   readonly only?: string;
-  /** Whether the answer fails only with hidden (derived) seeds. */
+  /** Whether the answer fails only with the hidden seeds, not the public
+   *  ones. */
   readonly isHidden: boolean;
 }
 
@@ -70,8 +71,8 @@ export class Catchers {
     return [{ ...exercise, spec: { ...spec, scenarios } }, ...earlier];
   }
 
-  /** Calls `ask` with a player for the source `text`. Returns undefined if the
-   *  source fails to load. */
+  /** Loads the source `text` and calls `ask` with a runner for it. Returns
+   *  undefined if the source fails to load. */
   async #in<T>(
     text: string, ask: (player: AnswerRunner) => Promise<T>,
   ): Promise<T | undefined> {

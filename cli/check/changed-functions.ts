@@ -1,5 +1,5 @@
-// Finds the functions that a known wrong answer changes in the solution, to
-// check that the line marked by its verdict is in one of them.
+// Finds the functions in which a known wrong answer differs from the solution.
+// The line that the grader blames for the failure should be in one of them.
 
 import ts from 'typescript';
 

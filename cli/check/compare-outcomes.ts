@@ -1,6 +1,6 @@
 // Validates an exercise by comparing outcomes instead of running checks. A
 // correct answer must produce the same user-visible cluster state as the
-// solution, whatever users do.
+// solution, whatever the cluster's users do.
 
 import { comparedIn } from '@clusterwright/grader';
 import type { UserActions } from '../../grader/kit/generated-scenarios.ts';
@@ -100,7 +100,7 @@ export async function peopleOf(
 }
 
 /** The failure to report when an exercise has no user-actions.ts. `title` names
- *  the proof that needs the file. */
+ *  the test that needs the file. */
 export function withoutPeople(title: string): Proof {
   return broken(title, 'nobody says what people do there',
     'Write proofs/user-actions.ts, which says what users work with.');

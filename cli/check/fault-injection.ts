@@ -1,7 +1,7 @@
-// Builds scenarios with a single injected fault: the exercise's normal
-// scenario, plus one failure of a request type that the learner's component
-// sends. Both the first and the last call of each type are targeted, because
-// the first sees an empty cluster and the last sees a settled one.
+// Builds scenarios with a single injected fault. Each is the exercise's normal
+// scenario, except that one request from the learner's component fails. The
+// first and the last request of each type are targeted, because the first sees
+// an empty cluster and the last sees a settled one.
 
 import type { JournalEntry } from '@clusterwright/engine';
 import type { World } from '@clusterwright/grader';
@@ -64,8 +64,8 @@ export function mishapWorlds(
     const moments = times.length > 1 ? [0, (before + last) / 2] : [0];
     return [
       ...moments.flatMap((at) => steps.map((step) => worldWith(at, step))),
-      // Replace the component at a fixed time, so that the fault also hits
-      // answers that never make this call.
+      // Restart the component at a fixed time, so that answers that never make
+      // this call are also affected.
       ...[...new Set([times[0]!, last])].map((at) =>
         worldWith(at + 1, `replace ${slot}`)),
     ];

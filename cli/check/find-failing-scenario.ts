@@ -13,9 +13,9 @@ export interface SearchOptions {
   readonly triesMax?: number;
 }
 
-/** Returns the finding of the smallest failing scenario. `shownBy` returns a
- *  scenario's finding, if any. While shrinking, it also receives the finding of
- *  the smallest scenario so far. */
+/** Returns the failure found in the smallest failing scenario. `shownBy` runs a
+ *  scenario and returns its failure, if any. During shrinking, `shownBy` also
+ *  receives the failure of the smallest scenario so far. */
 export async function smallestWorld<T>(
   { worlds, count, seed, triesMax = 100 }: SearchOptions,
   shownBy: (world: World, before?: T) => Promise<T | undefined>,

@@ -1,5 +1,6 @@
-// Formats the differences between two runs so that an author can decide which
-// is correct: the scenario, then each differing value over time in both runs.
+// Formats the differences between two runs, so that an exercise author can
+// decide which run is correct. Prints the scenario, and then how each differing
+// value changes over time in both runs.
 
 import { valuesAt } from '../../grader/outcomes/index.ts';
 import type { Divergence, Difference } from '../../grader/outcomes/index.ts';

@@ -12,8 +12,8 @@ import type { Arbitrary } from 'fast-check';
 import { onMachines } from './generate-node-faults.ts';
 import { podSpecs } from './generate-pods.ts';
 
-/** Generates scenarios for the learner's component in `slot`. Half of them have
- *  lookalike Pods, with a similar name or the same name in another
+/** Generates scenarios for the component named by `slot`. Half of the scenarios
+ *  have lookalike Pods, which have a similar name, or the same name in another
  *  namespace. */
 export function worldsOf(people: UserActions, slot: string): Arbitrary<World> {
   const onNodes = onMachines(people);

@@ -28,7 +28,8 @@ registerHooks({
 
 type Harness = { readonly harness: (learner: unknown) => Component };
 
-/** Wraps the source `text` in the harness of the exercise in `folder`. */
+/** Turns the source `text` into a component, using the harness.ts of the
+ *  exercise in `folder`. */
 export async function ownComponent(
   folder: string, text: string,
 ): Promise<Component> {
@@ -40,7 +41,7 @@ export async function ownComponent(
     javaScript}`;
   return (ctx) => {
     count += 1;
-    // Node caches modules by path, so every load needs a new one.
+    // Node caches modules by path, so every load needs a new path.
     const url = new URL(`own-${count}.ts`, base).href;
     sources.set(url, source);
     const learner: unknown = require(`${SCHEME}${url}`);

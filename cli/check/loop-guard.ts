@@ -1,5 +1,6 @@
-// Adds an iteration limit to the loops in a source file. A mutated condition
-// easily causes an infinite loop, which could not be interrupted in-process.
+// Adds an iteration limit to the loops in a source file. Mutation testing
+// easily produces infinite loops, and code that runs in this process cannot be
+// interrupted.
 
 import ts from 'typescript';
 import { edited } from '../../grader/sandbox/index.ts';

@@ -1,6 +1,7 @@
 // Mutation testing for an exercise: runs mutants of the solution and expects
-// them to fail. A survivor needs either a new check or scenario, or an entry in
-// equal-mutants.txt that explains why it is equivalent.
+// them to fail. If a mutant survives, the exercise needs a new check or
+// scenario, or equal-mutants.txt must explain why the mutant is equivalent to
+// the solution.
 
 import type { LoadedExercise } from '../course/exercises.ts';
 import type { TextJudge } from '../judging/judging.ts';
@@ -38,8 +39,8 @@ export async function sampleProof(
   return caughtProof(loaded, { of: chosen.length, passed, most });
 }
 
-/** Tests all mutants, and reports what each scenario alone catches. `hear`
- *  receives the surviving mutants. */
+/** Tests all mutants, and reports for each scenario the mutants that only that
+ *  scenario catches. `hear` receives the surviving mutants. */
 export async function* mutantProofs(
   loaded: LoadedExercise,
   { judge, note }: MutantRuns,

@@ -1,5 +1,6 @@
 // Optional packages that only exercise authors need, and that npm does not
-// install with the CLI. Proofs that need a missing package are skipped.
+// install with the CLI. `clusterwright check` skips the tests that need a
+// missing package.
 
 import { relative, sep } from 'node:path';
 import { readText, ROOT } from '../course/files.ts';
@@ -13,7 +14,7 @@ const EXTRAS = {
 
 export type OptionalPackage = keyof typeof EXTRAS;
 
-/** Returns the proofs in `wanted` whose packages are not installed. */
+/** Returns the kinds of test in `wanted` whose packages are not installed. */
 export function unprovable(
   wanted: readonly OptionalPackage[],
 ): readonly OptionalPackage[] {
@@ -29,7 +30,7 @@ function isInstalled(name: string): boolean {
   }
 }
 
-/** Explains which proofs were skipped. The install command is never wrapped, so
+/** Explains which tests were skipped. The install command is never wrapped, so
  *  that it can be copied. */
 export function leftOutText(
   extras: readonly OptionalPackage[], width: number,

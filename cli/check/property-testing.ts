@@ -1,6 +1,7 @@
 // Property-based testing with an exercise's scenario-generator.ts. Correct
-// answers must pass in every generated scenario. If one catches a mutant that
-// passes the exercise's fixed scenarios, those have a gap.
+// answers must pass in every generated scenario. If a generated scenario
+// catches a mutant that the exercise's fixed scenarios miss, the fixed
+// scenarios have a gap.
 
 import type { Component } from '@clusterwright/engine';
 import type { Exercise, ScenarioSpec, World } from '@clusterwright/grader';
@@ -90,7 +91,7 @@ export async function* worldProofs(
 }
 
 /** Returns a copy of the exercise in which every check applies to every
- *  scenario, and which has no recordings. */
+ *  scenario. The copy leaves out the exercise's recordings. */
 export function withAllChecks({ spec, ...exercise }: Exercise): Exercise {
   const checks = spec.checks.map((check) =>
     ({ ...check, on: 'all' as const, except: [] }));
@@ -109,7 +110,7 @@ async function faultOf(
   const spec = { scenario, seed: String(scenario.seeds[0]), ordering: [] };
   const trial = await playTrial(exercise, spec, { slot: component, hop });
   const finding = await findingOf(exercise, trial, {
-    // Only learners need evidence, so skip collecting it.
+    // Only learners need the details of a failure, so skip collecting them.
     evidenceOf: async () => undefined, sameOutcome: async () => pass(),
   });
   return faultIn(exercise, finding);

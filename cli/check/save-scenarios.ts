@@ -1,6 +1,6 @@
-// Extends an exercise's worlds.yaml, the scenarios that every submission runs
-// in. Generates many scenarios and keeps the few that catch wrong answers that
-// the existing ones miss.
+// Adds scenarios to an exercise's worlds.yaml, which lists generated scenarios
+// that every submission runs in. Generates many candidates, and keeps the few
+// that catch a wrong answer that no existing scenario catches.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -104,8 +104,9 @@ async function callsIn(
   return callsOf(cluster.entries(), exercise.spec.slot);
 }
 
-/** Repeats the exercise's typical change `times` times, `every` seconds apart.
- *  An answer that handles 6 repetitions may still fail at 50. */
+/** Builds a scenario that repeats the exercise's typical user action `times`
+ *  times, `every` seconds apart. An answer that handles 6 repetitions may still
+ *  fail at 50. */
 function grown(
   { fixture, usual, again, rest }: UserActions, times: number, every: number,
 ): World {
@@ -117,8 +118,8 @@ function grown(
   };
 }
 
-/** Makes the typical change after a long idle period, during which an answer
- *  may have lost state or stopped retrying. */
+/** Builds a scenario in which the typical user action follows a long idle
+ *  period. By then, an answer may have lost state or stopped retrying. */
 function quiet({ fixture, usual, again, rest }: UserActions): World {
   const from = secondsOf(usual.run) + QUIET_SECONDS;
   return {

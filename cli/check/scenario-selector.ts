@@ -9,8 +9,8 @@ import type { Divergence } from '../../grader/outcomes/index.ts';
 
 export interface SelectedScenario {
   readonly world: World;
-  /** The wrong answers that this scenario catches, among those still being
-   *  sought when it was selected. */
+  /** The wrong answers that this scenario catches. Only includes answers that
+   *  still needed a scenario when this one was selected. */
   readonly tells: readonly string[];
 }
 
@@ -55,8 +55,9 @@ export class ScenarioSelector {
     this.#keep(world, await this.#tells(world, this.#sought));
   }
 
-  /** Shrinks and keeps the scenario if it catches a wrong answer that no other
-   *  does or, while few are selected, two that only one other catches. */
+  /** Shrinks and keeps the scenario if it catches a wrong answer that no
+   *  selected scenario catches. While few scenarios are selected, it is also
+   *  enough to catch two answers that are each caught only once so far. */
   async look(world: World): Promise<void> {
     const found = await this.#tells(world, this.#sought);
     if (!this.#isWorth(found)) return;
@@ -90,7 +91,7 @@ export class ScenarioSelector {
       const { name } = answer;
       if (this.#workOf(answer) > WORK_MAX) return false;
       const times = this.#told.get(name) ?? 0;
-      // An answer that the first scenario catches fails in any scenario.
+      // An answer that fails even the first scenario would fail any scenario.
       return times === 0 || (times === 1 && !first?.tells.includes(name)
         && this.chosen.length < WORLDS_MIN);
     });

@@ -1,5 +1,6 @@
-// Verifies that the solution performs the actions that the exercise declares
-// for the ferry shop demo, which is shown after a learner passes.
+// Verifies the demo that is shown after a learner passes, in which their code
+// runs the example ferry shop. The solution must perform the actions that the
+// exercise declares for the demo.
 
 import { playShop, ShopError } from '../../grader/shop/index.ts';
 import type { LoadedExercise } from '../course/exercises.ts';

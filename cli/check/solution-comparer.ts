@@ -28,15 +28,15 @@ export class SolutionComparer {
     };
   }
 
-  /** Returns how the answer's run differs from the solution's, or undefined if
-   *  they match in this scenario or differ only with some seeds. */
+  /** Returns how the answer's run differs from the solution's in this scenario.
+   *  Returns undefined if the runs match, or differ only with some seeds. */
   apart(text: Component, world: World): Promise<Divergence | undefined> {
     return apartIn(world, SEED,
       { solution: this.#solution, other: this.#player(text) });
   }
 
-  /** Whether the two runs differ with a single seed, which may be due to
-   *  chance. */
+  /** Whether the answer's run differs from the solution's with one seed. Such a
+   *  difference may be due to chance. */
   async mayDiffer(text: Component, world: World): Promise<boolean> {
     return await apartWith(world, SEED,
       { solution: this.#solution, other: this.#player(text) }) !== undefined;

@@ -1,5 +1,6 @@
-// A minimal description of why an answer fails a trial. A full verdict says
-// more, but validating an exercise takes hundreds of answers and scenarios.
+// A minimal description of why an answer fails in one scenario. Validating an
+// exercise involves hundreds of answers and scenarios, so a full verdict for
+// each would be too expensive.
 
 import { checkSpecs, messageOf } from '@clusterwright/grader';
 import type { Exercise, ScenarioSpec } from '@clusterwright/grader';
@@ -14,7 +15,7 @@ export interface Fault {
   readonly seed: string;
 }
 
-/** Returns the error that ended the trial early, or else the first failed check
+/** Returns the error that ended the run early, or else the first failed check
  *  in declaration order, or else the first unhandled error. */
 export function faultIn(
   { spec }: Exercise,

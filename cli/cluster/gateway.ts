@@ -1,6 +1,7 @@
-// Connects external clients to the simulated cluster, as a process on the
-// control plane machine that sends their requests. It buffers responses until
-// `release`, so that no client sees a write before it is on disk.
+// Connects external clients to the simulated cluster. The gateway is a
+// simulated process on the control plane node that sends requests on their
+// behalf. It buffers responses until `release` is called, so that no client
+// sees a write before it is on disk.
 
 import type { Effect } from '@clusterwright/engine';
 import type { Input, Millis, Outcome } from '../../engine/entry/api-client.ts';
@@ -20,7 +21,8 @@ export interface CallOptions {
   readonly timeoutMs?: Millis;
 }
 
-/** The component name under which requests appear in the run's journal. */
+/** The component name under which client requests appear in the simulation's
+ *  event log. */
 const NAME = 'client';
 const TIMEOUT_MS: Millis = 60_000;
 const NO_EFFECTS: readonly Effect[] = [];

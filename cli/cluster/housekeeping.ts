@@ -1,6 +1,6 @@
 // Limits the memory used by old revisions and Events. Like upstream, the engine
-// drops them after five minutes and one hour, but a client that writes at full
-// speed would exhaust memory before then.
+// drops old revisions after five minutes and Events after one hour. But a
+// client that writes at full speed would exhaust memory before then.
 
 import type { EntryBody } from '@clusterwright/engine';
 import type { Micros } from '../../engine/entry/api-client.ts';
@@ -8,8 +8,8 @@ import { weigh } from '../../engine/entry/served-cluster.ts';
 import type { Kernel, Revision } from '../../engine/entry/served-cluster.ts';
 
 export interface Bounds {
-  /** The number of writes, or their bytes, in one span of history. Only the
-   *  last complete span and the current one are kept. */
+  /** History is divided into spans, each limited to this many writes and bytes.
+   *  Only the current span and the one before it are kept. */
   readonly spanWrites: number;
   readonly spanBytes: number;
   readonly events: number;
@@ -19,7 +19,7 @@ export const BOUNDS: Bounds = {
   spanWrites: 10_000, spanBytes: 16 * 1024 * 1024, events: 10_000,
 };
 
-/** The age at which an Event is deleted here. Its etcd lease has normally
+/** The age at which an Event is deleted. Normally the Event's etcd lease has
  *  expired by then, but Events restored after a restart have no lease. */
 const EVENT_MICROS: Micros = 62 * 60 * 1_000_000;
 const EVENTS = ['events', 'events.events.k8s.io'];
@@ -51,7 +51,8 @@ export class Housekeeping {
   note({ resource, key, rv, before, after }: Stored): void {
     this.#revision = Math.max(this.#revision, rv);
     this.#writes += 1;
-    // History only costs the memory of the object version that was replaced.
+    // The only memory that a write adds to the history is the replaced version
+    // of the object.
     if (before !== undefined) this.#bytes += weigh(before);
     if (!EVENTS.includes(resource)) return;
     this.#events.delete(key);

@@ -1,5 +1,5 @@
-// Loads a learner's solution into a sandbox, to replace the component that its
-// exercise is about.
+// Loads a learner's solution into a sandbox, so that it can replace one of the
+// cluster's built-in components.
 
 import type { RealmEnd, SlotFill } from '@clusterwright/engine';
 import { SubmissionError } from '@clusterwright/grader';
@@ -46,8 +46,8 @@ export async function loadLearner(
   return { slot: place.spec.slot, file, fill, close };
 }
 
-/** Wraps a realm so that an error in it fails its component, not the
- *  cluster. */
+/** Wraps the environment that runs the learner's code, so that an error there
+ *  fails only that component and not the whole cluster. */
 function contained(realm: RealmEnd): RealmEnd {
   return {
     async turn(turn) {

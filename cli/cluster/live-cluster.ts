@@ -1,5 +1,6 @@
-// Runs a cluster in real time, independent of the HTTP layer. It restores its
-// state from the data folder, and responds only after writes are persisted.
+// Runs a simulated cluster in real time, independent of the HTTP layer. The
+// cluster restores its state from the data folder, and responds only after
+// writes are persisted.
 
 import { randomUUID } from 'node:crypto';
 import { BudgetExceeded } from '@clusterwright/engine';
@@ -27,15 +28,17 @@ export interface LiveOptions {
   readonly signer: TokenSigner;
   readonly bounds: Bounds;
   readonly folder: DataFolder | undefined;
-  /** Receives each journal entry after startup, except for requests and watch
-   *  deliveries. The entries' `index` and `cause` are not set. */
+  /** Receives each entry of the simulation's event log after startup, except
+   *  for requests and watch deliveries. The entries' `index` and `cause` are
+   *  not set. */
   readonly heard: ((entry: JournalEntry) => void) | undefined;
   /** Called on a fatal error, after which the cluster serves no requests. */
   readonly failed: (error: unknown) => void;
 }
 
-/** Kernel budgets, raised to fit the maximum number of watches. They still stop
- *  a learner's component that keeps time from advancing. */
+/** The simulation's work limits, raised to allow the maximum number of watches.
+ *  They still stop a learner's component that keeps simulated time from
+ *  advancing. */
 const LIMITS = { turnsPerInstant: 50_000, effectsPerTurn: 1_000_000 };
 /** The delay before a failed built-in component is restarted. */
 const RESTART_MICROS: Micros = 10_000_000;
@@ -105,8 +108,8 @@ export class LiveCluster {
       // UIDs are derived from the seed, so every start needs a new one.
       seed: randomUUID(),
       epoch: new Date(Math.max(Date.now(), saved?.at ?? 0)).toISOString(),
-      // A warm boot would start a minute before the epoch, so restores boot
-      // cold.
+      // A warm boot starts the clock a minute before `epoch`, so a restored
+      // cluster must boot cold.
       boot: saved === undefined ? 'warm' : 'cold',
       dns: hasDns ? 'pods' : 'built-in',
     };
@@ -139,8 +142,9 @@ export class LiveCluster {
     this.#file?.write(this.date, () => this.#store.present());
   }
 
-  /** Persists the time slice's writes and releases its responses, with one
-   *  fsync for all of them, or none if there are no responses. */
+  /** Persists the writes of the last time slice, and then sends its responses.
+   *  One fsync covers all the writes, and is skipped if there are no
+   *  responses. */
   #confirm(): void {
     this.#write();
     if (!this.gateway.hasHeard) return;

@@ -1,6 +1,6 @@
-// The etcd of a served cluster. It starts from the previous run's saved state
-// and reports each commit. It skips the simulated disk, which would only keep a
-// second copy of every write in memory.
+// The etcd of `clusterwright cluster`. It starts from the previous run's saved
+// state and reports each commit. It skips the simulated disk, which would only
+// keep a second copy of every write in memory.
 
 import {
   apiVersionOf, groupResource, keyOf, RESOURCES,
@@ -60,8 +60,9 @@ export class ServedStore {
     };
   }
 
-  /** Records the restored objects in the journal, so that the live view sees
-   *  them, as do components that start with the first object of their kind. */
+  /** Records the restored objects in the simulation's event log. The live view
+   *  reads them from there. So do components that start only once an object of
+   *  their kind exists. */
   #introduce({ record, name: by }: EtcdContext): void {
     const names = new Map(RESOURCES.map((each) =>
       [`${apiVersionOf(each)} ${each.kind}`, groupResource(each)]));

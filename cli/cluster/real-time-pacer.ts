@@ -1,6 +1,6 @@
-// Runs the simulation kernel in real time, or a multiple of it, in short slices
-// so that Node can serve its sockets in between. A cluster that cannot keep up
-// falls behind, but stays responsive.
+// Runs the simulation kernel in real time, or a multiple of it. The kernel runs
+// in short slices, so that Node can serve its sockets in between. A cluster
+// that cannot keep up falls behind, but stays responsive.
 
 import type { Micros } from '../../engine/entry/api-client.ts';
 import type { Kernel } from '../../engine/entry/served-cluster.ts';
@@ -17,8 +17,9 @@ export interface PacerOptions {
   readonly failed: (error: unknown) => void;
 }
 
-/** How far the kernel may run ahead of the clock. One request takes several
- *  messages 50 µs apart, while a Node timer takes at least a millisecond. */
+/** How far the simulation may run ahead of the real clock. This avoids delays:
+ *  one request involves several messages 50 µs apart, but a Node timer takes at
+ *  least a millisecond. */
 const AHEAD_MICROS: Micros = 3_000;
 const SLICE_MS = 4;
 /** How many scheduled events run between two checks of the real clock. */
@@ -119,8 +120,9 @@ export class Pacer {
     }
   }
 
-  /** Moves the cluster's date forward after a system suspend, which the
-   *  monotonic clock skips. Clients compute object ages from their own date. */
+  /** Moves the cluster's date forward after a system suspend, during which the
+   *  monotonic clock stops. The dates must agree, because clients compute
+   *  object ages from their own date. */
   #followDate(clock: Micros): void {
     const { machines } = this.#options.kernel;
     const offset = Date.now() * 1000 - clock;

@@ -47,7 +47,8 @@ export interface ServerHooks {
    *  requests are authorized when the handler calls the engine via `sender`. */
   route?(request: IncomingMessage): Route | undefined;
   /** Takes over the socket of an exec, attach or portforward request with an
-   *  Upgrade header. Authorization works as for a resource route. */
+   *  Upgrade header. The request is authorized when the hook calls the engine
+   *  through `sender`. */
   upgrade?(
     request: IncomingMessage,
     socket: Duplex,

@@ -20,24 +20,27 @@ import { PLUGS } from './server-hooks.ts';
 export interface ServerOptions {
   /** The address to listen on. Defaults to loopback. */
   readonly address?: string | undefined;
-  /** The port to listen on. Defaults to the last run's port, or a free one. */
+  /** The port to listen on. Defaults to the previous run's port, or a free
+   *  one. */
   readonly port?: number | undefined;
-  /** The number of nodes. Defaults to the last run's number, or 3. */
+  /** The number of nodes. Defaults to the previous run's number, or 3. */
   readonly nodes?: number | undefined;
   /** Simulated seconds per real second. Defaults to 1. */
   readonly speed?: number | undefined;
   /** Components to leave out, such as 'kube-scheduler'. */
   readonly without?: readonly string[];
-  /** Replacements for built-in components, by slot name. */
+  /** Replacements for built-in components, by component name. */
   readonly slots?: Readonly<Record<string, SlotFill>>;
   /** The folder in which the cluster is persisted across restarts. */
   readonly data?: string | undefined;
-  /** Whether to start with the intact records if `data` has lost writes. */
+  /** If the `data` folder has lost writes, whether to start anyway with the
+   *  records that are still intact. */
   readonly recover?: boolean | undefined;
   /** Receives a message for anything in `data` that is dropped or replaced. */
   readonly warn?: (message: string) => void;
   readonly limits?: Partial<Limits & Bounds>;
-  /** Receives journal entries, such as writes and logs, as they happen. */
+  /** Receives each entry of the simulation's event log, such as a write or a
+   *  log line, as it is added. */
   readonly heard?: (entry: JournalEntry) => void;
 }
 
@@ -62,8 +65,9 @@ type Undo = () => void | Promise<void>;
 const NODES = 3;
 const NEEDED = ['etcd', 'kube-apiserver'];
 
-/** Starts the server and resolves once it is ready. Rejects with a UsageError
- *  for problems that the user can fix, after closing everything it opened. */
+/** Starts the server and resolves once it is ready. On failure, first closes
+ *  everything that was opened. Problems that the user can fix are reported as a
+ *  UsageError. */
 export async function startServer(
   options: ServerOptions = {},
 ): Promise<RunningServer> {
@@ -140,7 +144,8 @@ function slotsOf(options: ServerOptions): Record<string, SlotFill> {
     + 'component, because the server is made of it');
 }
 
-/** Rejects a slot on a node that does not exist, since no node joins later. */
+/** Throws if a component name refers to a node that does not exist. No node
+ *  joins the cluster later. */
 function checkNodesIn(slots: readonly string[], nodes: number): void {
   const stranger = slots.find((slot) => {
     const [kind, node] = slot.split('/');
@@ -153,8 +158,9 @@ function checkNodesIn(slots: readonly string[], nodes: number): void {
     + `kubelet/node-1, found "${stranger}"`);
 }
 
-/** Waits until the API server is ready. Its first response also creates the
- *  default roles and ensures that all writes so far are on disk. */
+/** Waits until the API server is ready. Waiting for its first response also
+ *  ensures that the default roles exist and that all writes so far are on
+ *  disk. */
 async function untilReady(
   { gateway }: LiveCluster,
   failure: Promise<unknown>,

@@ -1,7 +1,8 @@
 // Locates a teacher's own exercises outside the project.
 // CLUSTERWRIGHT_EXERCISES names a folder that contains exercises/NN-part/NAME.
-// Only this environment variable can set it: checks run unsandboxed, so a
-// submitted folder must never be able to supply them.
+// An exercise's checks run unsandboxed, so a submission must never be able to
+// supply exercises. That is why only this environment variable can set the
+// folder.
 
 import { existsSync } from 'node:fs';
 import { registerHooks } from 'node:module';
@@ -23,17 +24,18 @@ export function tops(): readonly string[] {
     + `it, found "${named}"`);
 }
 
-/** Returns the root that contains an exercise folder such as
- *  'exercises/90-own/keep-two'. */
+/** Returns the root (the project or a teacher's folder) that contains an
+ *  exercise folder such as 'exercises/90-own/keep-two'. */
 export function topOf(folder: string): string {
   return tops().find((top) =>
     existsSync(join(top, folder, 'exercise.yaml'))) ?? ROOT;
 }
 
-/** A copy of a later stage imports the earlier stages as its siblings, which a
- *  teacher's folder does not have. For a path such as
- *  'exercises/90-own/kubelet-start/harness.ts', returns the path of the same
- *  file in the course's exercise of that name, if there is one. */
+/** Maps a path in a teacher's folder, such as
+ *  'exercises/90-own/kubelet-start/harness.ts', to the same file in the
+ *  course's exercise of that name, if there is one. A teacher who copies a
+ *  later stage of an exercise needs this, because the copy imports earlier
+ *  stages that the teacher's folder does not have. */
 export function courseFileFor(path: string): string | undefined {
   const inExercise = path.split('/').slice(2).join('/');
   return namesIn(ROOT, 'exercises')
@@ -49,7 +51,8 @@ export const ENTRY_POINTS: Readonly<Record<string, string>> = {
   '#kit': 'grader/kit/index.ts',
 };
 
-/** The course's file for a relative import that the teacher's folder lacks. */
+/** Returns the course's version of a relatively imported file, if the teacher's
+ *  folder does not have the file. */
 function siblingFor(
   top: string, specifier: string, parentUrl: string,
 ): string | undefined {
@@ -78,7 +81,7 @@ export function resolveAliasesIn(top: string): void {
       if (door !== undefined) {
         return next(pathToFileURL(runnable(ROOT, door)).href, context);
       }
-      // A scenario generator must use the same fast-check as the runner.
+      // A scenario generator must use the same copy of fast-check as the CLI.
       return next(specifier, specifier === 'fast-check'
         ? { ...context, parentURL: import.meta.url } : context);
     },

@@ -6,8 +6,8 @@ import { joinStages } from '../../grader/base/join-stages.ts';
 import { ROOT } from './files.ts';
 import { courseFileFor, topOf, tops } from './custom-exercises.ts';
 
-/** Where each file in proofs/ was before that folder existed. Teachers'
- *  exercises may still keep them there. */
+/** The old location of each file that is now in proofs/. Teachers' exercises
+ *  may still use the old locations. */
 const FORMER_NAMES = {
   'near-misses.txt': 'near-misses.txt',
   'equal-mutants.txt': 'equal-mutants.txt',
@@ -16,7 +16,8 @@ const FORMER_NAMES = {
   'user-actions.ts': 'people.ts',
 } as const;
 
-/** The path of a proof's file, relative to the exercise's folder. */
+/** Returns the path of one of the files that `clusterwright check` uses to test
+ *  an exercise, relative to the exercise's folder. */
 export function proofFile(
   folder: string, name: keyof typeof FORMER_NAMES, root = topOf(folder),
 ): string {
@@ -38,8 +39,9 @@ export function readSource(root: string, path: string): string {
     'utf8');
 }
 
-/** Returns a starter, solution, contract or correct answer as a learner would
- *  have it: one file that includes the earlier stages. */
+/** Returns one of an exercise's source files (such as the starter, the solution
+ *  or contract.ts) as a learner would have it: a single file that includes the
+ *  code of the earlier stages. */
 export function learnerText(
   folder: string, name: string, root = topOf(folder),
 ): string {
@@ -47,7 +49,8 @@ export function learnerText(
 }
 
 /** If `file` is inside an exercise's own folder, returns its `learnerText`.
- *  This lets authors pass a later stage's solution.ts to `--file`. */
+ *  This lets authors pass a later stage's solution.ts to `clusterwright run
+ *  --file`. */
 export function learnerTextAt(file: string): string | undefined {
   for (const root of tops()) {
     const [top, part, slug, ...rest] = relative(root, resolve(file)).split(sep);

@@ -1,5 +1,5 @@
-// Resolves references to a lesson's numbered ideas, so that the CLI can print
-// where to read them.
+// Resolves references to the numbered sections of a lesson (called ideas), so
+// that the CLI can print where to read them.
 
 import { join, relative } from 'node:path';
 import { parseYaml } from '@clusterwright/grader';
@@ -15,14 +15,15 @@ export interface Reading {
   /** The lesson's source file, relative to the working directory if inside
    *  it. */
   readonly file: string;
-  /** Line of that file at which the first of the ideas begins. */
+  /** The line in the lesson's file at which the first referenced section
+   *  begins. */
   readonly line: number;
   /** The URL relative to the course site, such as 'course/rollouts/#idea-3'. */
   readonly page: string;
 }
 
-/** Resolves the lesson references in `text`. Skips those that the course does
- *  not have, which can occur in a teacher's own exercise. */
+/** Resolves the lesson references in `text`. Skips references to lessons that
+ *  the course does not have, which a teacher's own exercise may contain. */
 export function readingsIn(text: string): readonly Reading[] {
   return splitAtIdeas(text)
     .flatMap(({ named }) => (named && readingOf(named)) ?? []);

@@ -1,5 +1,6 @@
 // Finds exercises and loads the files needed for grading. Code that only runs
-// trials needs nothing more, and avoids loading the TypeScript compiler.
+// scenarios can import just this module, and avoid loading the TypeScript
+// compiler.
 
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -61,7 +62,8 @@ export async function readExercise(
   });
 }
 
-/** Loads the reference solution in its harness, as an in-process component. */
+/** Loads the exercise's reference solution and wraps it with harness.ts, to get
+ *  a component that runs in this process. */
 export async function referenceOf(
   root: string, folder: string,
 ): Promise<Component> {
@@ -86,8 +88,8 @@ async function load<T>(root: string, folder: string, name: string): Promise<T> {
   try {
     return await import(pathToFileURL(path).href) as T;
   } catch (cause) {
-    // Node names the file of a syntax error or a missing export only in the
-    // first line of the stack.
+    // For a syntax error or a missing export, Node gives the file name only in
+    // the first line of the stack.
     if (!(cause instanceof SyntaxError)) throw cause;
     const where = /^.*?(exercises[/\\].*:\d+)\n/.exec(cause.stack ?? '')?.[1];
     throw new Error(`${where ?? `${folder}/${name}`}: ${cause.message}`,

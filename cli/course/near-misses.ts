@@ -27,7 +27,8 @@ export interface NearMiss extends Variant {
   /** The first check that this answer fails, and the expected message. */
   readonly check: string;
   readonly message: string;
-  /** Why the verdict marks a line outside the functions that were changed. */
+  /** If the grader blames a line outside the changed functions, the reason why
+   *  that is expected. */
   readonly elsewhere?: string;
 }
 

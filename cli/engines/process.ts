@@ -1,5 +1,6 @@
-// The entry point of a worker process. It runs the trials that the CLI sends
-// it, with each learner component in its own child process.
+// The entry point of a worker process. It runs the trials (a scenario with a
+// seed) that the CLI sends it. Each learner component runs in its own child
+// process.
 
 import type { Exercise } from '../../grader/exercise/exercise.ts';
 import { LocalTrialHost } from '../../grader/judge/trial-host.ts';
@@ -15,8 +16,9 @@ const sandboxes = new ChildSandboxes();
 /** Loaded exercises, keyed by the full contents of their files. */
 const known = new Map<string, Exercise>();
 
-/** Loads an exercise. Returns the same object while its files are unchanged,
- *  because that object is the cache key for the reference solution's runs. */
+/** Loads an exercise. Returns the same object while the exercise's files are
+ *  unchanged, because that object is the cache key for the reference solution's
+ *  runs. */
 async function exerciseIn(top: string, folder: string): Promise<Exercise> {
   const read = await readExercise(top, folder);
   const text = JSON.stringify([read.spec, [...read.files]]);

@@ -23,8 +23,9 @@ export class Engines {
     this.#engines = this.#processes.map(engineIn);
   }
 
-  /** Returns a function, for JudgeOptions, that gives the workers that can run
-   *  a program's trials for this exercise. */
+  /** Returns a callback for JudgeOptions. Given a compiled submission, the
+   *  callback returns the workers that can run it in this exercise's
+   *  scenarios. */
   for(exercise: string): (program: Program) => readonly TrialHost[] {
     return (program) => this.#engines
       .map((engine) => engine.open({ exercise, program }));

@@ -28,9 +28,9 @@ export function byWorth(a: Choosable, b: Choosable): number {
     || Number(isNewer(b, a)) - Number(isNewer(a, b));
 }
 
-/** Explains a choice, such as 'b.ts counts as the newest, not a.ts'. `wanted`
- *  is the file name that `first` should have had, and `otherwise` is the reason
- *  to give when the timestamps did not decide. */
+/** Explains why the file `first` was chosen, such as 'b.ts counts as the
+ *  newest, not a.ts'. `wanted` is the file name that `first` should have had.
+ *  `otherwise` is the reason to give if the timestamps did not decide. */
 export function choiceNote(
   first: Named, others: readonly Named[],
   { wanted, otherwise = '' }: { wanted?: string; otherwise?: string } = {},

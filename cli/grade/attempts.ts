@@ -11,8 +11,8 @@ import { timeIn } from './lms-file-names.ts';
 
 export interface Attempt {
   readonly folder: Folder;
-  /** The timestamp in the folder's name, or undefined if it is not an
-   *  attempt. */
+  /** The timestamp in the folder's name, or undefined if the folder is not
+   *  named like an attempt. */
   readonly when?: string;
 }
 

@@ -1,10 +1,11 @@
-// Clones a learner's repository with git, for `collect`.
+// Clones a learner's repository with git, for `clusterwright collect`.
 
 import { execFile } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { UsageError } from '../terminal/arguments.ts';
 
-/** Limits one git command, so that a hung server does not stall the class. */
+/** The timeout for one git command, so that a hung server does not hold up the
+ *  rest of the class. */
 const TIMEOUT_MS = 600_000;
 const REFS_SHOWN = 10;
 
@@ -23,8 +24,9 @@ export async function clone(address: string, to: string): Promise<Outcome> {
   return head.problem === undefined ? {} : cloneWithoutHead(address, to);
 }
 
-/** Git checks out nothing, and still succeeds, if the remote's HEAD names a
- *  branch that does not exist. The work may be on another branch. */
+/** Handles a remote whose HEAD names a branch that does not exist. `git clone`
+ *  then succeeds but checks out nothing, and the work may be on another
+ *  branch. */
 async function cloneWithoutHead(address: string, to: string): Promise<Outcome> {
   const { problem, output } =
     await git('ls-remote', '--heads', '--tags', '--refs', '--', address);

@@ -15,7 +15,8 @@ export type CodeResult =
     readonly savedAt?: number;
     /** Whether the code is the exercise's unchanged starter. */
     readonly isStarter?: boolean;
-    /** Whether several folders, perhaps of different people, had this code. */
+    /** Whether this code was found in several folders, which may belong to
+     *  different people. */
     readonly isShared?: boolean;
     /** A note for the teacher on how the code was found. */
     readonly note?: string;
@@ -24,11 +25,12 @@ export type CodeResult =
 
 export type Code = Extract<CodeResult, { readonly text: string }>;
 
-/** The context for searching submissions: which exercises to look for. */
+/** Says which exercises to look for when the grader scans submitted files. */
 export interface SearchScope {
   /** The exercises being graded. */
   readonly places: readonly Place[];
-  /** All exercises in the course, since a file may answer an ungraded one. */
+  /** All exercises in the course. A submitted file may be the answer to an
+   *  exercise that is not being graded. */
   readonly course: readonly Place[];
   /** The file names that the exercises expect. */
   readonly files: ReadonlySet<string>;

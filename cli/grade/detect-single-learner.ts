@@ -1,5 +1,6 @@
-// Decides whether a folder holds one learner's work or a whole class's. A class
-// folder may also contain a stray answer next to the learners' folders.
+// Decides whether a folder holds one learner's work or a whole class's. An
+// answer file at the top level does not settle this, because a class folder may
+// have a stray one next to the learners' folders.
 
 import { WORK } from '../progress/learner-folder.ts';
 import { hasNamed } from './find-answer-file.ts';
@@ -30,12 +31,13 @@ export function isOneLearners(
   return true;
 }
 
-/** Whether the folder is itself a submission: a work folder, a clone that
- *  contains one, or uploaded answer files. */
+/** Whether the folder is itself a submission: a learner's `work/` folder, a git
+ *  clone that contains one, or a set of uploaded answer files. */
 function hasOwnWork(folder: Folder, look: SearchScope): boolean {
   const { places } = look;
   const names = [...folder.files.keys()];
-  // Several exports would be different people's, numbered by the browser.
+  // Require exactly one progress export. Several would be downloads from
+  // different people, which the browser has numbered.
   if (names.filter((name) => EXPORT.test(name)).length === 1
     || names.includes('exercise.txt')
     || places.some(({ spec }) => hasNamed(folder, spec.file, look))) {
@@ -47,8 +49,8 @@ function hasOwnWork(folder: Folder, look: SearchScope): boolean {
   return holdsExercise(folder) || (work !== undefined && holdsExercise(work));
 }
 
-/** Lists the subfolders and archives that answer the most commonly answered
- *  exercise, and so might be other learners. */
+/** Lists the subfolders and archives that might belong to other learners,
+ *  because they have code for the most commonly answered exercise. */
 function othersWith(folder: Folder, look: SearchScope): readonly string[] {
   const isOwn = (name: string): boolean => name === WORK
     || FOREIGN.includes(name)

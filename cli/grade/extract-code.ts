@@ -1,7 +1,7 @@
 // Extracts code from a text that may also contain prose: Markdown notes, an
 // email or a .txt file.
 
-/** Matches an export, which distinguishes an answer from a note. */
+/** Matches an `export` statement, which distinguishes an answer from a note. */
 const EXPORT = new RegExp('^[ \\t]*export[ \\t]+(?:(?:default|async)[ \\t]+)*'
   + '(?:function|const|let|class|\\{)', 'm');
 const FENCED = /^(`{3,}|~{3,})[^\n`]*\n([\s\S]*?\n)\1[`~]*[ \t]*$/gm;

@@ -1,6 +1,6 @@
-// Records whose repositories `collect` could not fetch. The file is next to the
-// class folder, not in it, because a learner can write to the folder when their
-// work is graded on its own.
+// Records whose repositories `clusterwright collect` could not fetch. The
+// record is stored next to the class folder, not inside it, because a learner
+// can write to that folder when their work is graded on its own.
 
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -1,5 +1,6 @@
-// Writes feedback to hand back: one `learners/NAME.txt` per learner, with all
-// of their exercises, but without the details that the class key hides.
+// Writes the feedback that a teacher hands back: one `learners/NAME.txt` per
+// learner, covering all of their exercises. Details of runs with the class's
+// secret seeds are left out.
 
 import { createHash } from 'node:crypto';
 import { firstFailed, harmless, redact } from '@clusterwright/grader';
@@ -53,7 +54,8 @@ function otherFailures(verdict: Verdict): string {
   }).join('');
 }
 
-/** Formats a verdict as plain text, including its timeline. */
+/** Formats a verdict as plain text, including the timeline of the failed
+ *  run. */
 export function gradedText(
   { verdict, problem, note }: Graded, place: Place,
 ): string {

@@ -1,6 +1,6 @@
-// Manages the folder of feedback files. A hidden manifest records what the
-// grader wrote, so that a file is deleted when its learner is gone, but never
-// if a teacher added or edited it.
+// Manages the folder of feedback files. A hidden manifest records which files
+// the grader wrote. When a learner is no longer in the class, their file is
+// deleted, unless a teacher added or edited it.
 
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, rmSync } from 'node:fs';

@@ -1,5 +1,6 @@
-// Finds the file in a folder that answers an exercise, even if it was renamed.
-// If there are several, one is chosen and a note explains why.
+// Finds the file in a folder that holds the answer to an exercise, even if the
+// file was renamed. If there are several, one is chosen and a note explains
+// why.
 
 import type { Place } from '../course/course.ts';
 import { choiceNote, isNewer } from './answer-ranking.ts';
@@ -34,13 +35,14 @@ export function codeIn(
 }
 
 interface Candidate extends Claimant, Choosable {
-  /** How the file's name derives from the expected name, if it does. */
+  /** How the file's name was derived from the expected name, as in 'keep-one
+   *  (1).ts'. Undefined if the names are unrelated. */
   readonly copy: CopyName | undefined;
   readonly lacks: string | undefined;
 }
 
-/** Whether a folder has a source file named `wanted`, or a copy of that
- *  name. */
+/** Whether a folder has a source file named `wanted`, or a renamed copy such as
+ *  'keep-one (1).ts'. */
 export function hasNamed(
   { files }: Folder, wanted: string, look: SearchScope,
 ): boolean {
@@ -64,8 +66,8 @@ export function chosen(
         ? undefined : spec.entry,
     };
   });
-  // Prefer source files to notes such as keep-one.txt, and nonempty files to
-  // interrupted downloads.
+  // Prefer source files over notes such as keep-one.txt. Prefer nonempty files
+  // over empty ones, which may be interrupted downloads.
   const programs = preferred(all, ({ name, copy }) =>
     copy?.isProgram ?? isProgram(name));
   const [first, ...others] = inOrder(preferred(programs,
@@ -111,8 +113,8 @@ function inOrder(
   });
 }
 
-/** In a folder known to be for this exercise, returns its only source file,
- *  whatever its name. */
+/** Returns the folder's only source file, whatever its name. Use this only for
+ *  a folder that is known to be for this exercise. */
 export function onlyProgram(
   { files }: Folder, { spec: { file: wanted } }: Place, look: SearchScope,
 ): CodeResult | undefined {

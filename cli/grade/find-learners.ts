@@ -31,13 +31,14 @@ import { ZipError, zipFolder } from './zip.ts';
 
 export interface Learner extends LearnerWork {
   readonly name: string;
-  /** The names of the submitted files, to list if no answer was found. */
+  /** The names of the submitted files. They are shown if no answer was
+   *  found. */
   readonly others: readonly string[];
   readonly isLate?: boolean;
   readonly isUnfetched?: boolean;
 }
 
-/** The options for searching a whole class's submissions. */
+/** The options for finding answers in a whole class's submissions. */
 export interface ClassScope extends SearchScope {
   /** Whether the teacher named the exercises to grade. */
   readonly isNamed: boolean;
@@ -71,8 +72,9 @@ export function learnersIn(
   }
 }
 
-/** Lists the learners in the top-level folder. A single learner's repository or
- *  upload may have extra subfolders, which must not be taken for people. */
+/** Lists the learners in the top-level folder. If the folder is a single
+ *  learner's repository or upload, its subfolders must not be mistaken for
+ *  other learners. */
 function whoseIs(
   folder: Folder, name: string, look: ClassScope, isClone: boolean,
 ): readonly Learner[] {
@@ -102,7 +104,8 @@ function isShared(learners: readonly Learner[]): boolean {
   return new Set(done).size < done.length;
 }
 
-/** Lists the learners in the folder called `name`, descending into groups. */
+/** Lists the learners in the folder called `name`, including those in
+ *  subfolders that hold a group of learners. */
 function learnersOf(
   folder: Folder, name: string, look: ClassScope, depth: number,
 ): readonly Learner[] {
@@ -155,7 +158,7 @@ function membersOf(
     : learnersInParts(containersIn(folder), look, depth);
   if (parts.some((each) => hasCode(each))) return parts;
   said.forEach(look.skip);
-  // A submission with no code, such as a PDF, still gets a row that says so.
+  // A submission with no code, such as a PDF, still gets a row in the report.
   if (all.length === 0 && others.length > 0 && look.isNamed) {
     return [learnerIn(name, folder, look)];
   }
@@ -172,9 +175,10 @@ function hasCode({ found }: Learner, mayBeShared = true): boolean {
     'text' in one && (mayBeShared || one.isShared !== true));
 }
 
-/** Lists the learners in group folders. With several groups, names get the
- *  group as a prefix, since two may have an "ada". The prefix is omitted for
- *  unique LMS names, and for groups with a generic name such as "late". */
+/** Lists the learners in folders that each hold a group of learners. If there
+ *  are several groups, each learner's name is prefixed with the group's, since
+ *  two groups may both have an "ada". The prefix is omitted for unique LMS
+ *  names, and for groups with a generic name such as "late". */
 function learnersInParts(
   parts: readonly (readonly [string, Folder])[],
   look: ClassScope, depth: number,
@@ -193,8 +197,8 @@ function learnersInParts(
       ? learner : { ...learner, name: `${part} - ${learner.name}` }));
 }
 
-/** Turns each submission file into a learner named after it. Other files are
- *  assumed to be the teacher's. */
+/** Treats each file that looks like a submission as one learner, named after
+ *  the file. Other files are assumed to be the teacher's. */
 function loneLearners(
   files: readonly (readonly [string, SavedFile])[],
   folders: ReadonlyMap<string, Folder>,
@@ -214,7 +218,7 @@ function loneLearners(
     if (!folders.has(learner.name)) {
       const sender = /\.eml$/i.test(name) ? senderOf(file) : undefined;
       if (sender === undefined) return [learner];
-      // A saved email may be named after its subject, so use the sender.
+      // A saved email may be named after its subject, so use the sender's name.
       const named = isOfWork(learner.name, look)
         ? { ...learner, name: sender.name } : learner;
       senders.set(named, sender);
@@ -241,14 +245,15 @@ function oneASender(
   }));
 }
 
-/** Makes names unique, as rows are keyed by name. With both ada.zip and
- *  ada.json, the second becomes 'ada (2)'. */
+/** Makes learner names unique, because report rows are keyed by name. Given
+ *  both ada.zip and ada.json, the second learner becomes 'ada (2)'. */
 function numbered(learners: readonly Learner[]): Learner[] {
   const names = [...byName(learners.map((each) => [each.name, each]))];
   return names.map(([name, learner]) => ({ ...learner, name }));
 }
 
-/** Whether this is Moodle's extra folder for text typed next to an upload. */
+/** Whether this is the extra folder that Moodle creates for text that a learner
+ *  typed in addition to uploading files. */
 function isBesideFiles(
   name: string, folders: ReadonlyMap<string, Folder>,
 ): boolean {

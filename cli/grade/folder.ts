@@ -8,7 +8,8 @@ import { normalize, sep } from 'node:path';
 
 export interface SavedFile {
   readonly bytes: number;
-  /** The modification time in ms by the writer's clock, or 0 if unknown. */
+  /** The modification time in ms, by the clock of the computer that saved the
+   *  file, or 0 if unknown. */
   readonly savedAt: number;
   /** The path on disk. A file in a zip has none. */
   readonly path?: string;

@@ -1,5 +1,5 @@
-// Recognizes names that describe the work or a group and not a person, such as
-// 'Lab 3 final' or 'late'.
+// Recognizes folder and file names that describe the work or a group of
+// learners rather than a person, such as 'Lab 3 final' or 'late'.
 
 import { copyName } from './renamed-copies.ts';
 import type { SearchScope } from './code-result.ts';

@@ -1,6 +1,7 @@
-// The log of a grading run, `grading.jsonl` in the results folder. The first
-// line lists all expected rows, and each verdict is appended as it arrives. An
-// interrupted run resumes from it, and `merge` combines several.
+// The log of a grading run, which is `grading.jsonl` in the results folder. The
+// first line lists all expected rows (one per learner and exercise), and each
+// verdict is appended as it arrives. An interrupted run resumes from the log,
+// and `clusterwright merge` combines several logs.
 
 import { createHash } from 'node:crypto';
 import {
@@ -26,13 +27,15 @@ export interface RecordedVerdict extends RowName {
   readonly note?: string;
   /** A hash of all the inputs that the verdict depends on. */
   readonly from: string;
-  /** The verdict as reported, without the details that the class key hides. */
+  /** The verdict as reported, without details of runs with the class's secret
+   *  seeds. */
   readonly verdict: Verdict;
 }
 
 interface Head {
   readonly version: typeof VERSION;
-  /** The rows of the whole class, even if this run is one shard. */
+  /** One row per learner and exercise for the whole class, even if this run
+   *  grades only one shard. */
   readonly rows: readonly RowName[];
 }
 
@@ -63,7 +66,8 @@ export function readRecord(folder: string): ReadRecord | undefined {
   };
 }
 
-/** The open log. It keeps the earlier run's verdicts that are still valid. */
+/** The grading log, open for appending. Verdicts from an earlier run are kept
+ *  if they are still valid. */
 export class GradingRecord {
   readonly #path: string;
   readonly #kept: ReadonlyMap<string, RecordedVerdict>;

@@ -41,7 +41,8 @@ export class Grading {
     this.#course = out === undefined ? '' : courseDigest();
     const rows = named(all);
     this.rows = shard === undefined ? rows : shardOf(rows, shard);
-    // Cover all rows, since other shards may write to the same folder.
+    // Hash the rows of the whole class, since other shards may write to the
+    // same folder.
     const from = new Map(rows.map((row) =>
       [keyOf(row), this.#digestOf(row)]));
     this.#record = out === undefined ? undefined : new GradingRecord(out,
@@ -56,7 +57,8 @@ export class Grading {
       + `before, in ${out}/${RECORD}; --again judges all anew`);
   }
 
-  /** The rows that have code but no verdict yet, by row index. */
+  /** The rows (one per learner and exercise) that have code but no verdict yet,
+   *  by index. */
   get due(): ReadonlyMap<number, Row & { readonly text: string }> {
     const open = new Map<number, Row & { readonly text: string }>();
     for (const [i, row] of this.rows.entries()) {
@@ -146,7 +148,8 @@ function shardOf(rows: readonly Row[], { index, of }: Shard): Row[] {
   return rows.filter(({ submission }) => own.has(submission));
 }
 
-/** Returns the verdict for a submission that the grader could not grade. */
+/** Returns the verdict to report when the grader itself failed on a
+ *  submission. */
 export async function notJudged(
   submitted: Pick<Submitted, 'place'>, trouble: string, key?: string,
 ): Promise<Verdict> {

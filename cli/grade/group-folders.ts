@@ -1,6 +1,7 @@
 // Detects folders and zips that hold several learners' submissions, such as an
-// LMS download, a lab group or saved emails. Only a folder's own contents
-// decide, so that adding files next to it does not change any result.
+// LMS download, a lab group or saved emails. The decision depends only on the
+// folder's own contents, so that adding files next to the folder does not
+// change any result.
 
 import { WORK } from '../progress/learner-folder.ts';
 import type { Folder, SavedFile } from './folder.ts';
@@ -55,9 +56,11 @@ function isPart(
       !FOREIGN.includes(each) && isPart(each, inner, look, depth + 1)));
 }
 
-/** Whether two people in the folder answered the same exercise, or just one if
- *  the folder is named like a group. A person is an email's sender, a subfolder
- *  that is not named after the work, or a file in a group's folder. */
+/** Whether the folder holds the work of several people. That is the case if two
+ *  people answered the same exercise. One person is enough if the folder is
+ *  named like a group. Each of these counts as a person: an email's sender, a
+ *  subfolder without a generic name such as "Lab 3", and a file in a group's
+ *  folder. */
 function hasPeople(
   folder: Folder, look: SearchScope, isGroup: boolean,
 ): boolean {
@@ -76,7 +79,8 @@ function hasPeople(
     const sender = /\.eml$/i.test(name) && answers(own).length > 0
       ? senderOf(file)?.address : undefined;
     if (sender !== undefined) senders.set(sender, own);
-    // Outside a group, several files may just be one learner's attempts.
+    // Unless the folder is named like a group, several files may just be one
+    // learner's attempts.
     else if (isGroup) named.push([name.replace(/\.[^.]*$/, ''), own]);
   }
   if (senders.size > 1) return true;

@@ -1,5 +1,6 @@
 // A worker process that grades one submission at a time. If a submission
-// crashes it, the pool starts a replacement and no other is affected.
+// crashes the worker, the pool starts a new one, and no other submission is
+// affected.
 
 import { loadExercise } from '../course/exercises.ts';
 import { TextJudge } from '../judging/judging.ts';

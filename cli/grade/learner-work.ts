@@ -6,6 +6,7 @@
 // - keep-one (1).ts and other renamed copies
 // - clusterwright-progress.json: an export from the site or the CLI
 // - a .zip or .eml file that contains any of these
+//
 // If none of them is present, the subfolders are searched.
 
 import {
@@ -47,7 +48,8 @@ const ZIP_BYTES_MAX = 200_000_000;
 const DEPTH_MAX = 3;
 /** Folders that contain code, but not the learner's. */
 export const FOREIGN = ['node_modules', 'exercises', 'dist'];
-/** Folders of a clone of the course that hold no learner's code. */
+/** The folders in a clone of the course repository that hold no learner
+ *  code. */
 const COURSE = [
   'bench', 'cli', 'content', 'design', 'docs', 'engine', 'examples', 'grader',
   'kits', 'recordings', 'scripts', 'site', 'tests',
@@ -130,7 +132,8 @@ function withoutStamps({ files, folders, links }: Folder): Folder {
   return { files: byName(plain), folders, links };
 }
 
-/** If only one exercise is being graded, uses the only source file for it. */
+/** If only one exercise is being graded and the folder has only one source
+ *  file, treats that file as the answer. */
 function byChance(folder: Folder, look: SearchScope): LearnerWork {
   const [place, ...others] = look.places;
   const found = place === undefined || others.length > 0
@@ -167,8 +170,8 @@ export function packedIn(
   return NOTHING;
 }
 
-/** Extracts the work from an email and notes its sender, because email clients
- *  name a saved message after its subject. */
+/** Extracts the work from an email. Also records the sender, because email
+ *  clients name a saved message after its subject, not its sender. */
 function byMail(
   file: SavedFile, look: SearchScope, depth: number,
 ): LearnerWork {
@@ -187,7 +190,8 @@ function byMail(
 
 const NOTHING: LearnerWork = { found: new Map(), problems: [] };
 
-/** Uses the exercise named in exercise.txt, which overrides all other rules. */
+/** If the folder has an exercise.txt, treats its code as the answer to the
+ *  exercise named there. This overrides all other rules. */
 function byNote(folder: Folder, look: SearchScope): LearnerWork | undefined {
   const { places } = look;
   const note = folder.files.get('exercise.txt');

@@ -25,11 +25,11 @@ export interface SentFolder {
   readonly isLate: boolean;
 }
 
-/** Excludes spreadsheets: a teacher's class list may have numbers in its
- *  name. */
+/** Excludes spreadsheets, because a teacher's class list with numbers in its
+ *  file name could look like an LMS file. */
 const NO_TABLE = '(?!.*\\.(?:csv|tsv|xlsx?|ods)$)';
-/** The end of a Canvas name. Uploads have an ID; typed text and links do
- *  not. */
+/** Matches the end of a Canvas file name. Uploads have an ID, but typed text
+ *  and links do not. */
 const CANVAS = '(?=\\d+_|(?:text|link)\\.html$)(?:\\d+_)?(?<name>.+)$';
 const FORMS = [
   /^(?<learner>.+)_assignsubmission_[a-z]+_(?<name>.+)$/,
@@ -86,8 +86,8 @@ export function sentFiles(
 /** The file name for an answer typed into a text field, as in Canvas. */
 const TYPED_TEXT = 'text.html';
 
-/** Whether a Blackboard receipt contains a typed answer. Its labels are
- *  localized, so this also looks for code keywords. */
+/** Whether a Blackboard receipt contains an answer that the learner typed in.
+ *  The receipt's labels are localized, so this also looks for code keywords. */
 function hasTypedText(receipt: SavedFile): boolean {
   const text = String(receipt.read());
   return /^Submission Field:\s*\n(?!There is no )\s*\S/m.test(text)

@@ -41,8 +41,9 @@ export interface Sender {
   readonly name: string;
 }
 
-/** Returns an email's sender. Returns undefined if there is none or the subject
- *  marks a forward, which may hold several people's files. */
+/** Returns an email's sender. Returns undefined if there is none, or if the
+ *  subject shows that the email was forwarded, because it may then hold several
+ *  people's files. */
 export function senderOf(file: SavedFile): Sender | undefined {
   const mail = readMail(file.read());
   const original = originalOf(mail, 0);
@@ -57,8 +58,8 @@ export function senderOf(file: SavedFile): Sender | undefined {
   };
 }
 
-/** Returns the single message that this one forwards as an attachment, or else
- *  the message itself. */
+/** If the email forwards exactly one message as an attachment, returns that
+ *  message. Otherwise returns the email itself. */
 function originalOf(mail: Part, depth: number): Part {
   const type = mail.fields.get('content-type') ?? '';
   if (depth === DEPTH_MAX || !/^multipart\//i.test(type)) return mail;

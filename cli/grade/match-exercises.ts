@@ -1,7 +1,7 @@
-// Matches each file in a submission to an exercise. The file's exports decide,
-// whatever its name. If they match several exercises or none, the name decides.
-// If that is still ambiguous, the file goes to the only candidate without a
-// file.
+// Matches each file in a submission to an exercise. Files are matched by their
+// exports first. If the exports match several exercises or none, the file name
+// is used. If that is still ambiguous, the file goes to the only candidate
+// exercise that has no file yet.
 
 import type { Place } from '../course/course.ts';
 import { copyName } from './renamed-copies.ts';
@@ -84,8 +84,8 @@ function claimedBy(
     : isProgram(name) ? namedBehind(name, look) : [];
 }
 
-/** Lists the exercises whose slug or number matches a file name, or else those
- *  whose expected file name does. */
+/** Lists the exercises whose slug or number matches a file name. If there are
+ *  none, lists the exercises that expect a file with that name. */
 function namedPlaces(
   name: string, among: readonly Place[], look: SearchScope,
 ): readonly Place[] {

@@ -1,11 +1,13 @@
-// Merges a learner's several submissions, such as an export, a file and a zip.
-// The most recently saved code is graded, and a note names the rest.
+// Merges several submissions from one learner, such as a progress export, a
+// file and a zip. The most recently saved code is graded, and a note lists the
+// other versions.
 
 import { byWorth, choiceNote } from './answer-ranking.ts';
 import type { Code, CodeResult } from './code-result.ts';
 import type { LearnerWork } from './learner-work.ts';
 
-/** Merges submissions. An exercise's problem is kept only if none has code. */
+/** Merges submissions. An error for an exercise is kept only if no submission
+ *  has code for that exercise. */
 export function joined(parts: readonly LearnerWork[]): LearnerWork {
   const slugs = new Set(parts.flatMap(({ found }) => [...found.keys()]));
   return {
@@ -39,7 +41,8 @@ export function foundIn(
 ): LearnerWork {
   const renamed = [...found].map(([slug, one]): [string, CodeResult] =>
     [slug, 'problem' in one ? one : { ...one, from: rename(one.from) }]);
-  // A zip's or email's files all get its name, so keep unused ones distinct.
+  // `rename` gives every file in a zip or email the same name, so append the
+  // original name to tell unused files apart.
   const left = unused.map((each) => {
     const outside = rename(each);
     return outside.endsWith(each) ? outside : `${outside}/${each}`;

@@ -1,4 +1,5 @@
-// Error messages for unreadable submissions, worded to follow the file's name.
+// Error messages for unreadable submissions. Each is printed after the file's
+// name.
 
 import type { SavedFile } from './folder.ts';
 import { ZipError } from './zip.ts';

@@ -31,7 +31,8 @@ const ADDED = new RegExp('^(?:[-()\\d]|(?<=\\d)(?:st|nd|rd|th)|another|'
 const ASIDE = /\.(?:bak|old|orig)$|~$/;
 const ENDING = /\.(ts|txt|\d+)(?![a-z\d])/g;
 
-/** Describes how `name` derives from `wanted`, or undefined if it does not. */
+/** Describes how the file name `name` was derived from `wanted`. Returns
+ *  undefined if it was not. */
 export function copyName(name: string, wanted: string): CopyName | undefined {
   // Hyphens are optional, so that keepOne.ts matches too.
   const stem = plain(wanted).replace(/\.ts$/, '').replaceAll('-', '-?');

@@ -1,4 +1,5 @@
-// Keeps the results of earlier grading runs from being taken for submissions.
+// Keeps the results of earlier grading runs from being mistaken for
+// submissions.
 
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,8 +25,8 @@ export function withoutResults(
   return { folders, files: folder.files, links: folder.links };
 }
 
-/** Whether a folder holds nothing but results. A learner's own folder may have
- *  results next to the work, and must be kept. */
+/** Whether a folder holds nothing but grading results. A learner's own folder
+ *  may have results next to the code, and must not be skipped. */
 function isOnlyResults({ files, folders }: Folder): boolean {
   return files.has(RECORD)
     && [...folders.keys()].every((name) => name === LEARNERS)

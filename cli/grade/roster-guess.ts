@@ -1,5 +1,5 @@
-// Finds the name and the address in a row of a class list by what its cells
-// look like. This is for rows whose columns no header describes.
+// Guesses which cells in a row of a class list are the learner's name and
+// repository address. This is used when no header describes the columns.
 
 import {
   cellsOf, isClearAddress, isDate, isRemote, mayBeAddress, REMOTE, separatorsOf,
@@ -8,7 +8,7 @@ import type { Row } from './roster-rows.ts';
 
 export interface RosterEntry {
   readonly name: string;
-  /** Empty if the list has no address for this learner. */
+  /** The repository address, or '' if the list has none for this learner. */
   readonly address: string;
 }
 
@@ -16,13 +16,15 @@ const REMOTE_AT_END = new RegExp(`(?:^|\\s)(${REMOTE})$`, 'i');
 /** Matches a path, which may contain spaces. */
 const PATH_AT_END = /(?:^|\s)([^\s/\\]*[/\\].*)$/;
 
-/** Returns undefined for a row without separators that has no address. */
+/** Splits a row into cells, guessing the separator. Returns undefined if the
+ *  row has no separator. */
 export function guessCells(row: Row): string[] | undefined {
   const splits = separatorsOf(row).map((each) => cellsOf(row, each));
   return splits.find((cells) => cells.some(isRemote)) ?? splits[0];
 }
 
-/** Returns undefined if the row cannot be a learner's. The name may be ''. */
+/** Guesses the learner's name and repository address in a row. The name may be
+ *  ''. Returns undefined if the row cannot describe a learner. */
 export function guessLearner(row: Row): RosterEntry | undefined {
   const cells = guessCells(row)?.filter((cell) => cell !== '');
   const at = addressColumn(cells ?? []);
@@ -41,7 +43,7 @@ export function guessLearner(row: Row): RosterEntry | undefined {
     : { name: guessName(cells), address: '' };
 }
 
-/** Returns -1 if no cell is an address. */
+/** Returns the index of the cell with a repository address, or -1. */
 export function addressColumn(cells: readonly string[]): number {
   const remote = cells.findIndex(isRemote);
   if (remote >= 0) return remote;
@@ -52,8 +54,9 @@ export function addressColumn(cells: readonly string[]): number {
     : cells.findIndex((cell, i) => i > 0 && mayBeAddress(cell));
 }
 
-/** Skips row numbers, dates and email addresses if there is anything else. Two
- *  capitalized words in a row are taken for a first and a last name. */
+/** Guesses the learner's name from a row's cells. Row numbers, dates and email
+ *  addresses are used only as a last resort. Two consecutive capitalized words
+ *  are treated as a first and a last name. */
 export function guessName(cells: readonly string[]): string {
   const undated = cells.filter((cell) => !isDate(cell));
   const [name = undated[0] ?? cells[0] ?? '', next = ''] =

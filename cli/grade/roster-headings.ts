@@ -3,12 +3,13 @@
 
 export type Column =
   | 'name' | 'first' | 'middle' | 'last' | 'username'
-  /** Identifies a learner if there is no name: an ID or an email address. */
+  /** An ID or an email address. It identifies a learner who has no name. */
   | 'id'
-  /** Never identifies a learner while another column can. */
+  /** Any other column. It identifies a learner only as a last resort. */
   | 'other';
 
-/** Patterns match a heading's words, joined and without the fillers. */
+/** The heading patterns for each kind of column. They match the heading's words
+ *  joined together, without filler words such as "your". */
 const COLUMNS: readonly (readonly [Column, RegExp])[] = [
   ['name', oneOf('(full|display|real|vollstandiger)?names?', 'naam', 'nome',
     'nom(complet)?', 'nombre(completo|yapellidos?)?', 'nomprenom', 'prenomnom',
@@ -29,7 +30,8 @@ const COLUMNS: readonly (readonly [Column, RegExp])[] = [
     '(start|completion)?time', 'date', 'status', 'comments?', 'notes?')],
 ];
 
-/** Matches words for a learner, which on their own head a name column. */
+/** Matches words for "learner". A heading with only such a word is a name
+ *  column. */
 const LEARNER = oneOf('students?', 'learners?', 'participants?', 'pupils?',
   'teilnehmer(in)?', 'studierender?', 'etudiante?', 'alumno', 'estudiante');
 const FILLER = oneOf('what', 'is', 'please', 'enter', 'your', 'the', 'of', 's',

@@ -7,7 +7,8 @@ export interface Row {
   readonly line: number;
   /** Text without its comment. A quoted cell may span lines. */
   readonly text: string;
-  /** True for `#,Name,…`, which is a comment unless it is the header. */
+  /** True for a row such as `#,Name,…`, which could be a header or a
+   *  comment. */
   readonly startsWithHash: boolean;
 }
 
@@ -39,7 +40,8 @@ export function rowsOf(list: string): Row[] {
   return rows;
 }
 
-/** Keeps a # that is part of a cell before the address, as in `Group #2`. */
+/** Strips a trailing # comment. A # inside a cell before the address, as in
+ *  `Group #2`, does not start a comment. */
 function withoutComment(raw: string): string {
   const text = masked(raw);
   for (const { index } of text.matchAll(/(?<=^|\s)#/g)) {
@@ -77,7 +79,7 @@ export function isRemote(cell: string): boolean {
   return IS_REMOTE.test(cell);
 }
 
-/** Tells whether a cell can only be an address, unlike `a/b`. */
+/** Whether a cell is certainly a repository address. `a/b` is ambiguous. */
 export function isClearAddress(cell: string): boolean {
   return isRemote(cell) || ROOTED_PATH.test(cell);
 }

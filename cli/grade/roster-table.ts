@@ -38,8 +38,8 @@ function scoreOf({ cells }: Header): number {
 export class Table {
   readonly #header: Header;
   readonly #columns: readonly (Column | undefined)[];
-  /** Indexes of the columns that make up a name, and of those that can hold an
-   *  address. */
+  /** The indexes of the columns that make up a learner's name, and of the
+   *  columns that can hold a repository address. */
   readonly #names: readonly number[];
   readonly #addresses: readonly number[];
 
@@ -55,7 +55,8 @@ export class Table {
     this.#addresses = addressColumns(header.cells, values, this.#names);
   }
 
-  /** A message naming the columns used, or undefined if there are only two. */
+  /** A message that says which columns were used, or undefined if the list has
+   *  only two columns. */
   get summary(): string | undefined {
     const { cells } = this.#header;
     if (cells.filter((cell) => cell !== '').length <= 2) return undefined;
@@ -72,7 +73,8 @@ export class Table {
     return row.text.trim() === this.#header.row.text.trim();
   }
 
-  /** Returns undefined if the row cannot be a learner's. The name may be ''. */
+  /** Reads the learner's name and repository address from a row. The name may
+   *  be ''. Returns undefined if the row cannot describe a learner. */
   learnerIn(row: Row): RosterEntry | undefined {
     const cells = cellsOf(row, this.#header.separator);
     const at = this.#addresses.find((i) => mayBeAddress(cells[i] ?? ''));
@@ -82,8 +84,9 @@ export class Table {
     return { name: name || this.#otherName(cells), address };
   }
 
-  /** Recognizes a row that has an address, but not in the header's column. An
-   *  unquoted comma in a name does that, and so does a line typed by hand. */
+  /** Whether a row has a repository address, but not in the column that the
+   *  header names. This happens if a name has an unquoted comma, or if the line
+   *  was typed by hand. */
   #isMisaligned(cells: readonly string[]): boolean {
     if (cells.length === 1) return /[/\\]|@\S+:/.test(cells[0]!);
     const [expected = 0] = this.#addresses;
@@ -110,8 +113,9 @@ export class Table {
   }
 }
 
-/** Chooses the leftmost complete name: a full name, a username, or name parts.
- *  In a header such as `Name, Surname`, `Name` is the missing part. */
+/** Chooses the leftmost columns that give a complete name: a full name, a
+ *  username, or a first and last name. In a header such as `Name, Surname`,
+ *  `Name` is taken to be the missing part, here the first name. */
 function nameColumns(
   columns: readonly (Column | undefined)[],
   values: readonly (readonly string[])[],
@@ -130,7 +134,8 @@ function nameColumns(
     .toSorted((a, b) => a[0]! - b[0]!)[0] ?? [];
 }
 
-/** Chooses the best-ranked columns among those that contain addresses. */
+/** Chooses the repository columns. Of the columns that contain addresses, those
+ *  with the most likely headings win. */
 function addressColumns(
   headings: readonly string[],
   values: readonly (readonly string[])[],

@@ -1,5 +1,6 @@
-// Reads the class list for `collect`: one learner per row, with a name and the
-// address of a repository. Every row either becomes a learner or is reported.
+// Reads the class list for `clusterwright collect`. Each row has a learner's
+// name and repository address. A row that does not become a learner is
+// reported.
 
 import { UsageError } from '../terminal/arguments.ts';
 import { addressColumn, guessCells, guessLearner } from './roster-guess.ts';
@@ -8,16 +9,16 @@ import { isClearAddress, rowsOf, separatorsOf } from './roster-rows.ts';
 import type { Row } from './roster-rows.ts';
 import { findHeader, Table } from './roster-table.ts';
 
-/** Longest name that leaves room for the `.` of an unfinished clone. */
+/** The longest name that is still a valid folder name with a `.` in front,
+ *  which marks an unfinished clone. */
 const NAME_BYTES_MAX = 254;
 const TOTAL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt):?$/i;
 /** Matches what people type in place of an address. */
 const NO_ADDRESS = /^(?:[-–—?]*|tb[ad]|todo|none|missing|pending|not yet)$/i;
 
-/**
- * `path` names the list in messages. `note` receives each decision that the
- * teacher should check. Throws a UsageError for a row that cannot be read.
- */
+/** Parses a class list. `path` is the list's name in messages. `note` receives
+ *  each decision that the teacher should check. Throws a UsageError for a row
+ *  that cannot be read. */
 export function listedIn(
   text: string,
   path: string,
@@ -53,17 +54,19 @@ export function listedIn(
     : `${path} lists nobody: expected a name and an address on each line`);
 }
 
-/** Prefers a clear address, because a title such as `Fall 26/27` could also be
- *  a name and a relative path. */
+/** Finds the first row with a repository address. Prefers an unambiguous
+ *  address, because a title such as `Fall 26/27` also looks like a name and a
+ *  relative path. */
 function firstAddressRow(rows: readonly Row[]): Row | undefined {
   const addressOf = (row: Row): string => guessLearner(row)?.address ?? '';
   return rows.find((row) => isClearAddress(addressOf(row)))
     ?? rows.find((row) => addressOf(row) !== '');
 }
 
-/** Finds the learners' rows in a list without a known header. Above the first
- *  address, a row is a learner's if it has a name and no address. Other text in
- *  the address column makes it a header, with only titles above it. */
+/** Drops the title and header rows of a list whose header was not recognized. A
+ *  row above the first repository address is a learner if it has a name and an
+ *  empty address column. If it has other text in that column, it is a header,
+ *  and the rows above it are titles. */
 function withoutTitles(rows: readonly Row[]): Row[] {
   const first = rows.findIndex((row) => guessLearner(row)?.address);
   if (first < 0) return [];
@@ -82,7 +85,7 @@ function withoutTitles(rows: readonly Row[]): Row[] {
 /** Collects learners under names that are valid and distinct folder names. */
 class Roster {
   readonly learners: RosterEntry[] = [];
-  /** Line of each name so far, by the name in lowercase. */
+  /** The line number of each name seen so far, keyed by the lowercase name. */
   readonly #lines = new Map<string, number>();
   readonly #path: string;
   readonly #note: (message: string) => void;
@@ -130,8 +133,9 @@ class Roster {
     return plain;
   }
 
-  /** Numbers a repeated name in a spreadsheet, where two people can share one.
-   *  In a plain list the teacher chooses the names, so it is a mistake. */
+  /** Adds a number to a repeated name in a spreadsheet, where two people can
+   *  have the same name. In a plain list, the teacher chooses the names, so a
+   *  repeat is an error. */
   #unique(row: Row, name: string): string {
     const earlier = this.#lines.get(name.toLowerCase());
     if (earlier === undefined) return name;
@@ -152,7 +156,7 @@ function withoutPunctuation(name: string): string {
   return name.replaceAll('"', '').replace(/\.$/, '').trimEnd();
 }
 
-/** Applies the rules of every common file system. */
+/** Whether the name is a valid folder name on every common file system. */
 function isFolderName(name: string): boolean {
   return !/^\.|[<>:"/\\|?*\p{Cc}]|\.$|^$/u.test(name)
     && Buffer.byteLength(name) <= NAME_BYTES_MAX;
@@ -163,7 +167,7 @@ function unreadable(path: string, row: Row): string {
     shown(row)}"`;
 }
 
-/** Gives a row for a message, without any password in its addresses. */
+/** Formats a row for a message, removing any credentials from its URLs. */
 function shown({ text }: Row): string {
   return text.trim().replace(/\/\/[^/@\s]*@/g, '//');
 }

@@ -47,8 +47,8 @@ export function loneFile(
       `${name} does not say which exercise it is for: --exercise does`,
     ] };
   }
-  // Keep the name of a text file that mixes code and prose, so that the code is
-  // extracted from it.
+  // If a text file mixes code and prose, keep its file name, so that the code
+  // is extracted later.
   const text = TEXTS.test(name) ? textIn(file) : '';
   const own = programIn(text) === text || text === '' ? place.spec.file : name;
   return handedIn({
@@ -67,6 +67,7 @@ function askedBy(
     copyName(name, wanted) !== undefined;
   const named = (answered.length > 0 ? answered : places)
     .filter(({ slug, spec }) => [spec.file, `${slug}.ts`].some(isCalled));
-  // Assume the only exercise being graded, unless the name is another's.
+  // If only one exercise is being graded, assume that the file is for it,
+  // unless the file is named after another exercise.
   return places.length === 1 && ![...files].some(isCalled) ? places : named;
 }

@@ -3,7 +3,8 @@
 
 import type { Place } from '../course/course.ts';
 
-/** Matches exported declarations. A regex also works on code with errors. */
+/** Matches exported declarations. Unlike a parser, a regex also works on code
+ *  with syntax errors. */
 const DECLARED = new RegExp('^[ \\t]*export[ \\t]+(?:declare[ \\t]+)?'
   + '(?:async[ \\t]+)?(?:function|const|let|var|class)\\b[ \\t]*\\*?[ \\t]*'
   + '(\\w+)', 'gm');
@@ -22,7 +23,8 @@ export function isAnswerTo(text: string, { spec }: Place): boolean {
 }
 
 /** Returns the exercises whose required function the code exports. A later
- *  stage includes the earlier stages' code, so only the last is returned. */
+ *  stage of an exercise includes the earlier stages' code, so only the last
+ *  matching stage is returned. */
 export function answeredBy(
   text: string, places: readonly Place[],
 ): readonly Place[] {

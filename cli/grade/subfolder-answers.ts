@@ -6,9 +6,10 @@ import type { LearnerWork } from './learner-work.ts';
 
 type InFolder = Code & { readonly name: string };
 
-/** Takes each exercise's code from the folder that has it. If several differ,
- *  the newest wins when they are surely one learner's (`isOne`, or names like
- *  "Version 2"). Otherwise they may be different people's, so none is used. */
+/** Takes each exercise's code from the folder that has it. If several folders
+ *  have different code, the newest wins, provided that they clearly belong to
+ *  one learner (`isOne`, or names like "Version 2"). Otherwise the folders may
+ *  belong to different people, so none is used. */
 export function fromFolders(
   folders: readonly (readonly [string, LearnerWork])[], isOne: boolean,
 ): ReadonlyMap<string, CodeResult> {

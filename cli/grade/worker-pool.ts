@@ -1,5 +1,6 @@
-// Grades a class on all cores with a pool of worker processes. Each grades one
-// submission at a time, so none can affect another's verdict or crash the CLI.
+// Grades a class on all cores with a pool of worker processes. Each worker
+// grades one submission at a time, so a submission cannot affect another's
+// verdict or crash the CLI.
 
 import { fork } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';

@@ -14,7 +14,8 @@ const HEADER_BYTES = 46;
 const EXTRA_64 = 0x0001;
 const SEE_ZIP64 = 0xffffffff;
 
-/** Says why an archive cannot be read. The message follows the file's name. */
+/** Says why an archive cannot be read. The message is printed after the file's
+ *  name. */
 export class ZipError extends Error {
   override readonly name = 'ZipError';
 }
@@ -50,7 +51,8 @@ export function entriesOf(zip: Buffer): Entry[] {
   const entries: Entry[] = [];
   const isHeader = (at: number): boolean => has(zip, at, HEADER, HEADER_BYTES);
   let at = start;
-  // Some archivers overflow the 16-bit count, so go by the size as well.
+  // Some archivers overflow the 16-bit entry count, so also check the
+  // directory's size.
   while (entries.length < count || (at < start + size && isHeader(at))) {
     if (!isHeader(at)) throw damaged();
     const nameEnd = at + HEADER_BYTES + zip.readUInt16LE(at + 28);
@@ -122,7 +124,8 @@ function extraField(extra: Buffer, id: number): Buffer | undefined {
   return undefined;
 }
 
-/** Decodes MS-DOS time, which counts years from 1980 and seconds in twos. */
+/** Decodes an MS-DOS timestamp, which counts years from 1980 and has a
+ *  resolution of two seconds. */
 function dosTime(date: number, time: number): number {
   return Date.UTC(1980 + (date >> 9), ((date >> 5) & 15) - 1, date & 31,
     time >> 11, (time >> 5) & 63, (time & 31) * 2);

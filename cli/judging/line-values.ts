@@ -1,5 +1,6 @@
-// clusterwright run --values LINE: shows the variables at one line of the
-// learner's file each time it ran, as the site's editor does.
+// Implements `clusterwright run --values LINE`, which shows the values of the
+// variables at one line of the learner's file each time that line ran. The
+// site's editor has the same feature.
 
 import { jsonText, playTrial, SubmissionError } from '@clusterwright/grader';
 import type { JudgeOptions, ScenarioSpec } from '@clusterwright/grader';

@@ -1,5 +1,5 @@
-// Splits a run into frames. Events that happen close together share a frame,
-// and a quiet period starts a new one.
+// Splits a simulation run into frames for display. Events that happen close
+// together share a frame, and a quiet period starts a new one.
 
 import { Leaders, stateAt } from '@clusterwright/engine';
 import type { Cluster, Replica } from '@clusterwright/engine';
@@ -10,9 +10,10 @@ export interface Picture {
   /** The time at the end of the frame, in milliseconds since the run began. */
   readonly at: number;
   readonly census: Census;
-  /** Control plane replicas. Empty unless they run on their own machines. */
+  /** The control plane replicas. Empty unless they run on their own nodes. */
   readonly replicas: readonly Replica[];
-  /** The application's user requests that finished since the last frame. */
+  /** How many user requests to the application succeeded or failed since the
+   *  last frame. */
   readonly requests: { readonly answered: number; readonly lost: number };
   /** Descriptions of the events since the last frame. */
   readonly told: readonly string[];

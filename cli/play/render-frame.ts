@@ -21,7 +21,8 @@ export const SIGNS: Readonly<Record<string, readonly [string, Ink]>> = {
   terminating: ['–', 'dim'],
 };
 
-/** The maximum number of Pods listed per node. The rest are counted. */
+/** The maximum number of Pods listed per node. Only a count is shown for the
+ *  rest. */
 const PODS_MAX = 12;
 const TOLD_MAX = 8;
 const NAME_WIDTH = 36;

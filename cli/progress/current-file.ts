@@ -1,4 +1,5 @@
-// Reads the current text of a learner's file, and saves it as a version.
+// Reads the current text of a learner's file, and saves it in the file's
+// version history.
 
 import { existsSync } from 'node:fs';
 import type { Place } from '../course/course.ts';
@@ -16,8 +17,8 @@ export function presentText(place: Place): string | undefined {
   }
 }
 
-/** Saves the file as a version before it is overwritten. Returns false if the
- *  file exists but is not text, and so could not be saved. */
+/** Saves the file in its version history before it is overwritten. Returns
+ *  false if the file exists but could not be saved because it is not text. */
 export function keepPresent(place: Place): boolean {
   const path = placeOf(place);
   const text = presentText(place);

@@ -20,7 +20,8 @@ const DIGEST = /^[0-9a-f]{16}\n/;
 export function refreshEditorFiles(work: string, place: Place): void {
   const contract = learnerText(place.folder, 'contract.ts');
   refresh(join(work, place.slug, 'contract.ts'), contract);
-  // A teacher's exercise has no page on the course site to show its task.
+  // A teacher's exercise has no page on the course site, so write its task to a
+  // file.
   if (topOf(place.folder) !== ROOT) {
     const { title, task } = place.spec;
     refresh(join(work, place.slug, 'task.txt'), `\n${title}\n\n${task}`);

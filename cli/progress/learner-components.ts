@@ -1,5 +1,6 @@
-// Loads a learner's solution into a scenario. For example, `use
-// slot=controllers/keep-one file=first-loop` runs their file for first-loop.
+// Loads a learner's solution as a component of a scenario. For example, `use
+// slot=controllers/keep-one file=first-loop` runs the learner's file for the
+// exercise first-loop.
 
 import type { SlotFill } from '@clusterwright/engine';
 import { SubmissionError } from '@clusterwright/grader';

@@ -11,14 +11,15 @@ export const STANDING_FILE = '.cw.json';
 
 const TOP = resolve(ROOT);
 
-/** Inside the project, returns the nearest ancestor that has work in it, or
- *  else the project root. Elsewhere, returns the current folder, or the parent
- *  of the enclosing `work/`. */
+/** Returns the folder that holds the learner's `work/`. Inside the project,
+ *  that is the nearest ancestor that has the learner's files, or else the
+ *  project root. Elsewhere, it is the parent of the enclosing `work/`, or else
+ *  the current folder. */
 export function learnerFolder(): string {
   const here = process.cwd();
   const above = foldersFrom(here);
-  // Older versions created a nested `work/` when run from inside one, so use
-  // the outermost.
+  // Older versions created a nested `work/` when run from inside another
+  // `work/`, so use the outermost one.
   const work = above.findLastIndex((folder) => basename(folder) === WORK
     && (dirname(folder) === TOP || holdsExercise(folder)));
   if (work >= 0) return dirname(above[work]!);

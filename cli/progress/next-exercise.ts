@@ -1,11 +1,13 @@
-// Chooses the next exercise, for `list`, `watch` and the verdict text.
+// Chooses the next exercise to suggest in `clusterwright list`, `clusterwright
+// watch` and the grading output.
 
 import { places } from '../course/course.ts';
 import type { Place } from '../course/course.ts';
 import type { Standing } from './standing.ts';
 
-/** Returns the first exercise not yet passed. `besides` skips the exercise just
- *  graded, since not every pass is saved to the progress file. */
+/** Returns the first exercise not yet passed. `besides` is the exercise that
+ *  was just graded. It is skipped, since a passing result is not always saved
+ *  to the progress file. */
 export function nextPlace(
   standing: Standing, besides?: Place,
 ): Place | undefined {

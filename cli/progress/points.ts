@@ -11,11 +11,11 @@ const FILE = 'points.json';
 /** The number of scores to keep. A file has at most a hundred versions. */
 const TEXTS_MAX = 200;
 
-/** Points by the hash of the source text, in the order of grading. */
+/** Points by the hash of the source text, in the order they were earned. */
 type Points = Readonly<Record<string, number>>;
 
-/** Records the points from a run with all seeds. `folder` is the exercise's
- *  folder in `work/`. */
+/** Records the points from a full grading run (one with all seeds). `folder` is
+ *  the exercise's folder in `work/`. */
 export function notePoints(
   folder: string, text: string, { points, error }: Verdict,
 ): void {
@@ -37,8 +37,8 @@ export function pointsOf(folder: string): (text: string) => number | undefined {
   return (text) => points[digestOf(text)];
 }
 
-/** Reads the saved points. A missing or corrupt file only loses these
- *  scores. */
+/** Reads the saved points. If the file is missing or corrupt, only these scores
+ *  are lost. */
 function pointsIn(folder: string): Points {
   let text = '';
   try {

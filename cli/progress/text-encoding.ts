@@ -36,8 +36,9 @@ export function unicodeText(bytes: Uint8Array): string | undefined {
 /** Decodes source code and normalizes its line endings to `\n`. Returns
  *  undefined for binary data. */
 export function sourceText(bytes: Uint8Array): string | undefined {
-  // A legacy code page differs only in non-ASCII letters. Those occur in
-  // comments and strings, where replacing them with U+FFFD is harmless.
+  // Fall back to lossy UTF-8. A legacy code page differs only in non-ASCII
+  // letters, which occur in comments and strings, where replacing them with
+  // U+FFFD is harmless.
   const text = unicodeText(bytes) ?? new TextDecoder().decode(bytes);
   const unknown = text.split('\ufffd').length - 1;
   const isBinary = text.includes('\0') || unknown * 3 > text.length;

@@ -1,13 +1,13 @@
-// Recognizes a starter file that the learner has not edited. Work folders and
-// class repositories keep the starter of the version that created them, so the
-// starters of released versions count too.
+// Recognizes a starter file that the learner has not edited. Starters from
+// earlier releases count too, because work folders and class repositories keep
+// the starter that they were created with.
 
 import { createHash } from 'node:crypto';
 import type { Place } from '../course/course.ts';
 import { learnerText } from '../course/exercise-files.ts';
 import { withPlainLines } from './text-encoding.ts';
 
-/** The `digestOf` each released starter, by exercise. */
+/** The `digestOf` hash of each released starter file, by exercise. */
 const RELEASED: Readonly<Record<string, readonly string[]>> = {
   'cluster-dns': ['17447fe555a9faa6'],
   'first-loop': ['26c5243547549cf4'],
@@ -54,7 +54,8 @@ function currentDigest(folder: string): string | undefined {
   }
 }
 
-/** Ignores line endings and trailing whitespace, which editors change. */
+/** Hashes a text, ignoring line endings and trailing whitespace, which editors
+ *  may change. */
 function digestOf(text: string): string {
   const lines = withPlainLines(text).split('\n').map((line) => line.trimEnd());
   return createHash('sha256').update(lines.join('\n').trim()).digest('hex')

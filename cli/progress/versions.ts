@@ -16,7 +16,8 @@ export const VERSIONS = '.versions';
 const NAME = new RegExp('^(\\d{4}-\\d\\d-\\d\\dT\\d\\d)-(\\d\\d)-'
   + '(\\d\\d\\.\\d+Z)(\\.replaced)?(?:\\.\\d+)?\\.ts$');
 
-/** Lists the versions, newest first. `folder` is the exercise's in `work/`. */
+/** Lists the saved versions, newest first. `folder` is the exercise's folder in
+ *  `work/`. */
 export function versionsIn(folder: string): Written[] {
   return filesIn(folder).map(({ written }) => written).sort(newestFirst);
 }

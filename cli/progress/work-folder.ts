@@ -26,7 +26,8 @@ export function packed(standing: Standing): Progress {
     const { slug } = place;
     const own = ownTexts(place);
     if (own === undefined) continue;
-    // `.cw.json` may also hold code, imported before the exercise existed.
+    // `.cw.json` may also hold code, if that code was imported before this
+    // course had the exercise.
     exercises[slug] = Object.hasOwn(exercises, slug)
       ? mergedExercise(own, exercises[slug]!) : own;
   }
@@ -37,7 +38,7 @@ function ownTexts(place: Place): ExerciseProgress | undefined {
   const path = placeOf(place);
   const versions = versionsIn(folderOf(place));
   const text = existsSync(path) ? readLearnerFile(path) : undefined;
-  // An unchanged starter is not the learner's code, however new it is.
+  // An unchanged starter file is not the learner's code, even if it is newer.
   if (text === undefined || isStarter(text, place)) {
     return versions.length === 0 ? undefined : { earlier: versions };
   }
@@ -70,7 +71,8 @@ export function unpack(
     exercises[slug] = merged;
   }
   const rest = Object.entries(exercises).map(([slug, one]) => (
-    // Code is stored in `work/`, where the learner can find it, not here.
+    // Leave the code out of `.cw.json`. It is stored in `work/`, where the
+    // learner can find it.
     [slug, known.has(slug)
       ? without(one, 'text', 'savedAt', 'earlier') : one] as const
   ));

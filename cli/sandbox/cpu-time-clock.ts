@@ -1,15 +1,17 @@
 // Deadlines for a process that runs learner code. A correct answer may be slow
-// on a busy machine, so they count CPU time where the system reports it.
+// on a busy computer, so the deadlines count CPU time if the operating system
+// reports it.
 
 import { readFileSync } from 'node:fs';
 import type { WallClock } from '../../grader/sandbox/index.ts';
 
-/** Regardless of CPU time, a deadline expires after this multiple of it has
- *  passed in real time. */
+/** A deadline also expires after this many times its duration in real time, no
+ *  matter how little CPU time was used. */
 const PATIENCE = 4;
 /** The length of the clock tick in which /proc/PID/stat counts CPU time. */
 const TICK_MS = 10;
-/** The number of samples to keep. No deadline is old enough to need more. */
+/** The number of CPU time samples to keep, which is enough to cover the longest
+ *  deadline. */
 const SAMPLES_MAX = 600;
 
 /** Tracks a process's CPU time, as reported by the operating system. */

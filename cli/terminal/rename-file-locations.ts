@@ -1,15 +1,16 @@
-// Shows the path given with --file in messages. The sandbox always uses the
-// exercise's standard file name, so that verdicts are byte-identical wherever
-// the code came from, but the user needs the real path.
+// Rewrites messages to show the path given with `clusterwright run --file`. The
+// sandbox always uses the exercise's standard file name, so that verdicts are
+// byte-identical wherever the code came from. The user, however, needs to see
+// the real path.
 
 import type { Terminal } from './terminal.ts';
 
 /** Returns a copy of a string or of plain data with file locations renamed. */
 export type Renaming = <T>(told: T) => T;
 
-/** Returns a renaming from the exercise's file `own` to `given`, such as
- *  'scheduler.ts:14' to 'try/mine.ts:14'. Without `given`, it changes
- *  nothing. */
+/** Returns a function that replaces the exercise's file name `own` with
+ *  `given`, for example turning 'scheduler.ts:14' into 'try/mine.ts:14'.
+ *  Without `given`, the function changes nothing. */
 export function renaming(own: string, given: string | undefined): Renaming {
   if (given === undefined) return (told) => told;
   const name = own.replace(/\W/g, '\\$&');
@@ -24,8 +25,8 @@ export function renaming(own: string, given: string | undefined): Renaming {
   return renamed as Renaming;
 }
 
-/** Wraps a terminal to rename all output, for commands that print as they
- *  go. */
+/** Wraps a terminal so that file locations are renamed in all output. This is
+ *  for commands that print while they run. */
 export function renamingOn(terminal: Terminal, renamed: Renaming): Terminal {
   return {
     ...terminal,

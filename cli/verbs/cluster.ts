@@ -41,7 +41,7 @@ export async function runCluster(
   const options = optionsOf(read);
   let tell!: () => void;
   const told = new Promise<void>((resolve) => { tell = () => resolve(); });
-  // Listen before starting, so that an early Ctrl-C also cleans up.
+  // Install the signal handlers first, so that an early Ctrl-C also cleans up.
   for (const signal of SIGNALS) process.on(signal, tell);
   let learner: LearnerComponent | undefined;
   try {
@@ -125,8 +125,9 @@ async function serve(run: Run, terminal: Terminal): Promise<void> {
     if (trouble !== undefined) troubles.set(actor, `${actor}: ${text}`);
     if (!isInteractive) terminal.say(` ${actor}: ${cleanLine(text)}`);
   };
-  // Warnings are printed at once, because the start can still fail. A terminal
-  // repeats them in the banner, because each redraw clears the screen.
+  // Print warnings at once, because startup can still fail. On an interactive
+  // terminal, also repeat them in the banner, because each redraw clears the
+  // screen.
   const warnings: string[] = [];
   const warn = (message: string): void => {
     terminal.complain(`warning: ${message}`);
@@ -161,8 +162,9 @@ async function serve(run: Run, terminal: Terminal): Promise<void> {
   }
 }
 
-/** Redraws the screen only when it changes, to preserve the text selection.
- *  Truncates it to the terminal's height, so that the banner stays visible. */
+/** Keeps the live view on the screen. Redraws only when the view changes, to
+ *  preserve the text selection. The view is truncated to the terminal's height,
+ *  so that the banner stays visible. */
 function keepDrawn(
   terminal: Terminal,
   lines: (room: number) => readonly string[],

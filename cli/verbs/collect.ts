@@ -1,6 +1,6 @@
 // clusterwright collect: clones each listed learner's repository into its own
-// folder, for `grade`. A failed fetch is recorded, so that `grade` reports it
-// instead of giving 0 points.
+// folder, for `clusterwright grade`. A failed fetch is recorded, so that
+// grading reports the failure instead of giving 0 points.
 
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -51,7 +51,7 @@ export async function runCollect(
 }
 
 /** Clones into a hidden folder first, so that an interrupted clone is never
- *  taken for a learner's work. */
+ *  mistaken for a learner's work. */
 async function fetched(
   address: string, folder: string, name: string,
 ): Promise<Outcome> {

@@ -1,5 +1,6 @@
 // clusterwright compare: compares the learner's scheduler with recordings of a
-// real kube-scheduler, or another component with the built-in one.
+// real kube-scheduler. For other exercises, compares the learner's component
+// with the built-in one.
 
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';

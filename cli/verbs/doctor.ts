@@ -49,7 +49,8 @@ function lines(
   return [` ${mark}${head.slice(2)}`, ...more];
 }
 
-/** Checks Node by starting a sandbox, the only proof that it supports one. */
+/** Checks that this Node version supports the sandbox. The only way to be sure
+ *  is to start one. */
 async function sandboxes(): Promise<Finding> {
   const about = 'Node';
   const { node: version } = process.versions;
@@ -134,8 +135,8 @@ async function saves(): Promise<Finding> {
   return { about, isFine: true, found };
 }
 
-/** Checks that tsconfig.json finds the engine's types. It may be out of date,
- *  because it is not regenerated once the learner has edited it. */
+/** Checks that tsconfig.json finds the engine's types. The file may be out of
+ *  date, because it is not regenerated once the learner has edited it. */
 function types(): Finding {
   const about = 'Editor';
   const path = shownPath(WORK, 'tsconfig.json');

@@ -12,7 +12,8 @@ import { readArguments, UsageError } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { counted } from '../terminal/wrap.ts';
 
-/** The most unknown exercises that are listed individually. */
+/** If the progress file has more unknown exercises than this, they are
+ *  summarized instead of listed. */
 const UNKNOWN_MAX = 5;
 
 const WORDS: Readonly<Record<Change, string>> = {

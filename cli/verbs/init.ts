@@ -62,8 +62,8 @@ const TASKS = {
     type: 'shell',
     command: 'npx',
     args: [
-      // Without --no, npx could install any package with this name, and it
-      // would not prompt first inside an editor task.
+      // Without --no, npx could install any package with this name, and inside
+      // an editor task it would not ask first.
       '--no', '--', 'clusterwright', 'run',
       // Quote the folder's name, so that the shell does not interpret it.
       { value: '${fileDirnameBasename}', quoting: 'strong' },

@@ -49,8 +49,8 @@ export async function runMerge(
   return exitOf(inOrder.graded);
 }
 
-/** Reads the grading log in a folder, or else those in its subfolders, as a CI
- *  workflow has one per shard. */
+/** Reads the grading log in a folder. If there is none, reads the logs in its
+ *  subfolders, since a CI workflow creates one subfolder per shard. */
 function recordsIn(folder: string): ReadRecord[] {
   if (!existsSync(folder)) {
     throw new UsageError(`expected a folder of results, found "${folder}"`);

@@ -66,7 +66,8 @@ function rename(yaml: string, slug: string, number: number): void {
     .replaceAll(`attach ${former}`, `attach ${slug}`));
 }
 
-/** Tells editors where the import aliases and the course's stages are. */
+/** Writes a tsconfig.json that lets editors resolve the import aliases and the
+ *  course's own exercises. */
 function writeTsconfig(top: string): void {
   const path = join(top, 'tsconfig.json');
   if (existsSync(path)) return;

@@ -1,7 +1,7 @@
 // The credentials that authenticate a request, and the interface to get them.
 
-/** An immutable credential. A login returns the same object until it
- *  changes. */
+/** An immutable credential. A `Login` keeps returning the same object until the
+ *  credential changes. */
 export interface Credential {
   /** The Authorization header: 'Bearer …' or 'Basic …'. */
   readonly authorization?: string | undefined;
@@ -19,7 +19,7 @@ export interface Login {
   /** Returns the current credential. Throws `Unable` if the login fails. */
   credential(): Promise<Credential>;
   /** Gets a new credential after the server rejected the current one. Returns
-   *  false if there is no other. Throws `Unable` if the login fails. */
+   *  false if no new one is available. Throws `Unable` if the login fails. */
   renew(): Promise<boolean>;
   /** Stops anything the login started, such as a plugin process. */
   close(): void;

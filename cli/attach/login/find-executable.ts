@@ -1,5 +1,5 @@
-// Finds a command's executable as Go's exec.LookPath does. kubectl starts login
-// plugins that way and compares the result with its allowlist.
+// Finds a command's executable as Go's exec.LookPath does. kubectl uses the
+// same lookup for login plugins, and compares the path with its allowlist.
 // Upstream: Go's os/exec, lp_unix.go and lp_windows.go.
 
 import { accessSync, constants, statSync } from 'node:fs';
@@ -67,8 +67,8 @@ function endings(machine: Platform): readonly string[] {
     .map((ending) => (ending.startsWith('.') ? ending : `.${ending}`));
 }
 
-/** Reads an environment variable. On Windows the name is case-insensitive,
- *  which a plain copy of process.env does not handle by itself. */
+/** Reads an environment variable, ignoring the case of its name on Windows.
+ *  process.env does that by itself, but a copy of process.env does not. */
 export function variable(
   name: string,
   { isWindows, env }: Pick<Platform, 'isWindows' | 'env'>,

@@ -58,7 +58,8 @@ function serverOf(entry: Entry): URL {
 }
 
 /** Parses a server address, defaulting to HTTP if it has no scheme. HTTP is
- *  allowed only on loopback, because it could be read or altered in transit. */
+ *  allowed only on loopback, because unencrypted traffic could be read or
+ *  altered in transit. */
 export function safeUrl(address: string): URL {
   const full = /^[a-z][a-z\d+.-]*:\/\//i.test(address)
     ? address : `http://${address}`;

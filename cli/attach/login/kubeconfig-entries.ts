@@ -93,8 +93,9 @@ function entriesOf(config: Fields, kind: Kind, path: string): Entry[] {
   });
 }
 
-/** Returns a string field, treating '' as missing. Throws `Unable` for other
- *  types, since YAML may have changed the digits of an unquoted number. */
+/** Returns a string field, treating '' as missing. Throws `Unable` if the value
+ *  is not a string, because the YAML parser may have changed the digits of an
+ *  unquoted number. */
 export function textIn(
   { name, fields }: Pick<Entry, 'name' | 'fields'>,
   field: string,

@@ -15,11 +15,12 @@ export interface Kuberc {
   readonly file: string;
   /** The credentialPluginPolicy, or '' if it is unset. */
   readonly policy: string;
-  /** The allowed commands. An entry without a command is ''. */
+  /** The plugin commands that may run. An entry with no command appears as
+   *  ''. */
   readonly allowlist: readonly string[] | undefined;
 }
 
-/** Returns the settings, or undefined if kubectl would run without any. Throws
+/** Returns the kuberc settings, or undefined if kubectl would use none. Throws
  *  `Unable` if $KUBERC names a file that cannot be loaded. */
 export function readKuberc(
   env: NodeJS.ProcessEnv,

@@ -22,8 +22,9 @@ const TIMEOUT_MS = 30_000;
  *  skew. */
 const LEEWAY_MS = 10_000;
 
-/** Returns the user's OIDC login, or undefined if it has no auth provider.
- *  Throws `Unable` for other providers, which kubectl has dropped too. */
+/** Returns the user's OIDC login, or undefined if the user has no auth
+ *  provider. Throws `Unable` for other providers, which kubectl no longer
+ *  supports either. */
 export function issuerLogin(
   user: Entry,
   env: NodeJS.ProcessEnv,
@@ -104,8 +105,9 @@ class IssuerLogin implements Login {
     return this.#credential;
   }
 
-  /** Exchanges the refresh token for new tokens. Sends the client secret in a
-   *  header first and then in the form, because issuers differ. */
+  /** Exchanges the refresh token for new tokens. Issuers expect the client
+   *  secret in different places, so this tries a header first and then the form
+   *  body. */
   async #tokensOf(
     endpoint: string,
     refreshToken: string,

@@ -1,6 +1,6 @@
-// Runs a login (exec) plugin: a command in the kubeconfig that prints a
-// credential. It gets the terminal, as it may prompt for a password or show a
-// code.
+// Runs a login (exec) plugin, which is a command in the kubeconfig that prints
+// a credential. The plugin gets access to the terminal, because it may prompt
+// for a password or show a login code.
 // Upstream: client-go/plugin/pkg/client/auth/exec/exec.go.
 
 import { spawn } from 'node:child_process';
@@ -94,7 +94,8 @@ class PluginLogin implements Login {
   readonly #machine: Platform;
   readonly #policy: PluginPolicy;
   #issued: Issued | undefined;
-  /** The login in progress. Only one runs at a time, as it may prompt. */
+  /** The login in progress. Only one runs at a time, because the plugin may
+   *  prompt the user. */
   #underWay: Promise<Credential> | undefined;
   #child: ChildProcess | undefined;
 
@@ -137,8 +138,8 @@ class PluginLogin implements Login {
     const output = await this.#outputOf(path, isInteractive);
     try {
       const issued = readIssued(output, apiVersion);
-      // Reuse an unchanged credential's object, so that the connections opened
-      // with its certificate can be kept.
+      // If the credential is unchanged, reuse the old object, so that the
+      // connections opened with its certificate can stay open.
       const old = this.#issued?.credential;
       const isOld = old !== undefined && isSame(old, issued.credential);
       this.#issued = isOld ? { ...issued, credential: old } : issued;

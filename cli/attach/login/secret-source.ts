@@ -32,7 +32,8 @@ export function fileIn(entry: Entry, field: string): SecretSource | undefined {
   return new MaterialFile(pathFrom(entry, path), field);
 }
 
-/** How long a file is cached. As in client-go, a minute less a 10 s margin. */
+/** How long a file is cached: one minute minus a 10 s margin, as in
+ *  client-go. */
 const FRESH_MS = 50_000;
 
 class MaterialFile implements SecretSource {

@@ -29,8 +29,8 @@ export async function connectionsTo(
   };
   if (proxy?.protocol.startsWith('socks5') === true) {
     const { SocksProxyAgent } = await import('socks-proxy-agent');
-    // As in Go, the proxy resolves the server's name. The agent only reuses
-    // connections if `secureEndpoint` is set.
+    // As in Go, the proxy resolves the server's host name. `secureEndpoint`
+    // must be set for the agent to reuse connections.
     return new SocksProxyAgent(proxy.href.replace(/^socks5:/, 'socks5h:'),
       { ...options, ...{ secureEndpoint: url.protocol === 'https:' } });
   }

@@ -9,14 +9,15 @@ type Served = Extract<Input, { readonly kind: 'serve' }>;
 
 export interface GatewayOptions {
   readonly address: string;
-  /** Emits effects from the gateway component, in a separate turn. Resolves
-   *  once they have been submitted. */
+  /** Makes the proxy component emit these effects, in a separate call from the
+   *  simulation kernel. Resolves once the effects have been submitted. */
   readonly say: (effects: readonly Effect[]) => Promise<void>;
   /** Called when a fire-and-forget request did not reach the server. */
   readonly unsent: (request: unknown) => void;
 }
 
-/** An upper bound on a request. The kubelet's own timeouts are shorter. */
+/** The longest that a request may take. The kubelet's own timeouts are
+ *  shorter. */
 const TIMEOUT_MS = 60_000;
 
 export class Gateway {
@@ -75,7 +76,8 @@ export class Gateway {
     }
   }
 
-  /** Emits the effects passed to `say`, which arrive as an external request. */
+  /** Emits the effects that were passed to `say`. They reach this component as
+   *  a request from outside the simulation. */
   #own({ id, request }: Served): readonly Effect[] {
     const effects = request as readonly Effect[];
     return [...effects, { kind: 'answer', id, value: null }];
@@ -121,7 +123,8 @@ export class Gateway {
   }
 }
 
-/** The sender name that the kernel gives to requests made with `Kernel.ask`. */
+/** The sender name on requests that come from outside the simulation, through
+ *  `Kernel.ask`. */
 const OUTSIDE = 'outside';
 
 function answerOf(id: number, outcome: Outcome): Effect {

@@ -1,5 +1,6 @@
-// The API connection of an attached kubelet. It rewrites some of the kubelet's
-// requests, because its machine is simulated and the cluster is real.
+// The API connection of a learner's kubelet that is attached to a real cluster.
+// It rewrites some of the kubelet's requests, because the kubelet's node is
+// only simulated.
 
 import { fieldsOf } from '../../../engine/entry/api-client.ts';
 import type { ApiRequest, Outcome } from '../../../engine/entry/api-client.ts';
@@ -78,7 +79,8 @@ export class NodeWire implements Wire {
     }
     await listener.opened({ ok: true, value: {} });
     const { signal } = patience;
-    // The stub ConfigMap never changes, so stay silent until the watch closes.
+    // The stub ConfigMap never changes, so send no events until the watch
+    // closes.
     return await new Promise((over) => {
       signal?.addEventListener('abort', () => over(undefined), { once: true });
     });
@@ -111,8 +113,9 @@ function isPodStatus({ verb, resource, subresource }: ApiRequest): boolean {
   return verb === 'patch' && resource === 'pods' && subresource === 'status';
 }
 
-/** The ConfigMap with the cluster's CA, which every Pod mounts. Simulated
- *  programs do not use it, so it is stubbed and needs no read permission. */
+/** The ConfigMap with the cluster's CA certificate, which every Pod mounts.
+ *  Simulated programs do not use it, so the kubelet gets a stub and needs no
+ *  permission to read the real one. */
 const CERTIFICATE = 'kube-root-ca.crt';
 
 function isOfCertificate({ name, options = {} }: ApiRequest): boolean {

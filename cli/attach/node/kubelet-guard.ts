@@ -1,6 +1,6 @@
 // Restricts a kubelet's writes to its own Node's status, its own Lease and the
 // Pods bound to its node, so that a bug cannot damage anything else.
-// Upstream: the admission plugin NodeRestriction, which identifies a kubelet by
+// Upstream: the NodeRestriction admission plugin, which identifies a kubelet by
 // its certificate. Here the kubelet runs with the user's own permissions.
 
 import type { v1 } from '@clusterwright/engine';
@@ -11,7 +11,8 @@ import { hasAddress, isVirtual, without } from './node-object.ts';
 
 export class KubeletGuard implements WriteGuard {
   readonly #name: string;
-  /** False if the Node with this name was last seen without attach's label. */
+  /** False if a Node with this name was last seen without the label that
+   *  `clusterwright attach` sets. */
   #isOurs = true;
   /** The uids of the Pods bound to this node, by 'namespace/name'. */
   readonly #pods = new Map<string, string>();

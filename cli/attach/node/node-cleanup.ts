@@ -1,5 +1,5 @@
-// Removes a virtual node from the cluster: its Lease, the Node, and the Pods
-// bound to it, which no kubelet runs anymore.
+// Removes a virtual node from the cluster. Deletes the Node, its Lease, and the
+// Pods bound to it, since no kubelet runs those Pods anymore.
 
 import { fieldsOf, textOf } from '../../../engine/entry/api-client.ts';
 import type { ApiRequest, Outcome } from '../../../engine/entry/api-client.ts';
@@ -43,8 +43,9 @@ export class Removal {
     return isGone && await this.#removePods() && await this.#removePods();
   }
 
-  /** Deletes the slot's Lease after it was released. The resourceVersion
-   *  precondition protects the Lease if another process has acquired it. */
+  /** Deletes the leader election Lease, which must have been released already.
+   *  The resourceVersion precondition prevents the delete if another process
+   *  has acquired the Lease since. */
   async forget({ namespace, name }: LeaseName): Promise<void> {
     const place = { ...LEASES, namespace, name };
     const found = await this.#ask({ ...place, verb: 'get' });

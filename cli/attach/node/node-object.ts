@@ -1,13 +1,13 @@
-// Builds the Node object that an attached kubelet registers in a real cluster.
-// No Pod may be scheduled on it by accident, and no traffic routed to it.
-// Upstream: the taint and the label `type` of virtual-kubelet, which many
-// DaemonSets of managed clusters know.
+// Builds the Node object that the learner's kubelet registers in a real
+// cluster. The Node must not receive any Pods by accident, or any traffic.
+// Upstream: virtual-kubelet uses the same taint and `type` label, and many
+// DaemonSets in managed clusters recognize them.
 
 import { fieldsOf } from '../../../engine/entry/api-client.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The key of both the label and the taint, which also share their value. */
+/** The key of both the Node's label and its taint. Their values match too. */
 const PROVIDER = 'virtual-kubelet.io/provider';
 const OURS = 'clusterwright';
 
@@ -15,19 +15,20 @@ export const TAINT = { key: PROVIDER, value: OURS, effect: 'NoSchedule' };
 /** The taint in kubectl's `key=value:effect` notation. */
 export const TAINT_TEXT = `${PROVIDER}=${OURS}:NoSchedule`;
 
-/** The usual kubelet labels are left out on purpose. DaemonSets tolerate every
- *  taint, but nearly all select on kubernetes.io/os. With
- *  kubernetes.io/hostname, topology spread would wait for a Pod on this
- *  node. */
+/** The usual kubelet labels are left out on purpose. Omitting kubernetes.io/os
+ *  keeps nearly all DaemonSets away, even though they tolerate every taint.
+ *  Omitting kubernetes.io/hostname keeps topology spread constraints from
+ *  waiting for a Pod on this node. */
 const LABELS = {
   'node.kubernetes.io/exclude-from-external-load-balancers': 'true',
   'type': 'virtual-kubelet',
   [PROVIDER]: OURS,
 };
 
-/** Rewrites the Node that a kubelet creates, adding the taint and labels. Drops
- *  its addresses, where the API server would look for a kubelet port, and its
- *  annotations, one of which enables volume attachment. */
+/** Rewrites the Node that a kubelet creates, adding the taint and labels.
+ *  Removes the addresses, because the API server would try to reach a kubelet
+ *  there. Removes the annotations, because one of them enables volume
+ *  attachment. */
 export function virtualNode(node: unknown): Fields {
   const { metadata, status, ...rest } = fieldsOf(node);
   const { nodeInfo } = fieldsOf(status);
@@ -42,7 +43,7 @@ export function virtualNode(node: unknown): Fields {
   };
 }
 
-/** Whether a Node was created by an attached kubelet. */
+/** Whether a Node was created by a kubelet under `clusterwright attach`. */
 export function isVirtual(node: unknown): boolean {
   const { labels } = fieldsOf(fieldsOf(node)['metadata']);
   return fieldsOf(labels)[PROVIDER] === OURS;

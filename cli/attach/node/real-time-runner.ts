@@ -7,7 +7,7 @@ import type { HostClock } from '../wall-clock.ts';
 export interface RealTimeOptions {
   readonly kernel: Kernel<object>;
   readonly clock: HostClock;
-  /** Called after each run, while the kernel is idle. */
+  /** Called after each batch of events, while the simulation kernel is idle. */
   readonly rested: () => void;
   /** Called when a component causes a kernel error. The kernel continues. */
   readonly failed: (error: unknown) => void;
@@ -31,8 +31,9 @@ export class RealTimeRunner {
     void this.#run();
   }
 
-  /** Queues an action to run while the kernel is idle, in call order. Resolves
-   *  when the action has run, or when the follower has ended. */
+  /** Queues an action to run while the simulation kernel is idle, in call
+   *  order. Resolves when the action has run, or when this runner has
+   *  stopped. */
   do(run: () => Step): Promise<void> {
     if (this.#isOver) return Promise.resolve();
     return new Promise((done) => {

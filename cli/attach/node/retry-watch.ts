@@ -1,6 +1,6 @@
 // A watch that survives an API server outage by retrying from its last
 // resourceVersion, without the kubelet noticing. The kubelet's own client would
-// back off, and could take up to a minute to reconnect afterward.
+// back off, and could take up to a minute to reconnect after the outage.
 // Upstream: the reflector of client-go, whose backoff grows to 30 s.
 
 import type { ApiObject, WatchEvent } from '@clusterwright/engine';

@@ -1,6 +1,7 @@
-// The simulated machine under an attached kubelet: a container runtime, the
-// programs in its containers and a registry, all running in real time. As on a
-// real machine, containers keep running when the kubelet restarts.
+// The simulated computer on which the learner's kubelet runs when it is
+// attached to a real cluster. It has a container runtime, the programs in the
+// containers, and an image registry, all running in real time. As on a real
+// node, containers keep running when the kubelet restarts.
 
 import type { Effect, JournalEntry, RealmEnd, Turn }
   from '@clusterwright/engine';
@@ -20,12 +21,14 @@ export interface MachineOptions {
   /** The seed for the simulation's random numbers. */
   readonly seed: string;
   readonly clock: HostClock;
-  /** Called with each journal entry, such as a container start, in order. */
+  /** Called, in order, with each entry of the simulation's event log, such as a
+   *  container start. */
   readonly happened: (entry: JournalEntry) => void;
 }
 
 const GATEWAY = 'kube-apiserver';
-/** Journal entries are reported as they happen, so keep only recent ones. */
+/** The simulation's event log only needs to keep recent entries, because each
+ *  entry is reported as soon as it is added. */
 const RETENTION = { lastMs: 10_000 };
 
 export class Machine {
@@ -35,7 +38,7 @@ export class Machine {
   readonly #journal: Builder['kernel']['journal'];
   readonly #follower: RealTimeRunner;
   readonly #gateway: Gateway;
-  /** The index of the first journal entry that has not been reported yet. */
+  /** The index of the first event log entry that has not been reported yet. */
   #told = 0;
   #host: KubeletHost | undefined;
 
@@ -79,7 +82,8 @@ export class Machine {
     }
   }
 
-  /** Returns the host for a new kubelet run. The previous run must be over. */
+  /** Returns a `Host` that runs the kubelet once. The previous run must be
+   *  over. */
   kubelet(options: HostOptions): Host {
     const name = this.#kubelet;
     const host: KubeletHost = new KubeletHost(options, {
@@ -97,7 +101,7 @@ export class Machine {
     return host;
   }
 
-  /** Powers the machine off for good. */
+  /** Powers off the simulated node permanently. */
   end(): void {
     this.#gateway.close();
     this.#follower.end();
@@ -115,7 +119,7 @@ export class Machine {
   }
 }
 
-/** Starts, gracefully stops or kills the kubelet on the simulated machine. */
+/** Starts, gracefully stops or kills the kubelet on the simulated node. */
 interface Power {
   readonly start: () => void;
   readonly stop: () => void;
@@ -131,7 +135,7 @@ class KubeletHost implements Host {
   readonly #timers = new Set<number>();
   #isOver = false;
   #settle!: (end: HostEnd) => void;
-  /** Stops waiting for the turn that is in progress. */
+  /** Stops waiting for the kubelet to finish handling its current input. */
   #release!: (effects: readonly Effect[]) => void;
 
   constructor(options: HostOptions, power: Power) {
@@ -170,7 +174,8 @@ class KubeletHost implements Host {
     this.#settle(end);
   }
 
-  /** Reports a turn's logs, errors and exit, and enforces the timer limit. */
+  /** Reports any logs, errors or exit that the kubelet produced while handling
+   *  one input. Also enforces the limit on the number of timers. */
   #hear({ input }: Turn, effects: readonly Effect[]): void {
     const { observer } = this.#options;
     if (input.kind === 'timer') this.#timers.delete(input.id);

@@ -1,5 +1,6 @@
-// Runs a learner's kubelet in a real cluster, as a Node of its own backed by a
-// simulated machine. Everything that it creates is removed on exit.
+// Runs a learner's kubelet in a real cluster. The kubelet registers its own
+// Node, which is backed by a simulated computer. Everything that the kubelet
+// creates is removed on exit.
 // Upstream: virtual-kubelet, whose nodes are backed by other services.
 
 import type { JournalEntry } from '@clusterwright/engine';
@@ -36,8 +37,8 @@ export class VirtualNode {
     this.#options = options;
   }
 
-  /** Returns the host for a new kubelet run. The first call boots the
-   *  machine. */
+  /** Returns a `Host` that runs the kubelet once. The first call boots the
+   *  simulated node. */
   host(options: HostOptions): Host {
     const { name, clock, report, isDry } = this.#options;
     this.#machine ??= new Machine({
@@ -65,13 +66,13 @@ export class VirtualNode {
     });
   }
 
-  /** Whether the machine is running, so that the Node may exist in the
-   *  cluster. */
+  /** Whether the simulated node is running. If so, its Node object may exist in
+   *  the cluster. */
   get isOn(): boolean {
     return this.#machine !== undefined;
   }
 
-  /** Stops the simulated machine and everything on it. */
+  /** Stops the simulated node and everything on it. */
   switchOff(): void {
     this.#machine?.end();
     this.#machine = undefined;
@@ -91,7 +92,8 @@ export class VirtualNode {
       + `delete node ${name} removes it, and the cluster then its Pods`);
   }
 
-  /** Deletes the slot's Lease after it was released. */
+  /** Deletes the leader election Lease, which must have been released
+   *  already. */
   async forget(lease: LeaseName): Promise<void> {
     if (!this.#options.isDry) await this.#removal().forget(lease);
   }
@@ -106,7 +108,8 @@ export class VirtualNode {
   }
 }
 
-/** Whether to show a journal entry: only CRI calls and container exits. */
+/** Whether to show an entry of the simulation's event log to the user. Only CRI
+ *  calls and container exits are shown. */
 function isTold(entry: JournalEntry): boolean {
   return entry.kind === 'cri'
     || (entry.kind === 'process' && entry.what === 'exited');

@@ -1,5 +1,5 @@
-// Calls the engine's API server on behalf of an HTTP client, so that the engine
-// authorizes each request against that client's roles.
+// Calls the simulated API server on behalf of an HTTP client, so that each
+// request is authorized against that client's roles.
 
 import type {
   ApiRequest, HttpRequest, Millis, Outcome,
@@ -28,9 +28,9 @@ export class Sender {
     return responseOf(await this.#gateway.call(this.#message(request)));
   }
 
-  /** Sends a parsed API request, as exec and portforward need. Never rejects;
-   *  `responseTo` turns an error into a response. `timeoutMs` is in cluster
-   *  time and defaults to one minute. */
+  /** Sends an already parsed API request, for exec and portforward. Never
+   *  rejects. Use `responseTo` to turn an error into a response. `timeoutMs` is
+   *  in simulated time and defaults to one minute. */
   call(api: ApiRequest, timeoutMs?: Millis): Promise<Outcome> {
     return this.#gateway.call({ api, as: this.credentials },
       timeoutMs === undefined ? {} : { timeoutMs });

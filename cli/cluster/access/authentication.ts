@@ -1,7 +1,8 @@
 // Authenticates a request by a client certificate from the cluster's CA, by the
 // admin token, or by a bearer token that the engine will verify.
-// Upstream: apiserver/pkg/authentication/request/{x509,bearertoken,union}, in
-// the same order, as with --anonymous-auth=false.
+// Upstream: apiserver/pkg/authentication/request/{x509,bearertoken,union}. The
+// methods are tried in the same order. Anonymous requests are rejected, as with
+// --anonymous-auth=false.
 
 import type { IncomingMessage } from 'node:http';
 import type { TLSSocket } from 'node:tls';
@@ -28,8 +29,8 @@ export function authenticate(
   if (other === undefined) return own;
   if (own.token !== undefined) return { ...other, token: own.token };
   if (isMaster(own)) return withEverybody(other);
-  // A certificate's user already reaches the engine as an impersonation, and
-  // the engine supports only one level of it.
+  // The user from a client certificate is itself passed to the engine as an
+  // impersonation, and the engine does not support nested impersonation.
   throw new Refusal(403, 'Forbidden', `users "${other.user}" is forbidden: `
     + `User "${own.user}" cannot impersonate resource "users" in API group "" `
     + 'at the cluster scope');

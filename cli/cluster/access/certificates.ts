@@ -48,7 +48,8 @@ export function serverCertificate(
   ], authority);
 }
 
-/** Kubernetes reads the common name as the user, organizations as groups. */
+/** Issues a client certificate. Kubernetes reads the common name as the user
+ *  and the organizations as groups. */
 export function clientCertificate(
   authority: KeyPair,
   user: string,

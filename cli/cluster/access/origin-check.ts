@@ -4,8 +4,8 @@
 
 import type { IncomingHttpHeaders } from 'node:http';
 
-/** Returns the reason if a request may come from a web page. `hosts` are the
- *  server's own names and addresses, in lowercase. */
+/** Returns a reason to reject the request if it may come from a web page.
+ *  `hosts` are the server's own names and addresses, in lowercase. */
 export function whyForeign(
   headers: IncomingHttpHeaders,
   hosts: readonly string[],

@@ -7,9 +7,9 @@ import { credentialFiles, KUBECONFIG } from '../access/secrets.ts';
 import type { Secrets } from '../access/secrets.ts';
 import { inFolder, readIfThere, replaceFile } from './atomic-files.ts';
 
-/** Writes the files and returns the kubeconfig's path. Keeps a kubeconfig that
- *  still points at this server, as it holds the user's contexts and
- *  namespace. */
+/** Writes the files and returns the kubeconfig's path. An existing kubeconfig
+ *  is kept if it still points at this server, because it holds the user's
+ *  contexts and namespace. */
 export function writeCredentials(
   folder: string,
   url: string,

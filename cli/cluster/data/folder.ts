@@ -1,5 +1,6 @@
-// The --data folder, where a cluster persists its secrets, settings and store.
-// Only its owner can access it.
+// The folder given to `clusterwright cluster --data`, where a cluster persists
+// its secrets, settings and stored objects. Only the folder's owner can access
+// it.
 
 import fs from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -31,8 +32,9 @@ const keyPair = z.object({ cert: z.string(), key: z.string() });
 const settings = z.object({
   port: z.int(),
   nodes: z.int(),
-  /** True if the last server kept a watermark. Releases without watermarks
-   *  drop this field when they start. */
+  /** True if the last server kept a watermark file, which records how much of
+   *  the log was synced. Older releases without watermarks drop this field on
+   *  startup. */
   watermark: z.boolean().optional(),
   secrets: z.object({
     authority: keyPair, admin: keyPair, token: z.string(),
@@ -48,7 +50,8 @@ export interface DataFolder {
   /** The saved settings, or undefined on the first start. */
   readonly settings: Settings | undefined;
   readonly store: StoreFile;
-  /** Returns the saved store contents once, then drops them to free memory. */
+  /** Returns the saved store contents. Works only once, because the contents
+   *  are then dropped to free memory. */
   takeSaved(): Snapshot | undefined;
   keep(settings: Settings): void;
   close(): void;
@@ -98,13 +101,15 @@ export function openFolder(
   }
 }
 
-/** Locks the folder and returns the unlock function. Throws, changing nothing,
- *  if it holds unrelated files or was written by a newer release. */
+/** Locks the folder and returns the unlock function. Throws without changing
+ *  anything if the folder holds unrelated files or was written by a newer
+ *  release. */
 function claim(path: string): () => void {
   const made = fs.mkdirSync(path, { recursive: true, mode: OWNER_ONLY_FOLDER });
   if (made !== undefined) syncFolder(dirname(path));
   const names = fs.readdirSync(path);
-  // A server creates the lock file first, so without it no file is ours.
+  // A server creates the lock file first. If there is no lock file, none of the
+  // other files can be ours.
   const own = names.includes(LOCK) ? OWN_NAMES : [];
   const stranger = names.find((name) => !HARMLESS.includes(name)
     && !(own.length > 0 && BACKUP_NAME.test(name))

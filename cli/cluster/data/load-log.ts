@@ -17,7 +17,8 @@ import type { Watermark } from './watermark.ts';
 export interface LoadOptions {
   /** True if other files show that the folder has had a log. */
   readonly expectsLog?: boolean;
-  /** Whether the last server kept a watermark; undefined if that is unknown. */
+  /** Whether the last server kept a watermark (a record of how much of the log
+   *  was synced). Undefined if that is unknown. */
   readonly keptWatermark?: boolean | undefined;
   /** Rebuilds a damaged log from its intact records instead of refusing it. */
   readonly recover?: boolean | undefined;
@@ -31,7 +32,8 @@ export interface LoadedLog extends ParsedLog {
 
 const EMPTY: Snapshot = { revision: 0, at: 0, keys: [] };
 
-/** Throws a UsageError, and changes no file, if confirmed writes are gone. */
+/** Loads the log. If confirmed writes are missing and `recover` is not set,
+ *  throws a UsageError without changing any file. */
 export function loadLog(path: string, options: LoadOptions): LoadedLog {
   try {
     return load(path, options);

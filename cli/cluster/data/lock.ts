@@ -1,6 +1,6 @@
 // Keeps a second server out of a data folder. The operating system releases the
-// lock however the process exits. Node has no flock, so this uses its built-in
-// SQLite, which takes such a lock on every platform.
+// lock no matter how the process exits. Node has no flock, so this uses Node's
+// built-in SQLite, which takes a file lock on every platform.
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

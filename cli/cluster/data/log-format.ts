@@ -44,7 +44,8 @@ export interface ParsedLog {
   readonly length: number;
 }
 
-/** Says which data cannot be read. The caller adds what the user can do. */
+/** An error that says which data cannot be read. The caller adds advice for the
+ *  user. */
 export class Damage extends Error {
   override readonly name = 'Damage';
 }
@@ -73,11 +74,9 @@ export function checkVersion(version: number, folder: string): void {
     + 'choose another --data');
 }
 
-/**
- * Reads a log up to its last intact commit. Throws Damage if the log itself
- * shows that synced data is unreadable or missing. Only the watermark can show
- * whether the end of the log is complete.
- */
+/** Reads a log up to its last intact commit. Throws Damage if the log itself
+ *  shows that synced data is unreadable or missing. Detecting a truncated log
+ *  requires the separate watermark file. */
 export function readRecords(bytes: Buffer, path: string): ParsedLog {
   const lines = new Lines(bytes);
   const damaged = (at: number): Damage =>

@@ -1,4 +1,5 @@
-// Rebuilds a damaged store.log from its intact records, for `--recover`.
+// Rebuilds a damaged store.log from its intact records, for `clusterwright
+// cluster --recover`.
 
 import fs from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -14,8 +15,8 @@ import {
 /** Matches the subfolders that hold copies of damaged files. */
 export const BACKUP_NAME = /^damaged-\d+$/;
 
-/** Copies the damaged files, replaces them, and returns a report for the user.
- *  If it is interrupted, it can be run again. */
+/** Backs up and replaces the damaged files, and returns a report for the user.
+ *  An interrupted recovery can be run again. */
 export function recoverLog(path: string): string {
   const found = salvage(readIfThere(path) ?? Buffer.alloc(0), path);
   const watermark = readWatermark(path);

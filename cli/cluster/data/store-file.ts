@@ -13,15 +13,16 @@ import type { Commit, Snapshot } from './log-format.ts';
 import { advanceWatermark, revisionOnly, saveWatermark } from './watermark.ts';
 import type { Watermark } from './watermark.ts';
 
-/** The log is compacted when it exceeds twice its snapshot plus this much. */
+/** The log is compacted when it grows beyond twice the size of its snapshot
+ *  plus this many bytes. */
 const SLACK_BYTES = 16 * 1024 * 1024;
 
 export interface OpenOptions extends LoadOptions {
   readonly slackBytes?: number | undefined;
 }
 
-/** The open log file. Methods throw a UsageError on a disk error, after which
- *  the end of the file is unknown and only `close` may be called. */
+/** The open log file. Methods throw a UsageError on a disk error. After such an
+ *  error, the end of the file is unknown and only `close` may be called. */
 export class StoreFile {
   readonly #path: string;
   readonly #slackBytes: number;
@@ -29,8 +30,8 @@ export class StoreFile {
   /** Commits not yet written to the file, oldest first. */
   #waiting: (readonly Change[])[] = [];
   #revision: number;
-  /** The file's size in bytes: after the snapshot, now, and at the last
-   *  sync. */
+  /** The file's size in bytes at three points: after the snapshot was written,
+   *  now, and at the last sync. */
   #base: number;
   #length: number;
   #durable: number;
@@ -64,8 +65,8 @@ export class StoreFile {
     this.#durable = length;
     this.#checksum = checksum;
     this.#fd = fs.openSync(path, 'a');
-    // Sync before clients read data that a killed process left in the page
-    // cache.
+    // A killed process may have left unsynced data in the page cache. Sync it
+    // before clients can read it.
     fs.fdatasyncSync(this.#fd);
     saveWatermark(path, this.#watermark());
   }
@@ -127,7 +128,8 @@ export class StoreFile {
   }
 
   #replace(saved: Snapshot): void {
-    // A crash can leave either log, so the watermark must accept both.
+    // After a crash, either the old or the compacted log may be on disk, so the
+    // watermark must accept both.
     this.sync();
     saveWatermark(this.#path, revisionOnly(this.#revision));
     // Windows cannot replace a file that is open.

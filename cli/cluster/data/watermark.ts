@@ -1,6 +1,6 @@
-// The watermark records how much of store.log has been synced, in a file of its
-// own. A log cannot show that its own end is missing, because a shorter log is
-// a valid log too.
+// The watermark is a separate file that records how much of store.log has been
+// synced. It is needed to detect truncation, because a truncated log still
+// looks valid.
 
 import fs from 'node:fs';
 import { crc32 } from 'node:zlib';
@@ -50,11 +50,9 @@ export function saveWatermark(logPath: string, watermark: Watermark): void {
   replaceFile(watermarkPath(logPath), [encoded(watermark)]);
 }
 
-/**
- * Overwrites the file without a sync, which would double the cost of a write.
- * The update survives `kill -9`. A power failure can leave an earlier value,
- * which is safe because the log is always synced first.
- */
+/** Overwrites the watermark without syncing it, because a sync would double the
+ *  cost of a write. The update survives `kill -9`. A power failure can leave an
+ *  earlier value, which is safe because the log is always synced first. */
 export function advanceWatermark(logPath: string, watermark: Watermark): void {
   fs.writeFileSync(watermarkPath(logPath), encoded(watermark), { flag: 'r+' });
 }

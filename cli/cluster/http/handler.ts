@@ -116,8 +116,9 @@ export class Handler {
     const [path = ''] = request.url!.split('?');
     const route = path === '/metrics' ? this.#tellMetrics
       : plugs.route?.(request);
-    // Service account tokens are verified by the engine. Verify before opening
-    // a watch or running a route, so that a fake token uses no resources.
+    // Only the engine can verify a service account token. Ask it before opening
+    // a watch or running a route handler, so that a fake token uses no
+    // resources.
     const isUnproven = sender.credentials.token !== undefined
       && about?.verb === 'watch';
     if (route !== undefined || isUnproven) {
@@ -223,8 +224,8 @@ async function refusalOf(
 }
 
 /** Returns the engine's error response if the client may not make this write.
- *  The check omits the body, so that no body is buffered or decoded for an
- *  unauthorized client. */
+ *  The authorization check omits the body, so that no body is buffered or
+ *  decoded for an unauthorized client. */
 async function writeRefusalOf(
   sender: Sender,
   { request, method }: Exchange,

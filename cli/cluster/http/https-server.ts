@@ -11,8 +11,9 @@ const STREAMS = /^[^?]*\/pods\/[^/?]+\/(exec|attach|portforward)(\?|$)/;
 /** The idle time before TCP keepalive probes start. If the client is gone, its
  *  watches are closed. */
 const PROBE_MS = 15_000;
-/** The idle timeout. It is longer than that of Go clients, so that they never
- *  send a request on a connection that the server is closing. */
+/** The timeout for idle connections. It is longer than the idle timeout of Go
+ *  clients, so that they never send a request on a connection that the server
+ *  is closing. */
 const IDLE_MS = 120_000;
 
 export function httpsServer(

@@ -6,8 +6,9 @@ export interface Limits {
   readonly bodyBytes: number;
   /** The timeout for the TLS handshake, and separately for request headers. */
   readonly headersMs: number;
-  /** The time from a request's headers until the client has read the response,
-   *  and also how long a watch may go unread. Upstream: --request-timeout. */
+  /** The time allowed for a request, from its headers until the client has read
+   *  the response. Also how long a client may stop reading a watch. Upstream:
+   *  --request-timeout. */
   readonly requestMs: number;
   /** The maximum number of concurrent requests; system:masters is exempt.
    *  Upstream: --max-requests-inflight plus

@@ -1,5 +1,6 @@
 // Counts requests, and writes /metrics in Prometheus' text format.
-// Upstream: apiserver/pkg/endpoints/metrics. Same names, with fewer labels.
+// Upstream: apiserver/pkg/endpoints/metrics. The metrics here have the same
+// names, but fewer labels.
 
 import type { ApiRequest } from '../../../engine/entry/api-client.ts';
 

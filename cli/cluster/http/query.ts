@@ -5,8 +5,8 @@ import type { ApiRequest } from '../../../engine/entry/api-client.ts';
 
 const MANAGER_LENGTH_MAX = 128;
 
-/** Returns the URL with a default fieldManager for a write that has none: the
- *  User-Agent up to its first slash. Upstream: managerOrUserAgent of
+/** Adds a default fieldManager to the URL of a write that has none. The default
+ *  is the User-Agent up to its first slash. Upstream: managerOrUserAgent in
  *  endpoints/handlers/create.go. */
 export function withManager(
   { url = '', method, headers }: IncomingMessage,
@@ -22,8 +22,8 @@ export function withManager(
     encodeURIComponent(name || 'unknown')}`;
 }
 
-/** The longest watch timeout in cluster time, chosen so that it is still a safe
- *  integer in microseconds. */
+/** The longest watch timeout, in simulated seconds. Converted to microseconds,
+ *  it is still a safe integer. */
 const SECONDS_MAX = 1_000_000_000;
 
 /** Scales a watch's timeoutSeconds by the cluster's speed, so that the watch

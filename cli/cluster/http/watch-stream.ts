@@ -25,8 +25,8 @@ export interface WatchOptions {
 
 export class WatchStream implements Required<Listener> {
   readonly #options: WatchOptions;
-  /** Unsent events, starting at index `#next`. They are the watch cache's own
-   *  objects, so queuing them takes almost no memory. */
+  /** The events still to be sent, starting at index `#next`. The objects are
+   *  shared with the watch cache, so queuing them takes almost no memory. */
   #events: object[] = [];
   #next = 0;
   /** When the socket last became full, or undefined while it is writable. */

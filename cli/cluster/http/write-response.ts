@@ -6,7 +6,8 @@ import type { Duplex } from 'node:stream';
 import type { HttpResponse } from '../../../engine/entry/served-cluster.ts';
 import type { Encoder } from '../server-hooks.ts';
 
-/** Writes the response, unless one was already started, such as a timeout. */
+/** Writes the response, unless another response (such as a timeout error) has
+ *  already started. */
 export function writeAnswer(
   response: ServerResponse,
   { code, headers, body }: HttpResponse,

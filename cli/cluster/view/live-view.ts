@@ -6,7 +6,8 @@ import { censusOf, toldOf } from '@clusterwright/grader';
 import type { Picture } from '../../play/frames.ts';
 
 const TOLD_MAX = 8;
-/** How many unformatted journal entries to keep when the cluster is busy. */
+/** How many event log entries may wait to be formatted when the cluster is
+ *  busy. */
 const WAITING_MAX = 200;
 
 export class LivePicture {

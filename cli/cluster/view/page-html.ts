@@ -7,7 +7,8 @@ import { SIGNS } from '../../play/render-frame.ts';
 import type { Picture } from '../../play/frames.ts';
 import { counted } from '../../terminal/wrap.ts';
 
-/** The maximum number of Pods shown in one list. The rest are counted. */
+/** The maximum number of Pods shown in one list. Only a count is shown for the
+ *  rest. */
 const PODS_MAX = 110;
 
 const STYLE = `

@@ -1,6 +1,7 @@
-// Serves the live view to a local browser. A single-use key redirects to a
-// secret URL that only that browser knows. A cookie would not be safe, because
-// browsers send cookies to every port of a host.
+// Serves the live view of the cluster to a local browser. The first URL
+// contains a single-use key, and redirects to a secret URL that only that
+// browser knows. A cookie would not be safe, because browsers send cookies to
+// every port of a host.
 
 import { createServer } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -25,8 +26,8 @@ const HEADERS = {
   'X-Content-Type-Options': 'nosniff',
 };
 
-/** Starts the page server. `used` is called when a key has been used and `url`
- *  contains a new one. */
+/** Starts the web server for the live view. `used` is called after a browser
+ *  has used the single-use key, once `url` contains a new key. */
 export async function servePage(
   picture: () => Picture,
   used: () => void,

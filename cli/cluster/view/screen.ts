@@ -1,4 +1,5 @@
-// Fits the live view of a served cluster in the terminal, below the banner.
+// Fits the live view of `clusterwright cluster` in the terminal, below the
+// banner.
 
 import { pictureLines } from '../../play/render-frame.ts';
 import type { Picture } from '../../play/frames.ts';

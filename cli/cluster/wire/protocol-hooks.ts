@@ -20,7 +20,8 @@ export const decode: Required<ServerHooks>['decode'] = ({ headers }, bytes) => (
   headers['content-type']?.startsWith(PROTOBUF) === true
     ? protobuf().then(({ decodeBody }) => decodeBody(bytes)) : undefined);
 
-/** Uses protobuf only if the client does not accept JSON, which is cheaper. */
+/** Uses protobuf only if the client does not accept JSON, because JSON is
+ *  cheaper to produce here. */
 export const encoder: Required<ServerHooks>['encoder'] = (request) => {
   const { accept = '' } = request.headers;
   if (!accept.includes(PROTOBUF) || TAKES_JSON.test(accept)) return undefined;

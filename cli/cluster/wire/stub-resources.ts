@@ -1,6 +1,7 @@
 // Stubs for the CSI and device resources that this cluster does not have.
-// kube-scheduler schedules nothing until it has listed them, so lists are empty
-// and watches are silent. Discovery omits them, and other requests get a 404.
+// kube-scheduler schedules nothing until it has listed these resources. Lists
+// are empty, watches send no events, and other requests get a 404. Discovery
+// omits the resources.
 
 import { once } from 'node:events';
 import type { ApiRequest } from '../../../engine/entry/api-client.ts';
@@ -30,7 +31,8 @@ export function emptyKindRoute(
   const kind = KINDS.get(`${apiVersion}/${resource}`);
   if (kind === undefined || verb === 'get') return undefined;
   return async (response, sender) => {
-    // The engine authorizes first, so a 404 means that RBAC allows the request.
+    // The engine checks RBAC before it looks up the path, so a 404 means that
+    // the request is allowed.
     const answer = await sender.http(
       { method: 'GET', path: `${path}?watch=${verb === 'watch'}` });
     if (answer.code !== 404) return writeAnswer(response, answer);

@@ -1,7 +1,7 @@
-// Builds the OpenAPI schemas of the API types, under upstream's names. Fields
-// and descriptions come from the .proto files, patch strategies from the
-// engine's structs, and required fields and CRD schemas from the engine's own
-// OpenAPI document.
+// Builds the OpenAPI schemas of the API types, using upstream's names. Fields
+// and descriptions come from the .proto files. Patch strategies come from the
+// engine's descriptions of the Go structs. Required fields and CRD schemas come
+// from the engine's own OpenAPI document.
 
 import { rootOf, structOf, valuesOf }
   from '../../../../engine/entry/wire-protocols.ts';

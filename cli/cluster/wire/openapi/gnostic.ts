@@ -1,6 +1,6 @@
-// Encodes OpenAPI v2 as protobuf, the only format in which client-go requests
-// it. In Google's gnostic messages, a JSON object is a list of named values,
-// and an extension's value is YAML.
+// Encodes the OpenAPI v2 document as protobuf, the only format in which
+// client-go requests it. The encoding uses Google's gnostic messages, in which
+// a JSON object is a list of named values and an extension's value is YAML.
 
 import { messageIn } from '../protobuf/messages.ts';
 import { mapValues } from './schema.ts';

@@ -15,8 +15,8 @@ import { version3 } from './version-3.ts';
 import type { ResourceList } from './version-3.ts';
 
 const ROOT = '/openapi/v3';
-/** The media type of OpenAPI v2 as protobuf. Clients request it with an @
- *  before `v1.0`, but cannot parse that form in a response. */
+/** The media type of OpenAPI v2 as protobuf. Clients ask for it with an @
+ *  before `v1.0`, but cannot parse that spelling in a response. */
 const GNOSTIC = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
 
 /** The engine's OpenAPI and discovery responses for one group version. */
@@ -41,7 +41,8 @@ export async function answerOpenApi(
   const answers = await Promise.all(names.map((name) =>
     Promise.all([get(`${ROOT}/${name}`), get(`/${name}`)])));
   const failed = answers.flat().find(({ code }) => code !== 200);
-  // The v2 document just omits a group whose last CRD was deleted meanwhile.
+  // A 404 means that a group's last CRD was just deleted. The v2 document then
+  // simply omits the group.
   if (failed && (isOne || failed.code !== 404)) {
     return writeAnswer(response, failed);
   }

@@ -1,5 +1,6 @@
-// Merges the OpenAPI v3 documents into the single v2 document. kubectl uses it
-// to validate the items of a `kind: List`, and older clients for everything.
+// Merges the OpenAPI v3 documents into the single v2 document. kubectl uses the
+// v2 document to validate the items of a `kind: List`, and older clients use it
+// for everything.
 // Upstream: apiextensions-apiserver/pkg/controller/openapi/v2, which drops the
 // parts of a CRD's schema that v2 cannot express.
 
@@ -39,8 +40,8 @@ export function version2(documents: readonly Document[]): Swagger {
   const definitions: Record<string, Schema> = {};
   for (const [name, schema] of documents.flatMap(({ components }) =>
     Object.entries(components.schemas))) {
-    // Keep the fuller copy: a schema lists its kind only in its own group's
-    // document.
+    // A schema can appear in several documents. Keep the more complete copy,
+    // because only the document of the schema's own group lists its kind.
     const isKnown = Object.keys(definitions[name] ?? {}).length
       > Object.keys(schema).length;
     if (!isKnown) definitions[name] = schema;

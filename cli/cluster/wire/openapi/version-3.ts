@@ -47,8 +47,8 @@ const NUMBER = /^limit|Seconds$/;
 /** Subresources that are streams or text, and so have no schema. */
 const STREAMS = /^pods\/(attach|exec|log|portforward)$/;
 
-/** Expands the engine's minimal document, which only serves `kubectl
- *  explain`. */
+/** Builds a full OpenAPI v3 document from the engine's minimal one, which has
+ *  only what `kubectl explain` needs. */
 export function version3(given: Document, list: ResourceList): Document {
   const { groupVersion, resources } = list;
   const components = new Components(given.components.schemas);

@@ -18,9 +18,9 @@ export function decodeBody(bytes: Buffer): Decoded {
   }
 }
 
-/** Returns a protobuf encoder for the Accept header. Returns undefined for
- *  Tables and for custom resources (except metadata-only requests), which have
- *  no protobuf form, so that the engine rejects the request. */
+/** Returns a protobuf encoder that matches the Accept header. Tables and custom
+ *  resources have no protobuf form (except in metadata-only requests). For
+ *  those, returns undefined, and the engine rejects the request. */
 export function encoderFor(
   accept: string,
   about: ApiRequest | undefined,

@@ -1,6 +1,7 @@
-// Maps a protobuf message's fields to JSON. The .proto file gives their numbers
-// and types. The engine's structs supply what Go's struct tags would: the JSON
-// name, whether a zero value is written, and which fields are inlined.
+// Maps a protobuf message's fields to JSON. The .proto file gives the field
+// numbers and types. The engine's descriptions of the Go structs supply what
+// Go's struct tags would: the JSON name, whether a zero value is written, and
+// which fields are inlined.
 
 import type protobuf from 'protobufjs';
 import { structOf } from '../../../../engine/entry/wire-protocols.ts';
@@ -17,9 +18,11 @@ export interface FieldLayout {
    *  every non-pointer field, but its JSON omits most zeros. */
   readonly keepsZero: boolean;
   readonly message: Message | undefined;
-  /** The matching field of the engine's struct, if there is one. */
+  /** The engine's description of the matching Go struct field, if it has
+   *  one. */
   readonly own?: Field | undefined;
-  /** The engine's struct for the field's values, if there is one. */
+  /** The engine's description of the Go struct that this field holds, if
+   *  any. */
   readonly struct: Struct | undefined;
 }
 
@@ -39,8 +42,8 @@ export function layoutOf(
   return layout;
 }
 
-/** JSON names that differ from the protobuf name, for fields that are in none
- *  of the engine's structs. */
+/** JSON names that differ from the protobuf name, for fields that the engine
+ *  has no description of. */
 const RENAMED = new Map([['uID', 'uid']]);
 
 function isInlined({ fieldsArray }: Message, { fields }: Struct): boolean {

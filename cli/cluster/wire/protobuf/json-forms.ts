@@ -15,8 +15,8 @@ export interface JsonForm {
 
 const NANOS_PER_MS = 1_000_000;
 
-/** Returns the form of a timestamp with this many fractional digits. Go's zero
- *  time is an empty message, and is omitted from JSON. */
+/** Returns the JSON conversion for a timestamp with this many fractional
+ *  digits. Go's zero time is an empty message, and is omitted from JSON. */
 function time(digits: 0 | 6): JsonForm {
   return {
     toValue({ seconds, nanos = 0 }) {
@@ -35,7 +35,8 @@ function time(digits: 0 | 6): JsonForm {
   };
 }
 
-/** Returns the form of a message whose only field holds JSON text as bytes. */
+/** Returns the JSON conversion for a message whose only field holds JSON text
+ *  as bytes. */
 function embedded(name: string): JsonForm {
   return {
     toValue(fields) {
@@ -52,8 +53,8 @@ const LIST: JsonForm = {
   toFields: (items) => ({ items }),
 };
 
-/** Returns the form of a message with one schema, or a list of them in
- *  `many`. */
+/** Returns the JSON conversion for a message that holds either one schema, or a
+ *  list of schemas in the field named by `many`. */
 function schemaOr(many: string): JsonForm {
   return {
     toValue: (fields) => fields[many] ?? fields['schema'],

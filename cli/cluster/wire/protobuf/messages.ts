@@ -19,7 +19,8 @@ const ELSEWHERE = new Map([
   ['apiextensions.k8s.io',
     'k8s.io.apiextensions-apiserver.pkg.apis.apiextensions'],
 ]);
-/** The k8s.io/api directory of each group whose name differs from it. */
+/** The directory in k8s.io/api for each API group whose name differs from the
+ *  directory's. */
 const LONG_NAMES = new Map([
   ['', 'core'], ['rbac.authorization.k8s.io', 'rbac'],
   ...['authentication', 'authorization', 'coordination', 'discovery', 'events',

@@ -1,6 +1,7 @@
 // Converts losslessly between bytes and the strings that simulated pipes and
 // files hold. Valid UTF-8 is decoded normally. Any other byte is escaped as one
-// of 128 private-use characters, as are the bytes of those characters.
+// of 128 private-use characters. If the input itself contains those characters,
+// their bytes are escaped too.
 
 import { isUtf8 } from 'node:buffer';
 

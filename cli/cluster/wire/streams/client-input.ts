@@ -1,13 +1,14 @@
-// The stdin that a client sends. It outlives each program that reads it, so
-// that a shell gets its next line after a pipeline. On a terminal, Ctrl-D is
-// end-of-file for the current reader only, and the next one keeps reading.
+// The stdin that a client sends. It stays open after a program that reads it
+// exits, so that a shell can read its next line after running a pipeline. On a
+// terminal, Ctrl-D is end-of-file only for the current reader, and the next
+// reader continues.
 
 import { Pipe } from '../../../../engine/entry/wire-protocols.ts';
 import type { Process, Task } from '../../../../engine/entry/wire-protocols.ts';
 
 export class ClientInput extends Pipe {
-  /** One pipe per stretch of input between Ctrl-Ds, oldest first. Only the last
-   *  one is open. */
+  /** The input, split into a new pipe at each Ctrl-D, oldest first. Only the
+   *  last pipe is open. */
   readonly #pipes = [new Pipe()];
   readonly #isTerminal: boolean;
 

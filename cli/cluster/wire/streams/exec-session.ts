@@ -1,9 +1,10 @@
 // Runs a command in a container, connected to a client's streams.
 //
-// The engine's exec is a single request and reply, so the request refers to a
-// session by a token, like a runtime's streaming server upstream. Output goes
-// straight to the session. Input needs further execs, because a program can
-// only be woken during a kernel turn of its own machine.
+// The engine's exec is a single request and reply, with no streaming. So the
+// request carries a token that identifies a session, as with a container
+// runtime's streaming server upstream. Output goes straight to the session.
+// Each input needs another exec request, because a program can only be woken
+// while the simulation is running its node.
 
 import { randomUUID } from 'node:crypto';
 import { busybox, execute, InteractiveShell }
@@ -17,9 +18,9 @@ import { tar } from './tar.ts';
 /** Client input: text, end-of-file, Ctrl-C, or a disconnect. */
 export type Input = { readonly text: string } | 'end' | 'interrupt' | 'hangUp';
 
-/** The steps of a session, each a separate exec. `look` exits with 0 if there
- *  is something to run, `run` runs it and returns its exit code, and `feed`
- *  delivers pending input. */
+/** The steps of a session, each sent as a separate exec request. `look` exits
+ *  with 0 if the program exists. `run` runs the program and returns its exit
+ *  code. `feed` delivers pending input. */
 export type Step = 'look' | 'run' | 'feed';
 
 export interface SessionOptions extends Pick<Streams, 'out' | 'error'> {
@@ -29,7 +30,8 @@ export interface SessionOptions extends Pick<Streams, 'out' | 'error'> {
   readonly hasTerminal: boolean;
 }
 
-/** The name of the internal program that runs steps. No file can have it. */
+/** The name of the internal program that runs session steps. The NUL character
+ *  keeps it from clashing with a file name. */
 const STEPPER = '\0session';
 const SHELL = /^(\/(usr\/)?bin\/)?(a|ba)?sh( -[il]+| --login)*$/;
 const NOT_FOUND = 127;
@@ -65,7 +67,8 @@ export class Session {
   take(step: string, place: Place): number | Process<number> {
     if (step === 'run') return this.#run(place);
     if (step === 'look') return this.#look(place);
-    // Exit first, so that a `ps` in the input does not list this step.
+    // End this step's process first, so that it is not listed if the input runs
+    // `ps`.
     place.task.end(0);
     if (place.container === this.#place?.container) this.#feed();
     return 0;
@@ -131,14 +134,15 @@ function added(name: string): Command | undefined {
   return /^((\/usr)?\/bin\/)?tar$/.test(name) ? tar : undefined;
 }
 
-/** The commands available in a served cluster's containers: busybox, tar, and
- *  the internal program that runs session steps. */
+/** The commands available inside the containers of `clusterwright cluster`:
+ *  busybox, tar, and the internal program that runs the steps of an exec
+ *  session. */
 export const COMMANDS: Commands = (name, own) => {
   const command = name === STEPPER ? takeStep
     : added(name) ?? busybox(name, own);
   return command && ((place, line, streams) => {
-    // Let shells find tar too: they ask the container's host for any command
-    // that is not a busybox applet.
+    // Make tar available to shells too. A shell calls `commandFor` to look up
+    // any command that is not a busybox applet.
     place.container.host.commandFor ??= added;
     return command(place, line, streams);
   });

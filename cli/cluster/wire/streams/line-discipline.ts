@@ -1,7 +1,7 @@
 // A terminal line discipline: echoes keys, supports line editing, and delivers
 // the line on Enter.
-// Upstream: Linux's n_tty in canonical mode. Different: keys that send escape
-// sequences, such as arrows, are dropped.
+// Upstream: Linux's n_tty in canonical mode. Unlike Linux, this drops keys that
+// send escape sequences, such as the arrow keys.
 
 import type { Input } from './exec-session.ts';
 

@@ -40,8 +40,9 @@ export async function followLog(
   await pipeline(linesFrom(ask, options, first), response);
 }
 
-/** Yields the log from `first` on, until the container exits. It also yields
- *  empty chunks, so that the loop can stop when the client has disconnected. */
+/** Yields the log, starting with the chunk `first`, until the container exits.
+ *  Empty chunks are yielded too, so that the caller can stop when the client
+ *  has disconnected. */
 export async function* linesFrom(
   ask: AskPod,
   options: LogOptions,

@@ -5,12 +5,13 @@ import type { ApiRequest, Millis }
 import { MASTERS } from '../../access/secrets.ts';
 import type { Sender } from '../../access/authenticated-client.ts';
 
-/** The identity that the server uses after it has authorized the client. This
- *  way attach needs no exec permission, and a stream outlives its token. */
+/** The identity that the server uses after it has authorized the client. As a
+ *  result, attaching needs no exec permission, and a stream stays open after
+ *  the client's token expires. */
 export const SERVER = { user: 'system:apiserver', groups: [MASTERS] };
 
 /** Sends a body to a Pod subresource. Rejects with the engine's error, which
- *  `responseTo` can turn into a response. `timeoutMs` is in cluster time. */
+ *  `responseTo` can turn into a response. `timeoutMs` is in simulated time. */
 export type AskPod = <T>(
   subresource: 'exec' | 'log' | 'portforward',
   body: object,

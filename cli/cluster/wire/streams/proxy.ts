@@ -1,8 +1,8 @@
 // pods/proxy and services/proxy, which forward one request to a Pod through the
 // API server, as used by `kubectl proxy` and `kubectl get --raw`.
-// Upstream: ResourceLocation of pkg/registry/core/{pod,service}. Different: the
-// request reaches the Pod through port-forward, and links in the response are
-// not rewritten.
+// Upstream: ResourceLocation in pkg/registry/core/{pod,service}. Unlike
+// upstream, the request reaches the Pod through port-forward, and links in the
+// response are not rewritten.
 
 import type { IncomingMessage } from 'node:http';
 import type { HttpRequest } from '../../../../engine/entry/api-client.ts';
@@ -32,7 +32,8 @@ export function proxyRoute(request: IncomingMessage): Route | undefined {
   if (root === undefined) return undefined;
   return async (response, sender) => {
     const method = request.resume().method!.replace('HEAD', 'GET');
-    // The engine authorizes first, so a 404 means that RBAC allows the request.
+    // The engine checks RBAC before it looks up the path, so a 404 means that
+    // the request is allowed.
     const answer = await sender.http(
       { method: method as HttpRequest['method'], path: root });
     if (answer.code !== 404) return writeAnswer(response, answer);

@@ -1,6 +1,6 @@
 // Implements pods/exec and pods/attach, independent of the stream protocol.
-// Upstream: the kubelet's streaming/remotecommand. Different: attach sends
-// input only to a shell; for other programs it just shows their output.
+// Upstream: the kubelet's streaming/remotecommand. Unlike upstream, attach
+// sends input only to a shell. For other programs, it just shows their output.
 
 import type { Readable } from 'node:stream';
 import { ENDLESS_MS } from '../../../../engine/entry/wire-protocols.ts';
@@ -35,8 +35,8 @@ export interface Channels {
   readonly closed: Promise<unknown>;
 }
 
-/** The input limit for one command, because containers' pipes and disks are
- *  stored in this process's memory. */
+/** The most input that one command may receive. The limit is needed because
+ *  containers' pipes and disks are stored in this process's memory. */
 const INPUT_BYTES_MAX = 64 * 1024 * 1024;
 
 export function commandOptionsOf(
@@ -64,7 +64,8 @@ export class RemoteCommand {
   readonly #options: CommandOptions;
   readonly #session: Session;
   #channels: Channels | undefined;
-  /** False if there is nothing to run, and the client only follows the log. */
+  /** False if there is nothing to run, in which case the client only follows
+   *  the container's log. */
   #isRun = true;
   #isFeeding = false;
   #isOver = false;
@@ -91,7 +92,8 @@ export class RemoteCommand {
     this.#channels = channels;
     void channels.closed.then(() => {
       this.#hasLeft = true;
-      // As upstream, a program without a terminal keeps running.
+      // As upstream, a program without a terminal keeps running after the
+      // client disconnects.
       this.#hand(this.#options.tty ? 'hangUp' : 'end');
     });
     try {
@@ -114,8 +116,8 @@ export class RemoteCommand {
     const { exitCode } = await this.#take('run');
     if (command === undefined) return 0;
     if (!this.#session.isMissing) return exitCode;
-    // The program is missing. Repeat it as a plain exec, which runs nothing
-    // either, to get the container runtime's own error message.
+    // The program is missing. Repeat the command as a plain exec request, which
+    // also fails, to get the container runtime's own error message.
     const told = await this.#exec(command);
     this.#channels!.write('stderr', bytesOf(told.stderr));
     return told.exitCode;

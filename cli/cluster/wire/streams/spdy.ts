@@ -1,6 +1,7 @@
-// The server side of the SPDY/3.1 subset that client-go uses: the client opens
-// streams with headers, and both sides send data on them. kubectl tunnels it
-// through a WebSocket for port-forward, and older clients use it directly.
+// Implements the server side of the SPDY/3.1 subset that client-go uses. The
+// client opens streams with headers, and both sides send data on them. kubectl
+// tunnels SPDY through a WebSocket for port-forward, and older clients use SPDY
+// directly.
 // Upstream: moby/spdystream, which has no flow control either.
 
 import { Duplex } from 'node:stream';

@@ -1,7 +1,7 @@
 // The tar command inside containers, which `kubectl cp` uses in both
 // directions.
-// Upstream: busybox, archival/tar.c. Simpler: it supports c, t and x with -C,
-// -f, -v and -z, and preserves neither owners nor times.
+// Upstream: busybox, archival/tar.c. This version only supports c, t and x with
+// -C, -f, -v and -z, and preserves neither owners nor times.
 
 import { posix } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';

@@ -1,5 +1,6 @@
 // Connects the server to the ports inside one Pod. Simulated programs handle
-// requests and not byte streams, so a client's connection is parsed as HTTP.
+// whole requests rather than byte streams, so a client's connection is parsed
+// as HTTP.
 // Upstream: the runtime copies bytes to and from a socket in the Pod's network.
 
 import { createServer } from 'node:http';
@@ -44,8 +45,8 @@ export class Tunnel {
     return this.#ask('portforward', { connection });
   }
 
-  /** Serves a connection until it is closed, and resolves with the reason if
-   *  the Pod could not be reached. */
+  /** Serves a connection until it is closed. If the Pod could not be reached,
+   *  resolves with the reason. */
   async connect(stream: Duplex, port: number): Promise<string | undefined> {
     let error: string | undefined;
     const closed = new Promise((resolve) => stream.on('close', resolve));

@@ -1,5 +1,6 @@
 // Upgrades an exec, attach or portforward request to its streaming protocol.
-// kubectl tries WebSocket first, then SPDY, and shows the second error.
+// kubectl tries WebSocket first and then SPDY. If both fail, it shows the SPDY
+// error.
 // Upstream: pkg/registry/core/pod/rest/subresources.go.
 
 import type { IncomingMessage } from 'node:http';
@@ -45,8 +46,9 @@ export async function serveStreams(
     throw new Refusal(404, 'NotFound',
       'the server could not find the requested resource');
   }
-  // Streams need the `create` verb, whatever the HTTP method. The engine
-  // authorizes first, so a 400 (no upgrade) or 404 (attach) means allowed.
+  // Streams need the `create` verb, whatever the HTTP method. The engine checks
+  // RBAC first, so the request is allowed if the response is 400 (no upgrade)
+  // or 404 (for attach).
   const answer = await sender.http({ method: 'POST', path });
   if (![400, 404].includes(answer.code)) return refuseUpgrade(socket, answer);
   const wanted = request.headers.upgrade?.toUpperCase();
