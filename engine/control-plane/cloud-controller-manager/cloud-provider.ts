@@ -1,8 +1,8 @@
 // The interface between the cloud-controller-manager's controllers and a cloud
 // provider.
-// Upstream: InstancesV2, LoadBalancer and Routes of cloud-provider/cloud.go.
-// Here the provider is not compiled in, but is called over the simulated
-// network at the address `cloud`.
+// Upstream: InstancesV2, LoadBalancer and Routes of cloud-provider/cloud.go. In
+// this simulator, the provider is not compiled in, but is called over the
+// simulated network at the address `cloud`.
 
 import type { Call } from '../../kernel/call.ts';
 import { keyOf } from '../../machinery/api/key.ts';
@@ -11,7 +11,8 @@ import type * as v1 from '../../machinery/api/v1.ts';
 import type { ComponentContext, Network }
   from '../../machinery/contract/component.ts';
 
-/** The controller names, as in upstream's `--controllers` flag. */
+/** The controller names, as used in the `--controllers` flag of the real
+ *  cloud-controller-manager. */
 export const CLOUD_LOOPS = [
   'cloud-node-controller', 'cloud-node-lifecycle-controller',
   'node-route-controller', 'service-lb-controller',
@@ -77,8 +78,9 @@ export interface CloudRequest {
   readonly route?: Route;
 }
 
-/** Timeouts for reads and for writes, which take a provider far longer.
- *  Upstream sets none, so these model the timeouts of a provider's SDK. */
+/** The timeouts for reads and for writes. Writes take a cloud provider far
+ *  longer. Upstream sets no timeouts, so these model those of a provider's
+ *  SDK. */
 const QUESTION_MS: Millis = 10_000;
 const ORDER_MS: Millis = 120_000;
 

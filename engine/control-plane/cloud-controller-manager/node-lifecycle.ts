@@ -1,8 +1,9 @@
-// The cloud node lifecycle controller. For each node that is not ready, it asks
-// the provider about the machine, then deletes the Node if the machine is gone
-// or taints it if the machine is stopped.
-// Upstream: cloud-provider/controllers/nodelifecycle. Same, except that a taint
-// update that hits a conflict waits for the next iteration.
+// The cloud node lifecycle controller. For each Node that is not ready, it asks
+// the cloud provider about the Node's VM. If the VM is gone, the controller
+// deletes the Node. If the VM is stopped, it taints the Node.
+// Upstream: cloud-provider/controllers/nodelifecycle. The behavior matches
+// upstream's, except that a taint update that hits a conflict waits for the
+// next iteration.
 
 import type { Process } from '../../kernel/process.ts';
 import { readyStatus } from '../../machinery/api/conditions.ts';

@@ -1,7 +1,9 @@
 // The cloud node controller. It initializes a new Node with metadata from the
-// provider, then removes the taint that keeps Pods off it.
-// Upstream: cloud-provider/controllers/node/node_controller.go. Same writes and
-// Event. Here, the provider is called again after a conflict.
+// cloud provider, then removes the taint that keeps Pods off uninitialized
+// Nodes.
+// Upstream: cloud-provider/controllers/node/node_controller.go. The writes and
+// Event match upstream's. In this simulator, the provider is called again after
+// a conflict.
 
 import type { Process } from '../../kernel/process.ts';
 import { isEqual } from '../../machinery/api/equal.ts';
@@ -19,8 +21,8 @@ const WORKERS = 1;
 /** Default of upstream's --node-status-update-frequency. */
 const ADDRESSES_MS: Millis = 300_000;
 
-/** For each field of the instance metadata, its deprecated beta label and the
- *  stable label that mirrors it. */
+/** Each row holds a field of the instance metadata, the deprecated beta label
+ *  for that field, and the stable label that has the same value. */
 const LABELS = [
   ['instanceType', 'beta.kubernetes.io/instance-type',
     'node.kubernetes.io/instance-type'],

@@ -1,9 +1,9 @@
 // The route controller. It creates a cloud route to each node's Pod CIDR, and
 // reports the outcome in the Node's NetworkUnavailable condition.
 // Upstream: cloud-provider/controllers/route/route_controller.go, without the
-// feature gate for watch-based reconciliation. Here, stale routes are deleted
-// before new ones are created, and all of the provider's routes belong to this
-// cluster.
+// feature gate for watch-based reconciliation. In this simulator, stale routes
+// are deleted before new ones are created, and all of the provider's routes
+// belong to this cluster.
 
 import type { Process } from '../../kernel/process.ts';
 import { conditionOf } from '../../machinery/api/conditions.ts';

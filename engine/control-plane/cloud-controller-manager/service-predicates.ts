@@ -1,13 +1,13 @@
 // Predicates on Services and Nodes, used by the service controller.
 // Upstream: wantsLoadBalancer, needsCleanup, needsUpdate and the predicates of
-// cloud-provider/controllers/service/controller.go. Same.
+// cloud-provider/controllers/service/controller.go.
 
 import { isEqual } from '../../machinery/api/equal.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
 import { NO_BALANCERS } from '../../machinery/api/well-known.ts';
 
-/** Keeps a deleted Service until its load balancer, which costs money, has been
- *  deleted. */
+/** The finalizer that keeps a deleted Service until its load balancer is gone.
+ *  A leaked load balancer would keep costing money. */
 export const FINALIZER = 'service.kubernetes.io/load-balancer-cleanup';
 const TO_BE_DELETED = 'ToBeDeletedByClusterAutoscaler';
 
@@ -41,8 +41,9 @@ export function needsUpdate(old: v1.Service, now: v1.Service): boolean {
     || BUILT_FROM.some((field) => !isEqual(old.spec[field], now.spec[field]));
 }
 
-/** Whether the node is not excluded from load balancers by its label. Any value
- *  that Go's ParseBool does not read as false excludes it. */
+/** Whether the node may be used by load balancers, according to its exclusion
+ *  label. The label excludes the node unless Go's ParseBool reads its value as
+ *  false. */
 export function isIncluded({ metadata }: v1.Node): boolean {
   const value = metadata.labels?.[NO_BALANCERS];
   return value === undefined || /^(0|f|F|false|False|FALSE)$/.test(value);

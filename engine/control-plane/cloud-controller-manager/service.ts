@@ -1,8 +1,9 @@
-// The service controller. It has the cloud provider create a load balancer for
-// each Service of type LoadBalancer, update its nodes, and delete it.
-// Upstream: cloud-provider/controllers/service/controller.go. Same writes,
-// Events and delays. Informers do not resync here, so only the backoff retries
-// a failed cleanup.
+// The service controller. For each Service of type LoadBalancer, it asks the
+// cloud provider to create a load balancer, to update the load balancer's
+// nodes, and finally to delete it.
+// Upstream: cloud-provider/controllers/service/controller.go. The writes,
+// Events and delays match upstream's. Informers do not resync in this
+// simulator, so a failed cleanup is retried only through the backoff.
 
 import { all } from '../../kernel/call.ts';
 import type { Call } from '../../kernel/call.ts';

@@ -1,8 +1,9 @@
-// Tracks a controller's writes until its informer caches show them. A sync
-// before then would mix old and new objects, such as a Job that has not counted
-// its Pods and Pods whose finalizers were removed because it has.
-// Upstream: pkg/controller/util/consistency, enabled in 1.36. Here,
-// resourceVersions are compared per object.
+// Tracks a controller's own writes until they appear in its informer caches. A
+// sync before then would mix old and new objects. For example, it could see
+// Pods whose finalizers were removed after they were counted, along with a
+// stale Job that has not counted them yet.
+// Upstream: pkg/controller/util/consistency, enabled in 1.36. In this
+// simulator, resourceVersions are compared per object.
 
 import { keyOf } from '../../machinery/api/key.ts';
 import type { ApiObject, Key } from '../../machinery/api/meta.ts';
@@ -12,19 +13,19 @@ type Cache = Pick<Lister<ApiObject>, 'get'>;
 type Write = readonly [written: ApiObject, cache: Cache];
 
 export class OwnWrites {
-  /** Writes that the caches may not show yet, keyed by the owner whose sync
-   *  made them. */
+  /** Writes that may not be in the caches yet, keyed by the object (such as a
+   *  Job) whose sync made them. */
   readonly #unseen = new Map<Key, readonly Write[]>();
 
-  /** Remembers a write until `cache` shows it. */
+  /** Remembers a write until it appears in `cache`. */
   note(owner: Key, written: ApiObject, cache: Cache): void {
     const others = this.#unseen.get(owner) ?? [];
     this.#unseen.set(owner, [...others, [written, cache]]);
   }
 
-  /** Whether the caches show all writes for `owner`, so that it may be synced.
-   *  If not, there is no need to requeue, because the pending watch event will
-   *  do so. */
+  /** Whether all writes made for `owner` have reached the caches, so that
+   *  `owner` may be synced. If not, the caller need not requeue `owner`,
+   *  because the pending watch event will. */
   areSeen(owner: Key): boolean {
     const unseen = (this.#unseen.get(owner) ?? []).filter(isUnseen);
     if (unseen.length > 0) this.#unseen.set(owner, unseen);

@@ -3,8 +3,8 @@
 // Upstream: controller-manager/app/helper.go (IsControllerEnabled), where the
 // first item that names a controller decides.
 
-/** Upstream's names in --controllers, mapped to the component names used here
- *  where the two differ. */
+/** Upstream's --controllers flag names some controllers differently. This table
+ *  maps those names to the ones used in this simulator. */
 const FLAG_NAMES: Readonly<Record<string, string>> = {
   'daemonset-controller': 'daemon-set-controller',
   'endpoints-controller': 'endpoint-controller',

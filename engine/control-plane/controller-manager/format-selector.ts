@@ -1,5 +1,5 @@
-// Formats label selectors as Go prints them, which is how they appear in some
-// Events and conditions.
+// Formats label selectors as Go prints them, because some Events and conditions
+// use that format.
 // Upstream: the generated String of metav1.LabelSelector.
 
 import type { LabelSelector } from '../../machinery/api/meta.ts';

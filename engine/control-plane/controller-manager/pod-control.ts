@@ -1,7 +1,7 @@
 // Creates and deletes Pods on behalf of an owner, such as a ReplicaSet, and
 // records the Events.
 // Upstream: pkg/controller/controller_utils.go RealPodControl and
-// slowStartBatch. Same.
+// slowStartBatch.
 
 import { deepFreeze } from '../../kernel/freeze.ts';
 import type { Call } from '../../kernel/call.ts';
@@ -29,8 +29,8 @@ export class PodControl {
     this.#expectations = expectations;
   }
 
-  /** Creates `count` Pods and records the expectation to observe them. Throws
-   *  the first error. */
+  /** Creates `count` Pods, and records in the controller's expectations that
+   *  the informer should see them appear. Throws the first error. */
   *create(
     owner: ApiObject,
     count: number,
@@ -43,8 +43,8 @@ export class PodControl {
       missed);
   }
 
-  /** Deletes the Pods in parallel and records the expectation to observe that.
-   *  Throws the first error. */
+  /** Deletes the Pods in parallel, and records in the controller's expectations
+   *  that the informer should see them disappear. Throws the first error. */
   *delete(owner: ApiObject, leaving: readonly v1.Pod[]): Process {
     const key = keyOf(owner);
     this.#expectations.expectDeletions(key, leaving.map(keyOf));
@@ -55,9 +55,10 @@ export class PodControl {
     if (error !== undefined) throw error;
   }
 
-  /** Creates one Pod, and calls `failed` if it will never be observed. A
-   *  terminating namespace rejects every create, so in that case the
-   *  expectation is left pending to prevent retries. */
+  /** Creates one Pod. If the request fails, calls `failed`, because the
+   *  informer will never see that Pod. The exception is a terminating
+   *  namespace, which rejects every create: leaving the expectation pending
+   *  prevents useless retries. */
   #createOne(
     owner: ApiObject,
     body: New<v1.Pod>,
@@ -78,8 +79,8 @@ export class PodControl {
     }) as Outcome;
   }
 
-  /** Deletes one Pod, and calls `failed` if the deletion will not be
-   *  observed. */
+  /** Deletes one Pod. Calls `failed` if the informer will not see a deletion as
+   *  a result of this request. */
   #deleteOne(owner: ApiObject, pod: v1.Pod, failed: () => void): Outcome {
     const { pods, events } = this.#client;
     const { name } = pod.metadata;
@@ -97,8 +98,8 @@ export class PodControl {
   }
 }
 
-/** Builds a new Pod from the owner's template. It is frozen, so that all Pods
- *  created from it can share its parts. */
+/** Builds a new Pod manifest from the owner's template. The manifest is frozen,
+ *  so that all Pods created from it can safely share nested objects. */
 export function podFrom(
   owner: ApiObject,
   template: Partial<v1.PodTemplateSpec> | undefined,
@@ -118,9 +119,9 @@ export function podFrom(
 }
 
 // #region slow-start
-/** Slow start: sends requests in batches of 1, 2, 4 and so on, so that a
- *  request that always fails is sent only a few times. Throws the first error,
- *  after calling `untried` for each unsent request. */
+/** Sends requests in batches of 1, 2, 4 and so on (slow start), so that a
+ *  request that always fails is sent only a few times. On an error, calls
+ *  `untried` once for each unsent request and throws the first error. */
 function* slowly(
   count: number,
   send: (index: number) => Outcome,

@@ -1,5 +1,6 @@
-// Indexes and watches the Pods controlled by owners of one kind. A controller
-// creates this when its first owner appears, so unused kinds cost no Pod watch.
+// Watches Pods and indexes them by their owner, for owners of one kind, such as
+// Jobs. A controller creates this index only when the first such owner appears,
+// so it does not watch Pods in a cluster that has none.
 // Upstream: the informer's index by controller, and each controller's handlers.
 
 import type { Process } from '../../kernel/process.ts';
@@ -59,8 +60,8 @@ export class PodsByOwner {
     return this.#informer.get(pod);
   }
 
-  /** All Pods whose owner has this key, even if that was an earlier object of
-   *  the same name. */
+  /** Returns all Pods whose owner has this key. This includes the Pods of a
+   *  deleted owner that had the same name. */
   underKey(owner: Key): readonly v1.Pod[] {
     return this.#byOwner.list(owner);
   }
@@ -70,9 +71,9 @@ export class PodsByOwner {
       controllerOf(pod)?.uid === uid);
   }
 
-  /** Releases the Pods whose labels no longer match the owner's selector.
-   *  Returns true if there were any, in which case their updates trigger the
-   *  owner's next sync. */
+  /** Removes the owner reference from Pods whose labels no longer match the
+   *  owner's selector. Returns true if there were any such Pods. Updating them
+   *  triggers the owner's next sync. */
   *release(owner: Selecting): Process<boolean> {
     const { metadata: { uid: ownerUid }, spec: { selector } } = owner;
     const strays = this.of(owner).filter((pod) => !matches(selector, pod));

@@ -1,7 +1,8 @@
 // Manages the revision history of a DaemonSet or StatefulSet: one
 // ControllerRevision for each version of its Pod template.
-// Upstream: pkg/controller/history and each controller's constructHistory.
-// Same, except that hash collisions between templates are not handled.
+// Upstream: pkg/controller/history and each controller's constructHistory. The
+// behavior matches upstream's, except that hash collisions between templates
+// are not handled.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as appsv1 from '../../machinery/api/appsv1.ts';
@@ -24,8 +25,8 @@ export class Revisions {
   readonly #ctx: ComponentContext;
   readonly #informer: Informer<Revision>;
   readonly #label: string;
-  /** The last revision written for each owner, by UID. The informer may not
-   *  have seen it yet. */
+  /** The last revision written for each owner, by the owner's UID. The informer
+   *  may not have seen that revision yet. */
   readonly #made = new Map<string, Revision>();
 
   /** `label` is the label that holds a revision's hash. */
@@ -39,8 +40,9 @@ export class Revisions {
     return labels![this.#label]!;
   }
 
-  /** Returns the revision of the owner's current template. Creates it if
-   *  needed, or gives a matching older revision the highest number. */
+  /** Returns the revision for the owner's current template. If an older
+   *  revision has the same template, it gets the highest revision number. If
+   *  none does, a new revision is created. */
   *latest(owner: Owner): Process<Revision> {
     yield* this.#informer.synced;
     const client = this.#ctx.client.resource(controllerrevisions);
@@ -101,7 +103,8 @@ export class Revisions {
   }
 }
 
-/** The template as a strategic merge patch that restores it. */
+/** Returns a strategic merge patch that restores the owner's current Pod
+ *  template. */
 function dataOf({ spec: { template } }: Owner): object {
   return { spec: { template: { $patch: 'replace', ...template } } };
 }

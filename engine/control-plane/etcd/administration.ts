@@ -1,8 +1,8 @@
 // etcd's admin requests: member status, adding, promoting and removing members,
 // and moving leadership.
 // Upstream: etcd server/etcdserver/server.go (AddMember, PromoteMember,
-// RemoveMember, MoveLeader). Here, only the leader accepts changes, and it does
-// not check member health first.
+// RemoveMember, MoveLeader). Unlike upstream, only the leader accepts changes,
+// and it does not check the members' health first.
 
 import type { MemberId, Membership, Raft } from './raft/index.ts';
 
@@ -19,8 +19,8 @@ export type AdminRequest =
   | { readonly memberStatus: true };
 
 const LEARNERS_MAX = 1;
-/** The fraction of the leader's log that a learner must have before it can be
- *  promoted. */
+/** The fraction of the leader's log that a Raft learner (a non-voting member)
+ *  must have before it can be promoted. */
 const READY_SHARE = 0.9;
 
 /** Returns the membership after a change, or etcd's error message if the change
@@ -54,9 +54,9 @@ export function membersAfter(
     : { ...without, voters: [...voters, id] };
 }
 
-/** Returns the voter that has replicated the most of the leader's log, and so
- *  can take over soonest. Upstream picks the one that has been connected
- *  longest. */
+/** Picks the next leader: the voter that has replicated the most of the log,
+ *  because it can take over soonest. Upstream picks the voter that has been
+ *  connected longest. */
 export function bestSuccessor(raft: Raft): MemberId | undefined {
   const { leader, membership } = raft.status;
   return membership.voters.filter((id) => id !== leader)

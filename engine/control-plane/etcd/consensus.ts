@@ -2,9 +2,11 @@
 // committed and applied, and a read waits until the local copy is up to date.
 // Upstream: etcd server/etcdserver v3_server.go
 // (processInternalRaftRequestOnce, linearizableReadLoop) and server.go
-// (applyAll). Here, a lease's ID is its log index, keep-alives go through the
-// log, restoring a snapshot closes watches, and a leader change has no error
-// messages of its own.
+// (applyAll). This version differs in four ways:
+// - A lease's ID is the index of its log entry.
+// - Lease keep-alives go through the log.
+// - Restoring a snapshot closes all watches.
+// - There are no special error messages for a leader change.
 
 import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../../kernel/time.ts';
@@ -30,8 +32,8 @@ export type Write =
   | { readonly keepAlive: LeaseId };
 
 interface Proposed {
-  /** The request ID, by which the proposing member matches the entry to its
-   *  waiting client. */
+  /** The request ID. The member that proposed the entry uses this ID to find
+   *  the client that is waiting for the result. */
   readonly id: string;
   readonly write: Write;
 }
@@ -64,7 +66,8 @@ export class Consensus implements Applier {
   #ids = 0;
   readonly #answers: WaitList<StorageAnswer>;
   readonly #vouched: WaitList<Index>;
-  /** Requests blocked in until(). `#conditions` holds their predicates. */
+  /** The requests that are blocked in until(). `#conditions` holds the
+   *  condition that each one is waiting for. */
   readonly #held: WaitList<true>;
   readonly #conditions = new Map<string, () => boolean>();
   readonly #watches = new Set<ServerStream>();

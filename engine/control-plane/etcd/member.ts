@@ -1,7 +1,7 @@
 // One member of a multi-member etcd cluster, which serves both clients and Raft
 // peers.
-// Upstream: etcd server/etcdserver/v3_server.go. Here, clients and peers use
-// the same address.
+// Upstream: etcd server/etcdserver/v3_server.go. In this simulator, clients and
+// peers use the same address.
 
 import type { Process } from '../../kernel/process.ts';
 import type { Peer } from '../../machinery/contract/component.ts';
@@ -21,8 +21,8 @@ export interface MemberOptions {
   /** The initial members of the cluster. Empty for a member that joins
    *  later. */
   readonly members: readonly MemberId[];
-  /** The number of log entries between snapshots. Half that many are retained
-   *  for lagging followers. */
+  /** The number of log entries between snapshots. After a snapshot, half that
+   *  many entries are kept for followers that lag behind. */
   readonly snapshotCount?: number;
 }
 

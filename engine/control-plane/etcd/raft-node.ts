@@ -1,5 +1,6 @@
-// Drives the Raft state machine: feeds it ticks and messages, and carries out
-// each Ready on the disk and the network.
+// Drives the Raft state machine. It passes in clock ticks and messages, and
+// performs the disk writes and network sends that Raft requests in each Ready
+// (a batch of work).
 // Upstream: etcd server/etcdserver/raft.go and api/rafthttp.
 
 import { assert } from '../../kernel/assert.ts';
@@ -63,8 +64,8 @@ export class RaftNode {
       clock.after(TICK_MS, tick, { idle: true });
       this.act((raft) => raft.tick());
     };
-    // Use a random phase, so that members started together tick out of step, as
-    // real ones do.
+    // Delay the first tick by a random amount, so that members that start
+    // together do not tick in lockstep. Real members do not either.
     clock.after(TICK_MS * random.fork('phase').next(), tick, { idle: true });
   }
 
@@ -85,7 +86,8 @@ export class RaftNode {
       if (ready === undefined) {
         this.#hasWork = false;
         this.#look();
-        // The applier may have proposed something during #look().
+        // The call to #look() above may have made a new proposal, so wait only
+        // if there is still no work.
         if (!this.#hasWork) yield* this.#work.wait();
         continue;
       }

@@ -1,7 +1,7 @@
 // Stores a Raft member's persistent state in a single write-ahead log.
-// Upstream: etcd server/storage/wal and storage.go. Here, the snapshot is the
-// file's first record, so one file replacement updates both the snapshot and
-// the log.
+// Upstream: etcd server/storage/wal and storage.go. In this simulator, the
+// snapshot is the file's first record, so one file replacement updates both the
+// snapshot and the log.
 
 import type { Call } from '../../kernel/call.ts';
 import type { Disk } from '../../machinery/contract/disk.ts';
@@ -16,8 +16,9 @@ export type RaftRecord =
 
 const LOG = 'wal';
 
-/** Orders a Ready's records so that every prefix is a valid state after a
- *  crash: a term before its entries, and entries before their commit index. */
+/** Returns the WAL records for a Ready (a batch of Raft work). They are ordered
+ *  so that a crash after any record leaves a valid state: the term comes before
+ *  the entries, and the entries come before the commit index. */
 export function recordsOf(ready: Ready): RaftRecord[] {
   const { snapshot, ballot, entries, commit } = ready;
   return [
@@ -55,14 +56,15 @@ export function recover(
 ): Stored {
   const { records, cut } = readRecords(disk, LOG);
   if (cut !== undefined) say(cut);
-  // Sync the file, because the member is about to acknowledge all of it,
-  // including what an earlier process left in the page cache.
+  // Sync the file to disk. The member is about to acknowledge all of its
+  // records, and some may have been left in the page cache by the previous
+  // process.
   void disk.replace(LOG, records.map(seal));
   return storedIn(records as readonly RaftRecord[], membership);
 }
 
-/** Writes a Ready to the WAL. Returns the disk sync to wait for, if one is
- *  needed. */
+/** Writes a Ready (a batch of Raft work) to the WAL. Returns the disk sync to
+ *  wait for, if one is needed. */
 export function save(disk: Disk, ready: Ready): Call<void> | undefined {
   const records = recordsOf(ready).map(seal);
   if (ready.snapshot !== undefined) return disk.replace(LOG, records);

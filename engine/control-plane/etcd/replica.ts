@@ -1,7 +1,7 @@
-// One member's copy of etcd's data: the store, its leases and its watchers. It
-// applies durable proposals in order.
-// Upstream: etcd server/etcdserver/apply. Here, each object is also stamped
-// with the revision that wrote it (see storage.ts).
+// One member's copy of etcd's data: the key-value store, its leases and its
+// watchers. Proposals are applied to it in order, once they are durable.
+// Upstream: etcd server/etcdserver/apply. In this simulator, each object is
+// also stamped with the revision that wrote it (see storage.ts).
 
 import { copyOf } from '../../kernel/copy.ts';
 import type { Mutable } from '../../kernel/copy.ts';
@@ -46,7 +46,8 @@ export class Replica {
   readonly #store: MvccStore;
   readonly #watchers = new WatcherGroup();
   #compactedRevision: Revision;
-  /** The last revision published to watchers and the run's journal. */
+  /** The last revision that was sent to watchers and recorded in the
+   *  simulation's event log. */
   #published: Revision;
 
   constructor(
@@ -74,8 +75,8 @@ export class Replica {
     const known = this.#store.revision;
     stream.push(revision > known
       ? [] : changesIn({ from, to }, this.#store.changesSince(revision)));
-    // Skip older revisions. The client may come from a member that is ahead of
-    // this one.
+    // Skip revisions older than the one requested. The client may have switched
+    // over from a member that is ahead of this one.
     const deliver = (batch: readonly Change[]): void => {
       if (batch[0]!.revision >= revision) stream.push(batch);
     };
@@ -88,8 +89,8 @@ export class Replica {
     this.#watchers.clear();
   }
 
-  /** Applies a proposal. A rejection is returned as a result, and is the same
-   *  on every member. */
+  /** Applies a proposal. If the store rejects it, the rejection is returned
+   *  instead of thrown. Every member computes the same result. */
   apply(proposal: Proposal): StorageAnswer {
     try {
       if ('txn' in proposal) return { ok: this.#txn(proposal.txn) };
@@ -152,7 +153,8 @@ export class Replica {
     this.#publish(this.#store.txn([], ops, []).revision, undefined, keys);
   }
 
-  /** Reports a revision's changes to the watchers and the run's journal. */
+  /** Sends a revision's changes to the watchers and records them in the
+   *  simulation's event log. */
   #publish(
     revision: Revision,
     origin: Origin | undefined,

@@ -20,8 +20,9 @@ export class WaitList<T> {
     this.#clock = clock;
   }
 
-  /** Calls `begin`, then waits until `id` is settled, which `begin` may do
-   *  immediately. Returns undefined if the deadline passes first. */
+  /** Calls `begin`, then waits until settle() is called for `id`. `begin`
+   *  itself may call settle(). Returns undefined if the deadline passes
+   *  first. */
   *wait(
     id: string, deadline: Millis, begin: () => void,
   ): Process<T | undefined> {

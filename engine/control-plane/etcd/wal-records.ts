@@ -1,14 +1,15 @@
 // Checksummed records for etcd's files, and recovery from torn or corrupt
 // records.
-// Upstream: etcd server/storage/wal (encoder.go, decoder.go, repair.go). Same
-// CRC-32C and the same two outcomes. Here, a checksum covers only its own
-// record, and is computed when the record is serialized.
+// Upstream: etcd server/storage/wal (encoder.go, decoder.go, repair.go). As in
+// etcd, the checksum is CRC-32C, a torn last record is dropped, and any other
+// damage is an error. Unlike in etcd, a checksum covers only its own record,
+// and is computed when the record is serialized.
 
 import type { Disk } from '../../machinery/contract/disk.ts';
 
-/** A record as it is handed to the simulated disk. It stays a frozen value
- *  there, which cannot be corrupted, until a fault or a disk adapter serializes
- *  it. */
+/** A record to be written to the simulated disk. The disk keeps it as a frozen
+ *  object, which cannot be corrupted. It is serialized only when an injected
+ *  fault or a disk adapter needs its text. */
 class Sealed {
   readonly data: unknown;
 
@@ -36,9 +37,9 @@ export interface Recovered {
   readonly cut?: string;
 }
 
-/** Reads a file's records. A torn last record is dropped, because it was never
- *  acknowledged. Any other damage affects acknowledged data, so this throws
- *  instead of silently losing it. */
+/** Reads a file's records. A torn (partly written) last record is dropped,
+ *  because it was never acknowledged. Any other damage throws an error, so that
+ *  acknowledged data is never lost silently. */
 export function readRecords(disk: Disk, file: string): Recovered {
   const all = disk.read(file);
   const records: unknown[] = [];

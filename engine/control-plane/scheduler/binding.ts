@@ -1,7 +1,7 @@
 // The binding cycle: reserves what a Pod needs on its chosen node, runs the
 // Permit plugins, and writes the binding. It runs concurrently with the
 // scheduling loop, so the next Pod does not wait for it.
-// Upstream: pkg/scheduler/schedule_one.go (bindingCycle). Same.
+// Upstream: pkg/scheduler/schedule_one.go (bindingCycle).
 
 import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../../kernel/time.ts';
@@ -48,8 +48,8 @@ export class Binder {
     this.#default = new DefaultBinder(host);
   }
 
-  /** Assumes the Pod onto its node in the cache, and starts the binding
-   *  cycle. */
+  /** Records in the cache that the Pod is on its node, even though it is not
+   *  bound yet (upstream's "assume" step). Then starts the binding cycle. */
   begin(profile: Profile, queued: QueuedPod, node: NodeInfo): void {
     const { info } = queued;
     const { name: nodeName } = node;
@@ -130,8 +130,8 @@ export class Binder {
     }, { subresource: 'status' });
   }
 
-  /** Releases the Pod's reservations and assumed capacity, which may unblock
-   *  other Pods. */
+  /** Releases the Pod's reservations and the node capacity that the cache
+   *  counted for it. This may unblock other Pods. */
   #undo(info: PodInfo, reserved: readonly Reservation[]): void {
     for (const each of reserved.toReversed()) each.unreserve();
     this.#cache.forget(info);

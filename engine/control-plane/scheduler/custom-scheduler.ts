@@ -1,7 +1,7 @@
 // A scheduler that delegates filtering, scoring and preemption to custom code,
-// such as a learner's exercise solution. The queue, cache and binding are the
-// engine's own.
-// Upstream: no equivalent; a custom plugin comes closest.
+// such as a learner's exercise solution. It uses the built-in scheduler's
+// queue, cache and binding.
+// Upstream: no equivalent. The closest thing is a custom scheduler plugin.
 
 import type { NodeName } from '../../machinery/api/meta.ts';
 import { isFinished } from '../../machinery/api/pods.ts';
@@ -36,16 +36,18 @@ export interface SchedulerDecisions {
   /** Returns a reason if the Pod may not run on the node, and undefined if it
    *  may. */
   filter(pod: v1.Pod, on: NodeWithPods): string | undefined;
-  /** Scores the feasible nodes. If absent, the first feasible node by name
-   *  wins, and `filter` is not called for the later ones. */
+  /** Scores the feasible nodes. If this method is absent, the first feasible
+   *  node in name order is chosen, and `filter` is not called for the nodes
+   *  after it. */
   score?(
     pod: v1.Pod,
     feasible: readonly NodeWithPods[],
   ): ReadonlyMap<NodeName, number>;
-  /** Picks the node and victims to preempt for a Pod that fits nowhere, or
-   *  returns undefined for none. It is also called for Pods with
-   *  preemptionPolicy Never. A node's Pods include nominated Pods of equal or
-   *  higher priority. If absent, nothing is preempted. */
+  /** Picks a node and the Pods to preempt on it, for a Pod that fits nowhere.
+   *  Returns undefined to preempt nothing. This method is also called for Pods
+   *  with preemptionPolicy Never. Each node's Pod list includes the Pods of
+   *  equal or higher priority that are nominated to that node. If this method
+   *  is absent, nothing is preempted. */
   choose?(
     pod: v1.Pod,
     nodes: readonly NodeWithPods[],
@@ -59,7 +61,8 @@ export interface Victims {
   readonly victims: readonly v1.Pod[];
 }
 
-/** Creates the scheduler. `begin` is called each time the component starts. */
+/** Creates the scheduler. `begin` supplies the custom code, and is called each
+ *  time the scheduler starts or restarts. */
 export function schedulerBy(
   begin: (ctx: ComponentContext) => SchedulerDecisions,
 ): Component {
@@ -175,8 +178,8 @@ function findBy(
   };
 }
 
-/** Adds the Pods of equal or higher priority that are nominated to the node,
- *  because this Pod may not take the capacity freed for them. */
+/** Adds the Pods that are nominated to the node and have at least this Pod's
+ *  priority. This Pod may not take the capacity that was freed for them. */
 function withExpected(
   on: NodeWithPods, { uid, priority }: PodInfo, { nominations }: Snapshot,
 ): NodeWithPods {

@@ -1,6 +1,6 @@
 // The scheduler's event handlers, which apply Node and Pod changes to its cache
 // and queue.
-// Upstream: pkg/scheduler/eventhandlers.go. Same.
+// Upstream: pkg/scheduler/eventhandlers.go.
 
 import { keyOf } from '../../machinery/api/key.ts';
 import { isFinished, isTerminating } from '../../machinery/api/pods.ts';

@@ -1,7 +1,7 @@
 // Tracks the Pods nominated to a node while preemption frees capacity there. A
 // nomination is not a reservation: it blocks Pods of lower priority, but not
 // those of higher priority.
-// Upstream: pkg/scheduler/backend/queue/nominator.go. Same.
+// Upstream: pkg/scheduler/backend/queue/nominator.go.
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { PodInfo } from './pod-info.ts';
@@ -41,9 +41,9 @@ export class Nominations {
     if (pods.size === 0) this.#byNode.delete(nodeName);
   }
 
-  /** Syncs a nomination from the Pod's status.nominatedNodeName. If that was
-   *  and still is empty, a local nomination is kept, because its write is still
-   *  in flight. */
+  /** Updates a Pod's nomination from its status.nominatedNodeName. If that
+   *  field is empty both before and after the update, a nomination held in
+   *  memory is kept, because the status write for it is still in flight. */
   follow(pod: PodInfo, before: v1.Pod | undefined): void {
     const old = before?.status.nominatedNodeName ?? '';
     const written = pod.pod.status.nominatedNodeName ?? '';

@@ -22,8 +22,9 @@ export const NOTHING_KNOWN: ClusterListers = {
   informers: [], namespaceLabels: () => undefined, selectorsOf: () => [],
 };
 
-/** Starts the informers. By default, Pods are spread by their Services and by
- *  their owners of the kinds in `spread`. */
+/** Starts the informers that plugins read from. `spread` lists the owner kinds,
+ *  such as ReplicaSet, whose Pods are spread across nodes by default. The Pods
+ *  of a Service are spread as well. */
 export function knowledgeOf(
   ctx: ComponentContext,
   spread: readonly Resource[],

@@ -1,7 +1,6 @@
 // Reports why a Pod was not scheduled: in an Event, and in the Pod's
 // PodScheduled condition and nominatedNodeName.
 // Upstream: pkg/scheduler/schedule_one.go (handleSchedulingFailure, updatePod).
-// Same.
 
 import { conditionOf } from '../../machinery/api/conditions.ts';
 import { keyOf } from '../../machinery/api/key.ts';

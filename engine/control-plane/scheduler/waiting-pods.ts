@@ -1,6 +1,6 @@
 // Pods that have a node but are held back by a Permit plugin until they are
 // allowed, are rejected, or time out.
-// Upstream: pkg/scheduler/framework/runtime/waiting_pods_map.go. Same.
+// Upstream: pkg/scheduler/framework/runtime/waiting_pods_map.go.
 
 import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../../kernel/time.ts';
@@ -11,7 +11,8 @@ import type { Workqueue } from '../../machinery/workqueue/workqueue.ts';
 import type { Rejection } from './framework.ts';
 import type { PodInfo } from './pod-info.ts';
 
-/** The maximum wait, whatever timeout a plugin asks for. */
+/** The longest that a Pod may wait, even if a plugin asks for a longer
+ *  timeout. */
 const PATIENCE_MS: Millis = 15 * 60_000;
 const OVER = 'over';
 
@@ -55,8 +56,8 @@ export class WaitingPod {
     if (this.#timers.size === 0) this.#bell.add(OVER);
   }
 
-  /** Rejects the Pod. Has no effect once all plugins have allowed it, because
-   *  it is already being bound. */
+  /** Rejects the Pod. This has no effect once all plugins have allowed the Pod,
+   *  because binding has already started. */
   reject(plugin: string, reason: string): void {
     if (this.#timers.size === 0) return;
     for (const timer of this.#timers.values()) timer.cancel();

@@ -18,9 +18,9 @@ export function withNode(
   };
 }
 
-/** Returns a node with its nominated Pods added, or undefined if there are
- *  none. Nominated Pods of lower priority are ignored, because this Pod may
- *  take their capacity. */
+/** Returns a copy of the node with its nominated Pods added, or undefined if it
+ *  has none. Nominated Pods with a lower priority than `pod` are ignored,
+ *  because `pod` may take their capacity. */
 export function withExpected(
   snapshot: Snapshot,
   node: NodeInfo,

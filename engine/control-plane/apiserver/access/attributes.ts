@@ -1,7 +1,7 @@
 // Derives the authorization attributes of a request, and builds the Forbidden
 // error for a denied one.
 // Upstream: apiserver/pkg/endpoints/filters/authorization.go and
-// handlers/responsewriters/errors.go. Same messages.
+// handlers/responsewriters/errors.go. The messages match upstream's.
 
 import { ApiError, forbidden } from '../../../machinery/api/errors.ts';
 import type { HttpRequest } from '../../../machinery/contract/component.ts';

@@ -27,9 +27,9 @@ import { ensureRoles, hasRoles } from './bootstrap-roles.ts';
 import { holderOf } from './token.ts';
 import { componentUser, credentialsOf, userNamed } from './users.ts';
 
-/** Identifies and authorizes the sender of a request. Returns undefined if no
- *  check is needed, because a component or kubectl sent it without
- *  credentials. */
+/** Identifies and authorizes the sender of a request. Returns undefined for a
+ *  request that a cluster component or kubectl sent without credentials,
+ *  because such requests are not checked. */
 export function receive(
   registry: Registry,
   message: ApiMessage,

@@ -1,9 +1,10 @@
 // The default ClusterRoles and ClusterRoleBindings of every cluster.
 // Upstream: plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go and
-// pkg/registry/rbac/rest. This version covers only the kinds served here, and
-// omits the roles of the cluster's own components, which bypass RBAC. The API
-// server creates the roles on the first request that is about RBAC or carries
-// credentials, so other clusters see no extra writes.
+// pkg/registry/rbac/rest. This version covers only the simulated kinds. It
+// omits the roles of the cluster's own components, because they bypass RBAC.
+// The API server creates the roles on the first request that is about RBAC or
+// carries credentials. A cluster that never uses RBAC therefore sees no extra
+// writes.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { PolicyRule } from '../../../machinery/api/rbacv1.ts';
@@ -69,10 +70,11 @@ const ADMIN: readonly RuleText[] = [
 
 interface RoleText {
   readonly rules: readonly RuleText[];
-  /** This role aggregates all ClusterRoles labeled `aggregate-to-<gathers>`. */
+  /** If set, the role includes the rules of all ClusterRoles that have the
+   *  label `aggregate-to-<value>`. */
   readonly gathers?: string;
-  /** This role is labeled `aggregate-to-<into>`, so the role with that name
-   *  includes its rules. */
+  /** If set, the role gets the label `aggregate-to-<value>`, which adds its
+   *  rules to the ClusterRole of that name. */
   readonly into?: string;
 }
 
@@ -96,8 +98,8 @@ const ROLES: Readonly<Record<string, RoleText>> = {
 };
 
 const AUTHENTICATED = 'system:authenticated';
-/** Groups that the cluster binds to each ClusterRole from the start, by the
- *  role's name. */
+/** Maps each ClusterRole to the groups that are bound to it in a new
+ *  cluster. */
 const GIVEN: Readonly<Record<string, readonly string[]>> = {
   'cluster-admin': [MASTERS],
   'system:basic-user': [AUTHENTICATED],

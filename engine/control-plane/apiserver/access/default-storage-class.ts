@@ -1,8 +1,9 @@
-// Creates the default StorageClass, `standard`. The kind tool installs it at
-// cluster creation. Here the API server creates it on the first request that is
-// about StorageClasses or writes a PVC, so other clusters see no extra writes.
-// The class is backdated to the cluster's creation time. Once deleted, it stays
-// deleted until the API server restarts.
+// Creates the default StorageClass, `standard`. The `kind` tool installs this
+// class when it creates a cluster. In this simulator, the API server waits for
+// the first request that is about StorageClasses or writes a PVC. A cluster
+// that never uses storage therefore sees no extra writes. The class is
+// backdated to the cluster's creation time. Once deleted, it stays deleted
+// until the API server restarts.
 
 import type { Process } from '../../../kernel/process.ts';
 import { namespaces, persistentvolumeclaims, storageclasses }
@@ -34,8 +35,9 @@ export function afterStandardClass(
   return withClass(registry, peer, asker);
 }
 
-/** Whether a request needs the default StorageClass. Components watch
- *  StorageClasses from startup, which must not trigger its creation. */
+/** Whether a request needs the default StorageClass. The watches that cluster
+ *  components open at startup do not count, or the class would always be
+ *  created. */
 function isAboutStorage(message: ApiMessage, { name }: Peer): boolean {
   if ('api' in message) {
     const { resource, verb } = message.api;

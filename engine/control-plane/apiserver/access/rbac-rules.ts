@@ -1,5 +1,5 @@
 // Decides whether an RBAC PolicyRule allows an action.
-// Upstream: pkg/apis/rbac/v1/evaluation_helpers.go. Same.
+// Upstream: pkg/apis/rbac/v1/evaluation_helpers.go.
 
 import type { PolicyRule } from '../../../machinery/api/rbacv1.ts';
 import type { Action } from '../kinds/authorizer-interface.ts';

@@ -1,6 +1,6 @@
 // The serviceaccounts/token subresource, which issues a ServiceAccount token.
 // Upstream: pkg/registry/core/serviceaccount/storage/token.go and
-// pkg/apis/authentication/validation. Same.
+// pkg/apis/authentication/validation.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { BoundObjectReference, TokenRequest }

@@ -1,9 +1,9 @@
 // Issues and verifies ServiceAccount tokens.
 // Upstream: pkg/serviceaccount/{claims,jwt}.go and
-// pkg/registry/core/serviceaccount/storage/token.go. Same claims and format.
-// Unless the calling code supplies a signer, the signature is a plain hash
-// salted with the cluster's UID, which is not secure. Tokens get no grace
-// period after they expire.
+// pkg/registry/core/serviceaccount/storage/token.go. The claims and format
+// match upstream's. By default, the signature is a plain hash salted with the
+// cluster's UID, which is not secure. The calling code can supply its own
+// signer instead. Tokens get no grace period after they expire.
 
 import { fromBase64, toBase64 } from '../../../machinery/api/base64.ts';
 import { fnv32a } from '../../../machinery/api/hash.ts';

@@ -1,6 +1,7 @@
-// Serves an outside client's HTTP request and records each stage of the request
-// pipeline that it passes.
-// Upstream: apiserver/pkg/authentication/request/anonymous. As upstream, a
+// Serves an HTTP request from outside the cluster, and records which stages of
+// the request pipeline (authentication, admission and so on) the request
+// passes.
+// Upstream: apiserver/pkg/authentication/request/anonymous. As in upstream, a
 // request without credentials runs as system:anonymous. Upstream does not
 // record the stages.
 
@@ -12,9 +13,9 @@ import type { Asker, Registry } from '../verbs/registry.ts';
 import { letIn } from './auth-filters.ts';
 import { ANONYMOUS, credentialsOf, userNamed } from './users.ts';
 
-/** Serves a request and returns the response with the stages it passed.
- *  `answer` is the HTTP handler, which first runs the access checks it is
- *  given. */
+/** Serves a request. Returns the response and the pipeline stages that the
+ *  request passed. `answer` is the HTTP handler. It receives the access checks
+ *  and must run them first. */
 export function* follow(
   registry: Registry,
   request: HttpRequest,

@@ -1,7 +1,9 @@
-// Determines the user behind a request: a component by its network name, a
-// ServiceAccount by its token, or the user that either impersonates.
+// Determines the user behind a request. A cluster component is identified by
+// its name on the simulated network, and a ServiceAccount by its token. Either
+// one may impersonate another user.
 // Upstream: apiserver/pkg/endpoints/filters/{authentication,impersonation}.go
-// and authentication/serviceaccount/util.go. Same names and groups.
+// and authentication/serviceaccount/util.go. The names and groups match
+// upstream's.
 
 import type { UserInfo } from '../../../machinery/api/authenticationv1.ts';
 import type { HttpRequest } from '../../../machinery/contract/component.ts';
@@ -47,8 +49,9 @@ export function userNamed(
   };
 }
 
-/** Returns the token and impersonation settings of a request, or undefined if
- *  it has none and so runs as the component that sent it. */
+/** Returns the token and impersonation settings of a request. Returns undefined
+ *  if there are none, in which case the request runs as the component that sent
+ *  it. */
 export function credentialsOf(message: ApiMessage): Credentials | undefined {
   if ('api' in message) return message.as;
   return 'http' in message ? credentialsIn(message.http) : undefined;

@@ -1,7 +1,7 @@
 // Admission plugin that assigns the default IngressClass to a new Ingress
 // without one, and warns about settings that have no effect in this cluster.
-// Upstream: plugin/pkg/admission/network/defaultingressclass. Same, but
-// upstream gives no such warnings.
+// Upstream: plugin/pkg/admission/network/defaultingressclass. The defaulting
+// matches upstream's, but the warnings are specific to this simulator.
 
 import type { Ingress } from '../../../machinery/api/ingress.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';

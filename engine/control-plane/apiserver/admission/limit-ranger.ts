@@ -1,7 +1,7 @@
 // The LimitRanger admission plugin. It applies a namespace's LimitRanges to
 // containers, Pods and PVCs: first it fills in defaults, then it enforces the
 // minimum and maximum.
-// Upstream: plugin/pkg/admission/limitranger. Same messages.
+// Upstream: plugin/pkg/admission/limitranger. The messages match upstream's.
 
 import { copyOf } from '../../../kernel/copy.ts';
 import type { ApiObject, ResourceList } from '../../../machinery/api/meta.ts';

@@ -1,6 +1,6 @@
 // Admission plugin that rejects resizing a Pod beyond its node's allocatable
 // CPU or memory.
-// Upstream: plugin/pkg/admission/podresize. Same message.
+// Upstream: plugin/pkg/admission/podresize. The message matches upstream's.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { podRequests } from '../../../machinery/api/pods.ts';

@@ -1,7 +1,7 @@
 // Checks for the Pod Security level "baseline", which forbids settings that
 // give a Pod privileged access to its node.
-// Upstream: k8s.io/pod-security-admission/policy/check_*.go. Same rules,
-// messages and versions.
+// Upstream: k8s.io/pod-security-admission/policy/check_*.go. The rules,
+// messages and versions match upstream's.
 
 import type * as v1 from '../../../machinery/api/v1.ts';
 import {

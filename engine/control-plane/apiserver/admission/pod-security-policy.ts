@@ -1,7 +1,7 @@
 // Parses a namespace's Pod Security labels: the level for each mode, and the
 // Kubernetes version whose rules apply.
-// Upstream: k8s.io/pod-security-admission/api/helpers.go. Same rules and
-// messages.
+// Upstream: k8s.io/pod-security-admission/api/helpers.go. The rules and
+// messages match upstream's.
 
 import type { Place } from '../validation/place.ts';
 
@@ -38,8 +38,8 @@ export function policyOf(labels: Labels | undefined): Policy | undefined {
   const isSaid = labels[`${PREFIX}warn`] !== undefined
     || !isLevel(labels[`${PREFIX}enforce`]);
   if (isSaid || enforce.level === 'privileged') return { enforce, warn };
-  // Without a `warn` label, warn at the enforced level, so that users hear
-  // about Pod templates that violate it.
+  // Without a `warn` label, warn at the enforced level, so that users are told
+  // when a Pod template violates that level.
   const { version } = labels[`${PREFIX}warn-version`] === undefined
     ? enforce : warn;
   return { enforce, warn: { level: enforce.level, version } };

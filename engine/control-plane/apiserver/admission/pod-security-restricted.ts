@@ -1,7 +1,7 @@
-// Checks that the Pod Security level "restricted" adds to "baseline". A Pod
-// must explicitly give up privileges to pass them.
-// Upstream: k8s.io/pod-security-admission/policy/check_*.go. Same rules,
-// messages and versions.
+// The checks of the Pod Security level "restricted", which apply on top of the
+// "baseline" checks. A Pod must explicitly give up privileges to pass them.
+// Upstream: k8s.io/pod-security-admission/policy/check_*.go. The rules,
+// messages and versions match upstream's.
 
 import type * as v1 from '../../../machinery/api/v1.ts';
 import {

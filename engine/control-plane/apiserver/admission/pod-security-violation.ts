@@ -1,6 +1,6 @@
 // Types for Pod Security rules, and functions that format their violations.
-// Upstream: k8s.io/pod-security-admission/policy (helpers.go, visitor.go). Same
-// messages.
+// Upstream: k8s.io/pod-security-admission/policy (helpers.go, visitor.go). The
+// messages match upstream's.
 
 import type { ObjectMeta } from '../../../machinery/api/meta.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';

@@ -1,9 +1,10 @@
-// The PodSecurity admission plugin. It rejects Pods that violate the level in
-// their namespace's labels. A workload with a violating Pod template is
-// admitted with a warning, and so is a namespace whose existing Pods violate
-// its new level. Namespaces without these labels are not checked.
-// Upstream: k8s.io/pod-security-admission/admission. Same messages. There is no
-// audit log here, so the `audit` mode reports nothing.
+// The PodSecurity admission plugin. It rejects Pods that violate the security
+// level set in their namespace's labels. A workload whose Pod template violates
+// the level is admitted with a warning. Changing a namespace's level also gives
+// a warning if existing Pods violate the new level. Namespaces without these
+// labels are not checked.
+// Upstream: k8s.io/pod-security-admission/admission. The messages match
+// upstream's. There is no audit log here, so the `audit` mode reports nothing.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { controllerOf } from '../../../machinery/api/owners.ts';
@@ -197,8 +198,8 @@ function warnOfPods(
   texts.sort().forEach(warn);
 }
 
-/** Moves one Pod of each controller to the front, because its other Pods are
- *  likely to be identical. */
+/** Reorders Pods so that one Pod per controller comes first. The remaining Pods
+ *  of a controller are likely to be identical to that one. */
 function varied(all: readonly v1.Pod[]): readonly v1.Pod[] {
   const seen = new Set<string>();
   const later: v1.Pod[] = [];

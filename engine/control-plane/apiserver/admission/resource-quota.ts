@@ -1,8 +1,9 @@
 // ResourceQuota admission: checks that a new object fits in its namespace's
 // quota and computes the new usage, which verbs/quotas.ts then stores.
-// Upstream: apiserver/pkg/admission/plugin/resourcequota. Same messages. Unlike
-// upstream, updates are not charged here. The quota controller picks them up
-// when it next recalculates usage.
+// Upstream: apiserver/pkg/admission/plugin/resourcequota. The messages match
+// upstream's. Unlike upstream, updates to an object are not charged to the
+// quota during admission. The quota controller counts them when it next
+// recalculates usage.
 
 import type { ApiObject, ResourceList } from '../../../machinery/api/meta.ts';
 import { compareQuantities } from '../../../machinery/api/quantity.ts';
@@ -13,8 +14,9 @@ import type * as v1 from '../../../machinery/api/v1.ts';
 import { refuse } from './request.ts';
 import type { AdmissionRequest } from './request.ts';
 
-/** Returns the quota with the object's usage added, or unchanged if it does not
- *  track the object. Throws Forbidden if the quota would be exceeded. */
+/** Returns the quota with the object's usage added. A quota that does not track
+ *  the object is returned unchanged. Throws Forbidden if the quota would be
+ *  exceeded. */
 export function charged(
   quota: v1.ResourceQuota,
   request: AdmissionRequest,

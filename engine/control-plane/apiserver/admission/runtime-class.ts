@@ -1,6 +1,6 @@
 // The RuntimeClass admission plugin. It copies the overhead and scheduling
 // constraints of a RuntimeClass into each Pod that names it.
-// Upstream: plugin/pkg/admission/runtimeclass. Same.
+// Upstream: plugin/pkg/admission/runtimeclass.
 
 import type { ApiObject, ResourceList } from '../../../machinery/api/meta.ts';
 import type { RuntimeClass } from '../../../machinery/api/nodev1.ts';

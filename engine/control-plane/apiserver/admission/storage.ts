@@ -2,7 +2,7 @@
 // the default one, and both kinds get a finalizer that protects them while in
 // use. A PVC may be expanded only if its class allows it.
 // Upstream: plugin/pkg/admission/storage/{storageclass/setdefault,
-// storageobjectinuseprotection,persistentvolume/resize}. Same.
+// storageobjectinuseprotection,persistentvolume/resize}.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { compareQuantities } from '../../../machinery/api/quantity.ts';

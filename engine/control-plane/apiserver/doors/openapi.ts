@@ -1,7 +1,7 @@
 // Serves the OpenAPI v3 schemas of the API, which `kubectl explain` reads.
-// Upstream: apiserver/pkg/server/routes/openapi.go and kube-openapi. Same URLs,
-// type names and format. Descriptions are omitted, and each path entry only
-// identifies the kind that it serves.
+// Upstream: apiserver/pkg/server/routes/openapi.go and kube-openapi. The URLs,
+// type names and format match upstream's. Descriptions are omitted, and each
+// path entry only identifies the kind that it serves.
 
 import { apiVersionOf } from '../../../machinery/api/resource.ts';
 import type { Kind } from '../kinds/kind.ts';
@@ -83,8 +83,8 @@ function customSchema({ schema }: CustomType, type: object): object {
   };
 }
 
-/** Adds the schema of a struct and, recursively, of every struct it
- *  contains. */
+/** Adds the schema of an API object type (a struct, as in Go) and of every type
+ *  nested in it. */
 function addSchemas(
   schemas: Record<string, object>,
   { name, list }: Struct,
@@ -111,8 +111,8 @@ function innermost(type: Type): Type {
     ? innermost(type.of) : type;
 }
 
-/** By default, a field is required if it is always serialized and is not a
- *  struct. REQUIRED and OPTIONAL list the exceptions. */
+/** By default, a field is required if it is always serialized and its value is
+ *  not a nested object. REQUIRED and OPTIONAL list the exceptions. */
 const REQUIRED = new Set(`
 ContainerRestartRule.action ContainerRestartRuleOnExitCodes.operator
 CronJob.spec CronJobSpec.jobTemplate DaemonSetSpec.template

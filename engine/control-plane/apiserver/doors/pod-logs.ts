@@ -1,7 +1,8 @@
 // Serves a container's log over HTTP as plain text, with options from the query
 // string.
 // Upstream: apiserver/pkg/endpoints/handlers/get.go and PodLogOptions. Unlike
-// upstream, `follow` does not stream: the whole log is returned when it ends.
+// upstream, the `follow` option does not stream. The server waits for the log
+// to end and then returns all of it.
 
 import type { Process } from '../../../kernel/process.ts';
 import type {

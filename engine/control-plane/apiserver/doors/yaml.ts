@@ -1,8 +1,8 @@
 // YAML support for the HTTP endpoint. Request bodies are converted from YAML to
 // JSON, and responses to YAML for clients that prefer it.
 // Upstream: the YAML serializer of apimachinery/pkg/runtime/serializer/json,
-// which converts in the same way. Here, invalid YAML is reported with kubectl's
-// error messages.
+// which converts in the same way. In this simulator, invalid YAML is reported
+// with kubectl's error messages.
 
 import type { Process } from '../../../kernel/process.ts';
 import { badRequest, isApiError } from '../../../machinery/api/errors.ts';
@@ -69,8 +69,9 @@ function withJson(request: HttpRequest, read: Yaml['read']): HttpRequest {
   const typed = type === YAML_TYPE
     ? withHeader(request, 'content-type', JSON_TYPE) : request;
   const { body } = request;
-  // Clients send JSON apply patches with the YAML content type. Pass that text
-  // on unchanged, because the handler also inspects the raw JSON.
+  // Clients may send an apply patch as JSON even though its content type says
+  // YAML. Pass such a body on unchanged, because the handler also inspects the
+  // raw JSON text.
   if (typeof body !== 'string' || body.trim() === '' || isJson(body)) {
     return typed;
   }

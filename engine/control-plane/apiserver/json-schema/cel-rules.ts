@@ -1,7 +1,8 @@
-// Detects CEL validation rules in a schema, and adds upstream's note that they
-// were skipped for an invalid object.
+// Detects CEL validation rules in a schema. For an invalid object, adds
+// upstream's error that says these rules were skipped.
 // Upstream: apiextensions-apiserver/pkg/registry/customresource/strategy.go
-// hasBlockingErr. Same message, but CEL rules are never evaluated here.
+// hasBlockingErr. The message matches upstream's, but CEL rules are never
+// evaluated here.
 
 import type { JSONSchemaProps }
   from '../../../machinery/api/apiextensionsv1.ts';

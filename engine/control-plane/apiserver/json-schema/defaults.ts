@@ -1,7 +1,8 @@
 // Applies a schema's defaults to a custom resource.
 // Upstream:
-// apiextensions-apiserver/pkg/apiserver/schema/defaulting/algorithm.go. Same
-// results. Subtrees that need no defaults are shared, not copied.
+// apiextensions-apiserver/pkg/apiserver/schema/defaulting/algorithm.go. The
+// results match upstream's. Subtrees that need no defaults are shared, not
+// copied.
 
 import type { JSONSchemaProps }
   from '../../../machinery/api/apiextensionsv1.ts';
@@ -27,8 +28,8 @@ export function withDefaults(value: unknown, schema: Schema): unknown {
   return isSame ? value : Object.fromEntries(entries);
 }
 
-/** Substitutes the default for a value that is absent, or null but not
- *  nullable, then applies nested defaults. */
+/** Uses the schema's default if the value is absent, or if it is null and the
+ *  field is not nullable. Then applies the defaults of nested fields. */
 function fillOne(value: unknown, schema: Schema): unknown {
   const isMissing = value === undefined
     || (value === null && schema?.nullable !== true);

@@ -1,7 +1,7 @@
 // Removes the fields of a custom resource that its schema does not declare.
 // Upstream: apiextensions-apiserver/pkg/apiserver/schema/pruning/algorithm.go
-// and defaulting/prunenulls.go. Same results. Unchanged subtrees are shared,
-// not copied.
+// and defaulting/prunenulls.go. The results match upstream's. Unchanged
+// subtrees are shared, not copied.
 
 import type { JSONSchemaProps }
   from '../../../machinery/api/apiextensionsv1.ts';

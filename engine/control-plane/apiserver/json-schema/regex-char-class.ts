@@ -125,8 +125,8 @@ function character(text: TextReader): number {
   if (text.take(/\\$/uy) !== undefined) {
     throw new PatternError('trailing backslash at end of expression', '');
   }
-  // The error quotes an out-of-range code point in full, and any other bad
-  // escape up to its first invalid character.
+  // Choose the text that the error quotes: all of an out-of-range code point,
+  // or any other bad escape up to its first invalid character.
   if (more === undefined) text.take(/\\x\{?[\da-fA-F]*[^]?|\\[^]/uy);
   throw new PatternError('invalid escape sequence',
     text.since(at).replace(/^(\\x\{[\da-fA-F]+)\}$/, '$1'));

@@ -1,8 +1,9 @@
-// Matches the `pattern` of a CRD schema in time linear in the input. Users
-// supply these patterns, and JavaScript's backtracking engine would let one of
-// them hang the API server.
-// Upstream: Go's regexp, which also follows all alternatives at once. Same
-// syntax. Here, strings longer than 65,536 characters never match.
+// Matches strings against the `pattern` of a CRD schema in linear time.
+// JavaScript's own regex engine backtracks, so a user's pattern could hang the
+// API server.
+// Upstream: Go's regexp, which also follows all alternatives at once. The
+// syntax matches Go's. Unlike in Go, strings longer than 65,536 characters
+// never match.
 
 import { readPattern } from './regex-parser.ts';
 import type { Node, Anchor, Repeated } from './regex-parser.ts';

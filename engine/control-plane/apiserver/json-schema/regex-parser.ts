@@ -1,7 +1,7 @@
 // Parses a Go regular expression into a syntax tree.
-// Upstream: regexp/syntax/parse.go, as regexp.Compile calls it. Same syntax and
-// errors, except that Unicode class names must use their exact Unicode
-// spelling.
+// Upstream: regexp/syntax/parse.go, as regexp.Compile calls it. The syntax and
+// errors match upstream's, except that Unicode class names must use their exact
+// Unicode spelling.
 
 import { charactersIn } from './regex-char-class.ts';
 import { one, PatternError, TextReader } from './regex-scanner.ts';

@@ -1,5 +1,5 @@
 // Sorts a custom resource's fields by name, the order in which they are stored.
-// Upstream: encoding/json over Go maps.
+// Upstream: Go's encoding/json, which sorts map keys when it serializes them.
 
 import { isRecord } from '../validation/decode.ts';
 

@@ -1,7 +1,7 @@
 // Validates the list and map merge extensions of a CRD schema, such as
 // x-kubernetes-list-type.
 // Upstream: ValidateCustomResourceDefinitionOpenAPISchema and
-// validateMapListKeysMapSet. Same rules and messages.
+// validateMapListKeysMapSet. The rules and messages match upstream's.
 
 import type { JSONSchemaProps }
   from '../../../machinery/api/apiextensionsv1.ts';

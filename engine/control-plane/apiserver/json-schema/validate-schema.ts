@@ -2,8 +2,8 @@
 // its defaults must be valid, and it must use no unsupported keywords.
 // Upstream:
 // apiextensions-apiserver/pkg/apiserver/schema/{validation,complete}.go,
-// schema/defaulting/validation.go and apis/apiextensions/validation. Same rules
-// and messages. CEL rules are stored but never checked.
+// schema/defaulting/validation.go and apis/apiextensions/validation. The rules
+// and messages match upstream's. CEL rules are stored but never checked.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import type { JSONSchemaProps }

@@ -1,9 +1,9 @@
 // Validates a custom resource against its schema.
-// Upstream: kube-openapi/pkg/validation/validate, with the messages of its
-// errors package as converted by
-// apiextensions-apiserver/pkg/apiserver/validation. Here, if all alternatives
-// fail, the one with the fewest errors is reported, and fewer formats are
-// supported.
+// Upstream: kube-openapi/pkg/validation/validate. The messages come from its
+// errors package, as converted by
+// apiextensions-apiserver/pkg/apiserver/validation. This simulator supports
+// fewer formats. If a value matches none of a schema's alternatives, it reports
+// the alternative with the fewest errors.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import type { JSONSchemaProps }

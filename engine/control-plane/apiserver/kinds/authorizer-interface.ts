@@ -1,7 +1,7 @@
 // The interface through which review kinds, such as SubjectAccessReview, query
 // authentication and authorization.
 // Upstream: apiserver/pkg/authorization/authorizer (Authorizer, RuleResolver)
-// and authentication/authenticator. Same operations.
+// and authentication/authenticator, which offer the same operations.
 
 import type { UserInfo } from '../../../machinery/api/authenticationv1.ts';
 import type { PolicyRule } from '../../../machinery/api/rbacv1.ts';
@@ -24,8 +24,8 @@ export interface Action {
 
 export interface Decision {
   readonly isAllowed: boolean;
-  /** Names the binding that allows the action, or the roles that could not be
-   *  found. Otherwise ''. */
+  /** Explains the decision by naming the binding that allows the action, or the
+   *  bound roles that could not be found. Empty if neither applies. */
   readonly reason: string;
 }
 
@@ -51,5 +51,6 @@ export interface Access {
   holderOf(token: string): TokenResult;
 }
 
-/** Spread into kinds that the API server never stores, such as reviews. */
+/** Shared properties of the kinds that the API server never stores, such as
+ *  TokenReview. They have no etcd key prefix. */
 export const NOT_STORED = { prefix: '' } as const;

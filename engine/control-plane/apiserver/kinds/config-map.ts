@@ -1,6 +1,6 @@
 // The ConfigMap kind: configuration data for containers.
 // Upstream: pkg/registry/core/configmap, and validateConfigMap of
-// pkg/apis/core/validation. Same.
+// pkg/apis/core/validation.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import { configMapKey } from '../../../machinery/api/names.ts';

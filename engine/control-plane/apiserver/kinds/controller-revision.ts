@@ -1,7 +1,6 @@
 // The ControllerRevision kind: a snapshot of a DaemonSet's or StatefulSet's Pod
 // template.
-// Upstream: pkg/registry/apps/controllerrevision and
-// printControllerRevision. Same.
+// Upstream: pkg/registry/apps/controllerrevision and printControllerRevision.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { controllerOf } from '../../../machinery/api/owners.ts';

@@ -1,7 +1,7 @@
 // Validates CustomResourceDefinitions.
 // Upstream:
-// apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go. Same
-// rules and messages for the modeled fields.
+// apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go. The
+// rules and messages for the modeled fields match upstream's.
 
 import { dnsSubdomain, form } from '../../../machinery/api/names.ts';
 import type {

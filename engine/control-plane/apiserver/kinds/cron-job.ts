@@ -1,6 +1,6 @@
 // The CronJob kind: creates Jobs on a schedule.
 // Upstream: pkg/registry/batch/cronjob, pkg/apis/batch/{v1,validation} and
-// printCronJob. Same.
+// printCronJob.
 
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';
 import { cronjobs } from '../../../machinery/api/resource.ts';

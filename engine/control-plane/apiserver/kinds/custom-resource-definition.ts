@@ -1,8 +1,9 @@
 // The CustomResourceDefinition kind, which adds new kinds to a cluster. See
 // verbs/crd-controller.ts for how the API server starts serving them.
 // Upstream: apiextensions-apiserver/pkg/registry/customresourcedefinition and
-// pkg/apis/apiextensions/{v1,validation}. Same for the modeled fields. A schema
-// in additionalProperties is stored exactly as sent.
+// pkg/apis/apiextensions/{v1,validation}. The behavior matches upstream's for
+// the fields that are simulated. A schema in additionalProperties is stored
+// exactly as sent.
 
 import type * as apiextensionsv1
   from '../../../machinery/api/apiextensionsv1.ts';

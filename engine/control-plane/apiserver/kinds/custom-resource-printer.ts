@@ -1,7 +1,7 @@
 // Builds table output for a custom resource from its CRD's
 // additionalPrinterColumns.
 // Upstream: apiextensions-apiserver/pkg/registry/customresource/tableconvertor.
-// Same cells.
+// The cells match upstream's.
 
 import type { CustomResourceColumnDefinition }
   from '../../../machinery/api/apiextensionsv1.ts';

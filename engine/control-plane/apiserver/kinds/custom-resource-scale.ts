@@ -2,7 +2,6 @@
 // in its CRD.
 // Upstream:
 // apiextensions-apiserver/pkg/registry/customresource/{etcd,validator}.go.
-// Same.
 
 import { copyOf } from '../../../kernel/copy.ts';
 import type { CustomResourceSubresourceScale }

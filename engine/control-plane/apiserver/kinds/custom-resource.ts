@@ -2,7 +2,8 @@
 // depends only on the CRD, so all API servers agree on it no matter when they
 // started.
 // Upstream: apiextensions-apiserver/pkg/registry/customresource and
-// customresource_handler.go. Same, except that CEL rules are not evaluated.
+// customresource_handler.go. The behavior matches upstream's, except that CEL
+// rules are not evaluated.
 
 import { copyOf } from '../../../kernel/copy.ts';
 import { deepFreeze } from '../../../kernel/freeze.ts';
@@ -161,8 +162,8 @@ function writeStatus(object: Custom, old: Custom): Custom {
   return withStatus(kept as Custom, object.status);
 }
 
-/** Validates the status. As upstream, the error messages use paths relative to
- *  `status`. */
+/** Validates a custom resource's status. As in upstream, the error messages use
+ *  paths relative to `status`. */
 function checkStatus(status: unknown, schema: Schema, at: Place): void {
   const own = schema.properties?.status;
   if (status === undefined || own === undefined) return;

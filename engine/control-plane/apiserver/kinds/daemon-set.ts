@@ -1,6 +1,6 @@
 // The DaemonSet kind: runs one Pod on each node.
 // Upstream: pkg/registry/apps/daemonset, pkg/apis/apps/{v1,validation} and
-// printDaemonSet. Same.
+// printDaemonSet.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { isEqual } from '../../../machinery/api/equal.ts';

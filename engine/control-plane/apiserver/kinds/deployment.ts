@@ -1,6 +1,6 @@
 // The Deployment kind: rolls Pods out from one version to the next.
 // Upstream: pkg/registry/apps/deployment, pkg/apis/apps/{v1,validation} and
-// printDeployment. Same.
+// printDeployment.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { isEqual } from '../../../machinery/api/equal.ts';

@@ -1,6 +1,6 @@
 // The EndpointSlice kind: the addresses behind a Service.
 // Upstream: pkg/registry/discovery/endpointslice, pkg/apis/discovery/validation
-// and printEndpointSlice. Same.
+// and printEndpointSlice.
 
 import type { Endpoint, EndpointSlice }
   from '../../../machinery/api/discoveryv1.ts';

@@ -1,7 +1,6 @@
 // The Endpoints kind: the addresses behind a Service, in the API that predates
 // EndpointSlice.
 // Upstream: pkg/registry/core/endpoint, ValidateEndpoints and printEndpoints.
-// Same.
 
 import { endpoints as resource } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';

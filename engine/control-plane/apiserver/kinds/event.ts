@@ -1,6 +1,6 @@
 // The core v1 Event kind: human-readable notes about objects, which expire
 // after an hour.
-// Upstream: pkg/registry/core/event and printEvent. Same.
+// Upstream: pkg/registry/core/event and printEvent.
 
 import type { Millis } from '../../../kernel/time.ts';
 import { events } from '../../../machinery/api/resource.ts';

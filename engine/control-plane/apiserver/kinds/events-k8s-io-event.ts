@@ -1,6 +1,7 @@
 // The Event kind of events.k8s.io/v1. It serves the same objects as the core
 // Event kind and stores them in the core format.
-// Upstream: pkg/apis/events/v1/conversion.go. Same pairs of fields.
+// Upstream: pkg/apis/events/v1/conversion.go, which maps the fields in the same
+// way.
 
 import type * as eventsv1 from '../../../machinery/api/eventsv1.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';

@@ -1,6 +1,7 @@
 // The autoscaling/v1 HorizontalPodAutoscaler, which has fields only for a CPU
 // target. Everything else is carried in annotations.
-// Upstream: pkg/apis/autoscaling/v1/conversion.go. Same annotations.
+// Upstream: pkg/apis/autoscaling/v1/conversion.go. The annotations match
+// upstream's.
 
 import type * as autoscalingv2
   from '../../../machinery/api/autoscalingv2.ts';
@@ -159,7 +160,7 @@ function listOf(metrics: readonly object[]): readonly RawMetric[] | undefined {
     : metrics.map((each) => oldMetric(each as RawMetric));
 }
 
-/** Parses a JSON annotation. As upstream, invalid JSON is ignored. */
+/** Parses a JSON annotation. As in upstream, invalid JSON is ignored. */
 function read(text: string | undefined): unknown {
   if (text === undefined) return undefined;
   try {

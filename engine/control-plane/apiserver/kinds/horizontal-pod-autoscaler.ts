@@ -1,7 +1,7 @@
 // The HorizontalPodAutoscaler kind: scales a workload to match its load. The
 // HPA controller does the scaling.
 // Upstream: pkg/registry/autoscaling, pkg/apis/autoscaling/v2 and
-// printHorizontalPodAutoscaler. Same.
+// printHorizontalPodAutoscaler.
 
 import type * as autoscalingv2
   from '../../../machinery/api/autoscalingv2.ts';

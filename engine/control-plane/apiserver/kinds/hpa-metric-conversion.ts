@@ -1,10 +1,11 @@
 // Converts HPA metrics between autoscaling/v1 and autoscaling/v2.
-// Upstream: pkg/apis/autoscaling/v1/conversion.go. Same fields.
+// Upstream: pkg/apis/autoscaling/v1/conversion.go. The fields match upstream's.
 
 export type RawMetric = Readonly<Record<string, unknown>>;
 
-/** For each metric source, maps v1 field names to v2 paths. A capitalized name
- *  takes the prefix `target` in a spec and `current` in a status. */
+/** For each metric source, maps field names in autoscaling/v1 to paths in v2. A
+ *  capitalized name is a suffix: `AverageValue` stands for `targetAverageValue`
+ *  in a spec and `currentAverageValue` in a status. */
 const SOURCES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   resource: {
     name: 'name', AverageUtilization: 'averageUtilization',

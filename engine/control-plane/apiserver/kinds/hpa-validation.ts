@@ -1,5 +1,6 @@
 // Validates the spec of a HorizontalPodAutoscaler.
-// Upstream: pkg/apis/autoscaling/validation. Same messages and order.
+// Upstream: pkg/apis/autoscaling/validation. The messages and order match
+// upstream's.
 
 import type * as autoscalingv2
   from '../../../machinery/api/autoscalingv2.ts';
@@ -24,8 +25,8 @@ const TARGET_TYPES = ['Utilization', 'Value', 'AverageValue'];
 const EITHER = 'must set either a target raw value or a target utilization';
 const BOTH = 'may not set both a target raw value and a target utilization';
 
-/** Validates an HPA spec. On update, `old` is the previous spec, and the
- *  apiVersion of scaleTargetRef is not checked if it and the kind are
+/** Validates an HPA spec. On update, `old` is the previous spec. The apiVersion
+ *  of scaleTargetRef is not checked if both apiVersion and kind are
  *  unchanged. */
 export function checkAutoscaler(spec: Spec, at: Place, old?: Spec): void {
   const { minReplicas: min = 1, maxReplicas: max, scaleTargetRef } = spec;
@@ -56,8 +57,9 @@ export function checkAutoscaler(spec: Spec, at: Place, old?: Spec): void {
   checkRules(scaleDown, at.at('behavior').at('scaleDown'));
 }
 
-/** Validates an object reference. `version` says what its apiVersion needs: an
- *  API group ('group'), only valid syntax ('core'), or nothing ('any'). */
+/** Validates an object reference. `version` sets the rule for its apiVersion:
+ *  'group' requires an API group, 'core' requires only valid syntax, and 'any'
+ *  accepts everything. */
 function checkReference(
   { kind, name, apiVersion = '' }: Reference,
   at: Place,

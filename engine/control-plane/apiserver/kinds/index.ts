@@ -1,5 +1,5 @@
 // The built-in kinds that the API server serves.
-// Upstream: pkg/controlplane/instance.go, which installs the groups.
+// Upstream: pkg/controlplane/instance.go, which installs the API groups.
 
 export { configMap } from './config-map.ts';
 export { controllerRevision } from './controller-revision.ts';

@@ -1,7 +1,7 @@
 // The IngressClass kind: names the controller that implements an Ingress.
 // Upstream: pkg/registry/networking/ingressclass,
-// pkg/apis/networking/validation and printIngressClass. Same, except that the
-// controller name is not validated.
+// pkg/apis/networking/validation and printIngressClass. The behavior matches
+// upstream's, except that the controller name is not validated.
 
 import type { IngressClass } from '../../../machinery/api/networkingv1.ts';
 import { ingressclasses } from '../../../machinery/api/resource.ts';

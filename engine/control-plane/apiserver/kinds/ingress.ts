@@ -1,8 +1,8 @@
 // The Ingress kind: routes external requests to Services. addons/ingress/
 // implements it in clusters that enable the add-on.
 // Upstream: pkg/registry/networking/ingress, pkg/apis/networking/validation and
-// printIngress. Same, except that Secret names and wildcard hosts are not
-// validated.
+// printIngress. The behavior matches upstream's, except that Secret names and
+// wildcard hosts are not validated.
 
 import { dnsSubdomain } from '../../../machinery/api/names.ts';
 import type {

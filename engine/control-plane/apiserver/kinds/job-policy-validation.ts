@@ -1,5 +1,5 @@
 // Checks a Job's podFailurePolicy and successPolicy.
-// Upstream: pkg/apis/batch/validation. Same messages.
+// Upstream: pkg/apis/batch/validation. The messages match upstream's.
 
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';
 import { qualifiedName } from '../../../machinery/api/names.ts';

@@ -1,6 +1,6 @@
 // Checks the spec of a Job, and of the jobTemplate of a CronJob.
 // Upstream: pkg/apis/batch/validation, and validationOptionsForJob of
-// pkg/registry/batch/job/strategy.go. Same messages.
+// pkg/registry/batch/job/strategy.go. The messages match upstream's.
 
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';
 import { conditionOf } from '../../../machinery/api/conditions.ts';

@@ -1,6 +1,6 @@
 // The Job kind: runs Pods to successful completion.
 // Upstream: pkg/registry/batch/job, pkg/apis/batch/{v1,validation} and
-// printJob. Same.
+// printJob.
 
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';
 import { conditionOf } from '../../../machinery/api/conditions.ts';

@@ -48,9 +48,9 @@ export interface Kind<T extends ApiObject = ApiObject> {
   /** The etcd key prefix of the kind's objects. It defaults to the plural name,
    *  as in '/registry/pods/'. */
   readonly prefix: EtcdKey;
-  /** The kind's struct definitions, root type first, in the notation that
-   *  schema/schema.ts parses. Structs shared by several kinds live in
-   *  schema/. */
+  /** The definitions of the kind's object types (structs, as in Go), with the
+   *  top-level type first. schema/schema.ts parses this notation. Types that
+   *  several kinds share are defined in schema/. */
   readonly structs?: string;
   readonly defaulting?: Defaulting;
   readonly validation: Validation<T>;
@@ -78,8 +78,8 @@ export interface Kind<T extends ApiObject = ApiObject> {
    *  never stored, define this. */
   answer?(object: T, access: Access): T;
 
-  /** The component that serves all requests for this kind, such as
-   *  metrics-server. */
+  /** The name of the separate server, such as metrics-server, that handles all
+   *  requests for this kind. */
   readonly server?: ComponentName;
 
   /** Initializes a new object, for example its status and generation. */
@@ -129,10 +129,11 @@ export interface Kind<T extends ApiObject = ApiObject> {
    *  block the object's removal. */
   isHeld?(object: T): boolean;
   /** Marks the object as terminating, for kinds that are deleted in two steps.
-   *  A second DELETE removes it once its finalizers are gone. */
+   *  Once the object's finalizers are gone, a second DELETE removes the
+   *  object. */
   terminating?(object: T, now: string): T;
-  /** A resource whose object of the same name is deleted along with this one,
-   *  such as a Service's Endpoints. */
+  /** Deleting an object also deletes the object of this resource type that has
+   *  the same name. For example, a Service's Endpoints go with the Service. */
   readonly takesAlong?: Resource;
 }
 
@@ -147,8 +148,8 @@ const PLAIN = {
   prepareForUpdate: <T>(object: T): T => object,
 } as const;
 
-/** Fills in the defaults of a kind, and registers its structs and field
- *  defaults globally. */
+/** Completes a kind's definition with default properties. Also adds the kind's
+ *  object types and field defaults to the global registries. */
 export function defineKind<T extends ApiObject>(given: Given<T>): Kind<T> {
   const { resource, structs, defaulting } = given;
   if (structs !== undefined) addKind(resource, structs);

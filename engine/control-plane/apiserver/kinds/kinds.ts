@@ -1,4 +1,5 @@
-// The kinds that one server serves, and how requests find theirs.
+// The set of kinds that one API server serves, with lookup by group, version
+// and plural name.
 // Upstream: the API groups that a server installs, and its scheme.
 
 import { RESOURCES } from '../../../machinery/api/resource.ts';
@@ -7,12 +8,12 @@ import * as builtIn from './index.ts';
 import type { Kind } from './kind.ts';
 
 export class Kinds {
-  /** In the order in which `kubectl api-resources` prints them. */
+  /** All kinds, in the order in which `kubectl api-resources` prints them. */
   readonly all: readonly Kind[];
-  /** Kinds that every client knows and whose objects are stored, unlike
-   *  reviews. */
+  /** The built-in kinds whose objects are stored. This excludes review kinds
+   *  such as TokenReview. */
   readonly stored: readonly Kind[];
-  /** Nearly every plural is one kind's alone. */
+  /** The kinds by plural name. Nearly every name belongs to just one kind. */
   readonly #byPlural = new Map<string, readonly Kind[]>();
 
   constructor(kinds: readonly Kind[]) {
@@ -30,18 +31,20 @@ export class Kinds {
     }
   }
 
-  /** Undefined if nobody serves it. */
+  /** Returns the matching kind, or undefined if this server does not serve
+   *  it. */
   find(group: string, version: string, plural: string): Kind | undefined {
     return this.#byPlural.get(plural)?.find(({ resource }) =>
       resource.group === group && resource.version === version);
   }
 
-  /** These and `custom` ones, which stand last. */
+  /** Returns a new set with the `custom` kinds added after the existing
+   *  ones. */
   with(custom: readonly Kind[]): Kinds {
     return new Kinds([...this.all, ...custom]);
   }
 
-  /** The kind of a resource that every server has. */
+  /** Returns the kind of a built-in resource, which every server serves. */
   of({ group, version, resource }: Resource): Kind {
     return this.find(group, version, resource)!;
   }

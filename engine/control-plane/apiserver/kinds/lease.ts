@@ -1,6 +1,6 @@
 // The Lease kind, used for node heartbeats and leader election.
 // Upstream: pkg/registry/coordination/lease and
-// pkg/apis/coordination/validation. Same.
+// pkg/apis/coordination/validation.
 
 import type { Lease, LeaseSpec }
   from '../../../machinery/api/coordinationv1.ts';

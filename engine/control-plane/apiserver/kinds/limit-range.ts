@@ -1,7 +1,7 @@
 // The LimitRange kind: resource bounds for each Pod, container or PVC in a
 // namespace. admission/limit-ranger.ts enforces them.
-// Upstream: pkg/registry/core/limitrange, pkg/apis/core/{v1,validation}. Same
-// for the modeled fields.
+// Upstream: pkg/registry/core/limitrange, pkg/apis/core/{v1,validation}. The
+// behavior matches upstream's for the fields that are simulated.
 
 import type { ResourceList } from '../../../machinery/api/meta.ts';
 import { compareQuantities } from '../../../machinery/api/quantity.ts';
@@ -31,8 +31,9 @@ LimitRangeItem: type !LimitType, max {}quantity, min {}quantity,
   validation: { isMetaRepeated: true, body: checkLimits },
 });
 
-/** Fills in a container item's defaults: the default limit falls back to `max`,
- *  and the default request to the default limit, then to `min`. */
+/** Fills in the defaults of a LimitRange item of type Container. The default
+ *  limit falls back to `max`. The default request falls back to the default
+ *  limit, and then to `min`. */
 function withDefaults(item: v1.LimitRangeItem): v1.LimitRangeItem {
   if (item.type !== 'Container') return item;
   const limits = over(item.max, item.default);

@@ -1,7 +1,7 @@
 // The NodeMetrics and PodMetrics kinds, which report resource usage. They are
 // served by metrics-server.
 // Upstream: k8s.io/metrics/pkg/apis/metrics/v1beta1 and metrics-server's
-// pkg/api/table.go. Same.
+// pkg/api/table.go.
 
 import type { ApiObject, ResourceList } from '../../../machinery/api/meta.ts';
 import { addQuantities } from '../../../machinery/api/quantity.ts';

@@ -1,6 +1,6 @@
 // The Namespace kind. A deleted Namespace first becomes Terminating, and is
 // removed once it has no finalizers left.
-// Upstream: pkg/registry/core/namespace. Same.
+// Upstream: pkg/registry/core/namespace.
 
 import { dnsLabel, qualifiedName } from '../../../machinery/api/names.ts';
 import { namespaces } from '../../../machinery/api/resource.ts';

@@ -1,8 +1,8 @@
 // The NetworkPolicy kind: restricts traffic to and from Pods. The API server
 // only stores policies. The network plugin's agent on each node enforces them.
 // Upstream: pkg/registry/networking/networkpolicy,
-// pkg/apis/networking/{v1,validation} and printNetworkPolicy. Same for the
-// modeled fields.
+// pkg/apis/networking/{v1,validation} and printNetworkPolicy. The behavior
+// matches upstream's for the fields that are simulated.
 
 import type {
   IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort,

@@ -1,6 +1,7 @@
 // The Node kind: a machine in the cluster.
 // Upstream: pkg/registry/core/node, ValidateNode of pkg/apis/core/validation
-// and printNode. Same for the modeled fields.
+// and printNode. The behavior matches upstream's for the fields that are
+// simulated.
 
 import type { Millis } from '../../../kernel/time.ts';
 import { readyStatus } from '../../../machinery/api/conditions.ts';

@@ -1,7 +1,8 @@
 // The PersistentVolumeClaim kind: a request for storage that outlives Pods.
 // Upstream: pkg/registry/core/persistentvolumeclaim,
-// ValidatePersistentVolumeClaim and printPersistentVolumeClaim. Same, except
-// that the error for a changed spec omits the diff of Go structs.
+// ValidatePersistentVolumeClaim and printPersistentVolumeClaim. The behavior
+// matches upstream's, except that the error for a changed spec omits the diff
+// of Go structs.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import { compareQuantities } from '../../../machinery/api/quantity.ts';
@@ -92,8 +93,8 @@ function checkClaim({ spec }: v1.PersistentVolumeClaim, root: Place): void {
   checkVolumeMode(spec.volumeMode, at.at('volumeMode'));
 }
 
-/** Validates a PVC update. An unset volumeName or storageClassName may be set,
- *  and a bound PVC may request more storage. */
+/** Validates a PVC update. volumeName and storageClassName may change only if
+ *  they were unset. A bound PVC may request more storage. */
 function checkKept(
   claim: v1.PersistentVolumeClaim,
   old: v1.PersistentVolumeClaim,

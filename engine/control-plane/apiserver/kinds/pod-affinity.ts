@@ -1,8 +1,8 @@
 // Expands matchLabelKeys and mismatchLabelKeys in a new Pod's affinity terms.
-// They select Pods whose value for a label equals, or differs from, the new
-// Pod's own.
+// For each listed label, matchLabelKeys selects Pods that have the same value
+// as the new Pod, and mismatchLabelKeys selects Pods that do not.
 // Upstream: applyMatchLabelKeysAndMismatchLabelKeys of
-// pkg/registry/core/pod/strategy.go. Same.
+// pkg/registry/core/pod/strategy.go.
 
 import type * as v1 from '../../../machinery/api/v1.ts';
 

@@ -1,7 +1,8 @@
 // The PodDisruptionBudget kind: limits how many Pods may be unavailable at
-// once. The disruption controller maintains its status, which evictions check.
+// once. The disruption controller maintains each budget's status, and the API
+// server checks that status before it evicts a Pod.
 // Upstream: pkg/registry/policy/poddisruptionbudget, pkg/apis/policy/validation
-// and printPodDisruptionBudget. Same.
+// and printPodDisruptionBudget.
 
 import type { IntOrString } from '../../../machinery/api/meta.ts';
 import type { PodDisruptionBudget } from '../../../machinery/api/policyv1.ts';

@@ -1,7 +1,7 @@
 // Update strategies for the ephemeralcontainers and resize subresources of a
 // Pod.
 // Upstream: pkg/registry/core/pod/strategy.go (podEphemeralContainersStrategy,
-// podResizeStrategy). As upstream, all other fields keep their old values.
+// podResizeStrategy). As in upstream, all other fields keep their old values.
 
 import type * as v1 from '../../../machinery/api/v1.ts';
 import { countSpec } from './update-strategy.ts';

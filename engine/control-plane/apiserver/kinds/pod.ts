@@ -1,7 +1,7 @@
-// The Pod kind: containers that run together on a node. Its larger parts have
-// their own files: schema/pod.ts, defaulting/pod.ts, validation/pod*.ts and
+// The Pod kind: containers that run together on a node. Most of the definition
+// is in other files: schema/pod.ts, defaulting/pod.ts, validation/pod*.ts and
 // printing/pod.ts.
-// Upstream: pkg/registry/core/pod. Same.
+// Upstream: pkg/registry/core/pod.
 
 import { dnsLabel } from '../../../machinery/api/names.ts';
 import { isFinished } from '../../../machinery/api/pods.ts';

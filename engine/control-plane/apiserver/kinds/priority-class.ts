@@ -1,6 +1,6 @@
 // The PriorityClass kind: assigns a scheduling priority to Pods.
 // Upstream: pkg/registry/scheduling/priorityclass and
-// pkg/apis/scheduling/{validation,helpers}. Same.
+// pkg/apis/scheduling/{validation,helpers}.
 
 import { priorityclasses } from '../../../machinery/api/resource.ts';
 import type { PriorityClass } from '../../../machinery/api/schedulingv1.ts';

@@ -1,6 +1,6 @@
 // The ReplicaSet kind: maintains a number of Pods from one template.
 // Upstream: pkg/registry/apps/replicaset, pkg/apis/apps/{v1,validation} and
-// printReplicaSet. Same.
+// printReplicaSet.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { replicasets } from '../../../machinery/api/resource.ts';

@@ -1,7 +1,7 @@
 // The ReplicationController kind: like a ReplicaSet, but its selector is a
 // plain label map.
 // Upstream: pkg/registry/core/replicationcontroller,
-// pkg/apis/core/{v1,validation} and printReplicationController. Same.
+// pkg/apis/core/{v1,validation} and printReplicationController.
 
 import { asReplicaSet }
   from '../../../machinery/api/replication-controller-conversion.ts';

@@ -1,7 +1,8 @@
 // The ResourceQuota kind: limits the total usage of a namespace.
 // admission/resource-quota.ts enforces it.
 // Upstream: pkg/registry/core/resourcequota, ValidateResourceQuota and
-// printResourceQuota. Same for the modeled fields.
+// printResourceQuota. The behavior matches upstream's for the fields that are
+// simulated.
 
 import { resourcequotas } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';

@@ -1,6 +1,6 @@
 // The RoleBinding and ClusterRoleBinding kinds, which grant a role to subjects.
 // Upstream: pkg/registry/rbac/{rolebinding,clusterrolebinding},
-// pkg/apis/rbac/{v1,validation} and printRoleBinding. Same.
+// pkg/apis/rbac/{v1,validation} and printRoleBinding.
 
 import { dnsSubdomain } from '../../../machinery/api/names.ts';
 import type { ClusterRoleBinding, RoleBinding, RoleRef, Subject }

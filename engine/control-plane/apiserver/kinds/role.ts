@@ -1,7 +1,7 @@
 // The Role and ClusterRole kinds, which list RBAC permissions.
 // Upstream: pkg/registry/rbac/{role,clusterrole} and pkg/apis/rbac/validation.
-// Same, except that there is no escalation check: users can grant permissions
-// that they do not hold.
+// The behavior matches upstream's, except that there is no escalation check:
+// users can grant permissions that they do not hold.
 
 import type { ClusterRole, PolicyRule, Role }
   from '../../../machinery/api/rbacv1.ts';

@@ -1,6 +1,5 @@
 // The RuntimeClass kind: selects the container runtime handler that runs a Pod.
 // Upstream: pkg/registry/node/runtimeclass and pkg/apis/node/validation.
-// Same.
 
 import { dnsLabel } from '../../../machinery/api/names.ts';
 import type { Overhead, RuntimeClass, Scheduling }

@@ -1,7 +1,8 @@
 // The Secret kind: like a ConfigMap, but for confidential data.
 // Upstream: pkg/registry/core/secret, ValidateSecret of
-// pkg/apis/core/validation and the conversion of stringData. Same, except that
-// the contents of Docker registry credentials are not parsed.
+// pkg/apis/core/validation and the conversion of stringData. The behavior
+// matches upstream's, except that the contents of Docker registry credentials
+// are not parsed.
 
 import { toBase64 } from '../../../machinery/api/base64.ts';
 import { isEqual } from '../../../machinery/api/equal.ts';

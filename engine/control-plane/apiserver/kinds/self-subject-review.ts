@@ -1,6 +1,6 @@
 // The SelfSubjectReview kind: tells callers which user the API server sees them
 // as.
-// Upstream: pkg/registry/authentication/selfsubjectreview. Same.
+// Upstream: pkg/registry/authentication/selfsubjectreview.
 
 import type { SelfSubjectReview }
   from '../../../machinery/api/authenticationv1.ts';

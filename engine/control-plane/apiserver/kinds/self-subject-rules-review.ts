@@ -1,6 +1,6 @@
 // The SelfSubjectRulesReview kind: lists the caller's permissions in a
 // namespace.
-// Upstream: pkg/registry/authorization/selfsubjectrulesreview. Same.
+// Upstream: pkg/registry/authorization/selfsubjectrulesreview.
 
 import type { SelfSubjectRulesReview, SubjectRulesReviewStatus }
   from '../../../machinery/api/authorizationv1.ts';

@@ -1,5 +1,5 @@
-// The ServiceAccount kind: a Pod's identity toward the API server.
-// Upstream: pkg/registry/core/serviceaccount. Same.
+// The ServiceAccount kind: the identity that a Pod uses to call the API server.
+// Upstream: pkg/registry/core/serviceaccount.
 
 import { serviceaccounts } from '../../../machinery/api/resource.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';

@@ -1,6 +1,6 @@
 // The Service kind: one stable address for a set of Pods.
 // Upstream: pkg/registry/core/service, pkg/apis/core/v1/defaults.go and
-// printService. Same for single-stack clusters.
+// printService. The behavior matches that of a single-stack cluster.
 
 import { dnsLabel } from '../../../machinery/api/names.ts';
 import { endpoints, services } from '../../../machinery/api/resource.ts';

@@ -1,6 +1,6 @@
 // The StatefulSet kind: Pods with stable names and their own storage.
 // Upstream: pkg/registry/apps/statefulset, pkg/apis/apps/{v1,validation} and
-// printStatefulSet. Same.
+// printStatefulSet.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { isEqual } from '../../../machinery/api/equal.ts';
@@ -17,7 +17,8 @@ import {
   countSpec, firstGeneration, keepSpec, keepStatus,
 } from './update-strategy.ts';
 
-/** A field declaration that is too long to fit on one line in `structs`. */
+/** One field declaration of the StatefulSet type. It is too long to fit on one
+ *  line of the `structs` string below. */
 const RETENTION = 'persistentVolumeClaimRetentionPolicy '
   + '*StatefulSetPersistentVolumeClaimRetentionPolicy';
 const RETAIN = { whenDeleted: 'Retain', whenScaled: 'Retain' };
@@ -107,8 +108,8 @@ function checkStatefulSet({ spec }: appsv1.StatefulSet, root: Place): void {
   checkSelectorAndTemplate(withClaims(spec), at, 'statefulset');
 }
 
-/** Adds a volume for each claim template. It replaces a volume of the same
- *  name. */
+/** Adds a volume to the Pod template for each volumeClaimTemplate, replacing
+ *  any volume that has the same name. */
 function withClaims(spec: appsv1.StatefulSetSpec): appsv1.StatefulSetSpec {
   const { template, volumeClaimTemplates = [] } = spec;
   if (volumeClaimTemplates.length === 0) return spec;

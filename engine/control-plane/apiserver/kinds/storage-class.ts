@@ -1,6 +1,6 @@
 // The StorageClass kind: a type of storage that PVCs can request.
 // Upstream: pkg/registry/storage/storageclass, ValidateStorageClass and
-// printStorageClass. Same.
+// printStorageClass.
 
 import { qualifiedName } from '../../../machinery/api/names.ts';
 import { storageclasses } from '../../../machinery/api/resource.ts';

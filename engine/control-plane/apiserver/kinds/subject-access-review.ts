@@ -2,8 +2,8 @@
 // may perform an action.
 // Upstream:
 // pkg/registry/authorization/{subject,selfsubject,localsubject}accessreview and
-// pkg/apis/authorization/validation. Same, but without field and label
-// selectors.
+// pkg/apis/authorization/validation. The behavior matches upstream's, but
+// without field and label selectors.
 
 import type { UserInfo } from '../../../machinery/api/authenticationv1.ts';
 import type {

@@ -1,5 +1,5 @@
 // The TokenReview kind: identifies the user behind a token.
-// Upstream: pkg/registry/authentication/tokenreview. Same.
+// Upstream: pkg/registry/authentication/tokenreview.
 
 import type { TokenReview, TokenReviewStatus }
   from '../../../machinery/api/authenticationv1.ts';

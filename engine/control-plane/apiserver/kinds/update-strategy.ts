@@ -1,6 +1,7 @@
 // Shared steps that prepare an object for storage: restoring fields that the
 // client may not change, and incrementing the generation.
-// Upstream: the per-kind strategies in pkg/registry. Same rules.
+// Upstream: the per-kind strategies in pkg/registry. The rules match
+// upstream's.
 
 import { copyOf } from '../../../kernel/copy.ts';
 import { isEqual } from '../../../machinery/api/equal.ts';

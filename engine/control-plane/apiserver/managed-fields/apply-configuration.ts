@@ -1,6 +1,7 @@
 // Validates a server-side apply configuration, and decodes the merged result.
-// Upstream: managedfields/internal/{versioncheck,structuredmerge}.go. Same
-// messages, except that a conversion error omits the object's name.
+// Upstream: managedfields/internal/{versioncheck,structuredmerge}.go. The
+// messages match upstream's, except that a conversion error omits the object's
+// name.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { apiVersionOf } from '../../../machinery/api/resource.ts';

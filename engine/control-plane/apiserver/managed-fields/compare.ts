@@ -1,6 +1,7 @@
 // Computes the fields that differ between two versions of an object.
-// Upstream: structured-merge-diff typed/compare.go. Same results, except that
-// only the first of several list items with the same keys is compared.
+// Upstream: structured-merge-diff typed/compare.go. The results match
+// upstream's, except that only the first of several list items with the same
+// keys is compared.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import { isRecord } from '../validation/decode.ts';

@@ -1,6 +1,6 @@
 // Detects server-side apply conflicts: changes to fields that another manager
 // owns.
-// Upstream: managedfields/internal/conflict.go. Same messages.
+// Upstream: managedfields/internal/conflict.go. The messages match upstream's.
 
 import { ApiError } from '../../../machinery/api/errors.ts';
 import { intersection, pathsOf } from './field-set.ts';

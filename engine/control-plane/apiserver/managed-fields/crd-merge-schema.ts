@@ -16,8 +16,9 @@ const SCALARS: Readonly<Record<string, Type>> = {
   integer: { kind: 'scalar', name: 'int64', isText: false },
 };
 
-/** Converts a schema to a Shape. `meta` holds the shapes of apiVersion, kind
- *  and metadata, and is passed only for the root object. */
+/** Converts a schema to a Shape (its server-side apply merge rules). `meta`
+ *  holds the Shapes of apiVersion, kind and metadata, and is passed only for
+ *  the top-level object. */
 export function customShape(
   schema: JSONSchemaProps | undefined,
   meta: Readonly<Record<string, Shape>> = {},
@@ -51,7 +52,7 @@ export function customShape(
   };
 }
 
-/** Builds a stub Struct that holds only field names. */
+/** Builds a placeholder type definition that lists only the field names. */
 function structWith(shapes: ReadonlyMap<string, Shape>): Struct {
   const fields = new Map([...shapes.keys()].map((name) =>
     [name, { name } as Field]));

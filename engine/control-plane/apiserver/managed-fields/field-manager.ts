@@ -1,7 +1,8 @@
 // Server-side apply and the tracking of field ownership in managedFields.
 // Upstream: apimachinery/pkg/util/managedfields and structured-merge-diff
-// merge/update.go. Same merges, conflicts and messages. Here, tracking starts
-// with an object's first apply. Its earlier fields are assigned to the manager
+// merge/update.go. The merges, conflicts and messages match upstream's. Unlike
+// upstream, ownership is tracked only from an object's first server-side apply.
+// The fields that already exist by then are assigned to the manager
 // "before-first-apply", with a separate entry for the status.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
@@ -24,9 +25,9 @@ import type { Writer } from './ownable-fields.ts';
 
 export interface FieldManager {
   /** Merges `config` into `live`, which is undefined for a new object. The
-   *  result still has to be read like a request body. Throws an ApiError: 400
-   *  for the wrong kind, 409 for an unforced conflict, 500 for invalid
-   *  fields. */
+   *  caller must still decode the result like a request body. Throws an
+   *  ApiError: 400 for the wrong kind, 409 for an unforced conflict, 500 for
+   *  invalid fields. */
   apply(
     writer: Writer,
     live: ApiObject | undefined,

@@ -1,7 +1,7 @@
 // Field sets in the tree format of managedFields. In memory, the set that
 // contains `.spec.replicas` is {"f:spec": {"f:replicas": {".": {}}}}.
-// Upstream: sigs.k8s.io/structured-merge-diff/fieldpath. Same steps, order and
-// messages.
+// Upstream: sigs.k8s.io/structured-merge-diff/fieldpath. The steps, order and
+// messages match upstream's.
 
 import { isRecord } from '../validation/decode.ts';
 
@@ -14,8 +14,8 @@ export interface FieldSet {
   [step: Step]: FieldSet;
 }
 
-/** The key that marks a node's own field as a member of the set, regardless of
- *  its children. */
+/** The key that puts a field itself in the set, whether or not any of its
+ *  children are. */
 const SELF = '.';
 /** The nesting limit, which is deeper than any field in the API. */
 const DEPTH_MAX = 100;
@@ -25,7 +25,8 @@ export function isEmptySet(set: FieldSet): boolean {
   return true;
 }
 
-/** Whether the field of the node itself is in the set. */
+/** Whether the set contains the field that this tree node stands for, as
+ *  opposed to just its children. */
 export function isSelfIn(node: FieldSet): boolean {
   return SELF in node;
 }
@@ -80,7 +81,8 @@ function combine(
     if (!isEmptySet(inner)) result[step] = inner;
   };
   for (const step in a) add(step);
-  // Skip the fields that only `b` has if none of them can be in the result.
+  // Skip the fields that are only in `b` if the operation never keeps such
+  // fields.
   if (!isKept(false, true)) return result;
   for (const step in b) {
     if (!(step in a)) add(step);

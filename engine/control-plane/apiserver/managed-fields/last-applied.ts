@@ -1,7 +1,9 @@
-// Lets kubectl switch from client-side to server-side apply without conflicts,
-// by taking over the fields in the last-applied-configuration annotation.
+// Lets kubectl switch from client-side to server-side apply without conflicts.
+// The server-side apply takes over the fields that the
+// last-applied-configuration annotation lists.
 // Upstream: managedfields/internal/lastapplied{manager,updater}.go, and
-// client-go/util/csaupgrade, which kubectl calls. Same outcome, in one step.
+// client-go/util/csaupgrade, which kubectl calls. This file reaches the same
+// result in a single step.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { LAST_APPLIED } from '../../../machinery/api/well-known.ts';
@@ -17,9 +19,9 @@ const KUBECTL = 'kubectl';
 /** The manager names under which a client-side apply may have been recorded. */
 const FORMER = [KUBECTL, 'kubectl-client-side-apply', 'before-first-apply'];
 
-/** Returns the fields of kubectl's last client-side apply that are still
- *  unchanged, and removes them from the FORMER managers. The set is empty
- *  unless `manager` is kubectl. */
+/** Returns the fields that kubectl's last client-side apply set and that have
+ *  not changed since. Also removes those fields from the managers listed in
+ *  FORMER. Returns an empty set unless `manager` is kubectl. */
 export function adopted(
   manager: string,
   live: ApiObject | undefined,

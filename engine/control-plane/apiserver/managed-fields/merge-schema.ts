@@ -11,8 +11,9 @@ import { isRecord } from '../validation/decode.ts';
 import { customShape } from './crd-merge-schema.ts';
 import type { FieldSet, Step } from './field-set.ts';
 
-/** The merge rules for a value. Undefined means an unknown type, whose maps are
- *  merged and whose lists are replaced. */
+/** The server-side apply merge rules for a value. Undefined means that the
+ *  value's type is unknown. In that case, maps are merged and lists are
+ *  replaced. */
 export type Shape = Known | undefined;
 
 interface Known {
@@ -28,7 +29,8 @@ interface Known {
   readonly below?: (name: string) => Shape | null;
 }
 
-/** The structs, and the map or list fields, that are replaced as a whole. */
+/** The object types, map fields and list fields that server-side apply replaces
+ *  as a whole. */
 const ATOMIC = new Set(('ConfigMapKeySelector EndpointAddress EndpointPort '
   + 'FileKeySelector JobStatus.conditions LabelSelector LocalObjectReference '
   + 'NodeSelector NodeSelectorTerm ObjectFieldSelector ObjectReference '
@@ -41,7 +43,8 @@ const ATOMIC = new Set(('ConfigMapKeySelector EndpointAddress EndpointPort '
 /** Fields that are merged even though their type is atomic. */
 const GRANULAR = new Set(['PersistentVolumeSpec.claimRef']);
 
-/** List map keys, by the item's struct name or by the list's `Struct.field`. */
+/** The fields that identify a list's items. Entries are keyed by the type name
+ *  of the items, or by the list's `Type.field`. */
 const KEYS: Readonly<Record<string, readonly string[]>> = {
   ContainerPort: ['containerPort', 'protocol'],
   ResourceClaim: ['name'],
@@ -74,8 +77,8 @@ export function shapeOfRoot(resource: Resource): Shape {
   };
 }
 
-/** Returns the shape of a map value or struct field, or null if the struct has
- *  no such field. */
+/** Returns the merge rules for a map value or an object's field. Returns null
+ *  if the object's type has no such field. */
 export function shapeAt(shape: Shape, name: string): Shape | null {
   if (shape === undefined) return undefined;
   const { struct, type, below } = shape;
@@ -125,7 +128,7 @@ export function isPlain(value: unknown): boolean {
   return true;
 }
 
-/** Returns the shape of the field or list item that `step` selects. */
+/** Returns the merge rules for the field or list item that `step` selects. */
 export function shapeBelow(shape: Shape, step: Step): Shape {
   if (!step.startsWith('f:')) return shapeOfItems(shape);
   return shapeAt(shape, step.slice(2)) ?? undefined;
@@ -148,8 +151,8 @@ export function stepTo(
     ? undefined : `k:${JSON.stringify(Object.fromEntries(found))}`;
 }
 
-/** Adds every struct field that has a descendant in the set. Map keys and list
- *  items are not added this way. */
+/** Extends a field set with the parent fields of its members. Only fields
+ *  declared in the schema are added, not map keys or list items. */
 export function withNamed(set: FieldSet, shape: Shape): FieldSet {
   const result: FieldSet = {};
   for (const step in set) {

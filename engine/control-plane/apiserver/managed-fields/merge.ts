@@ -1,7 +1,7 @@
 // Merges an apply configuration into an object, and removes fields from an
 // object. Untouched subtrees are shared, not copied.
-// Upstream: structured-merge-diff typed/{merge,remove}.go. Same results, the
-// order of list items included.
+// Upstream: structured-merge-diff typed/{merge,remove}.go. The results match
+// upstream's, including the order of list items.
 
 import { copyOf } from '../../../kernel/copy.ts';
 import { put } from '../patch/merge-patch.ts';
@@ -30,8 +30,8 @@ export function merge(live: unknown, sent: unknown, shape: Shape): unknown {
   return changed ?? live;
 }
 
-/** Merges two lists. Items in `sent` keep the order in which they were sent,
- *  and the other live items keep their positions among them. */
+/** Merges two lists. The items of `sent` keep their order. Items that are only
+ *  in `live` keep their positions relative to the sent items. */
 function mergeItems(
   live: readonly unknown[],
   sent: readonly unknown[],
@@ -59,7 +59,8 @@ function mergeItems(
     }
     const next = after[s];
     if (next === undefined) continue;
-    // If several live items have the same keys, merge with none of them.
+    // If several live items have the same keys, do not merge the sent item with
+    // any of them.
     const at = before.indexOf(next);
     const known = at === before.lastIndexOf(next) ? live[at] : undefined;
     result.push(merge(known, sent[s], shapeBelow(shape, next)));

@@ -20,9 +20,9 @@ export interface Writer {
   readonly date: Time;
 }
 
-/** Returns the field owners of an object. Before its first apply, two
- *  "before-first-apply" entries represent all earlier writers: one for the
- *  object and one for its status. */
+/** Returns the field owners of an object. If the object has never been
+ *  server-side applied, all earlier writers are represented by two
+ *  "before-first-apply" entries: one for the status and one for the rest. */
 export function ownersOf(writer: Writer, live: ApiObject): Owners {
   const { resource, date } = writer;
   const entries = live.metadata.managedFields ?? [];

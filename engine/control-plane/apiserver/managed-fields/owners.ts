@@ -1,8 +1,8 @@
 // Parses and serializes metadata.managedFields, which records the owners of
 // each field.
-// Upstream: apimachinery/pkg/util/managedfields/internal/managedfields.go. Same
-// entries in the same order, except that entries for another API version of the
-// kind are dropped.
+// Upstream: apimachinery/pkg/util/managedfields/internal/managedfields.go. The
+// entries and their order match upstream's, except that entries for another API
+// version of the kind are dropped.
 
 import type { ManagedFieldsEntry } from '../../../machinery/api/meta.ts';
 import { isEmptySet, readSet, writtenSet } from './field-set.ts';

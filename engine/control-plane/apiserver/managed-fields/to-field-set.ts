@@ -1,8 +1,8 @@
 // Collects the fields that an apply configuration sets, and validates their
 // types.
-// Upstream: structured-merge-diff typed/{tofieldset,validate}.go. Same fields
-// and messages, computed in one pass. Here, a value of the wrong type is
-// printed as JSON.
+// Upstream: structured-merge-diff typed/{tofieldset,validate}.go. The fields
+// and messages match upstream's, but are computed in a single pass. Unlike
+// upstream, a value of the wrong type is printed as JSON.
 
 import { goText } from '../patch/patch-body.ts';
 import { DEPTH_MAX } from '../patch/merge-patch.ts';

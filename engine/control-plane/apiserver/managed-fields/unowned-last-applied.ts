@@ -1,9 +1,12 @@
-// The field manager for clusters that a real kubectl connects to. After a
-// server-side apply, kubectl takes over all fields of the manager that owns the
-// last-applied-configuration annotation, and removes those missing from its
-// manifest. Here that manager would be "before-first-apply", which represents
-// all earlier writers. So the annotation is left unowned, and last-applied.ts
-// transfers only the fields that it lists.
+// The field manager for clusters that a real kubectl connects to. It leaves the
+// last-applied-configuration annotation without an owner.
+//
+// After a server-side apply, kubectl looks for the manager that owns the
+// annotation. It takes over all of that manager's fields and removes the ones
+// that its manifest lacks. In this simulator, that manager would be
+// "before-first-apply", so kubectl would remove the fields of all earlier
+// writers. Instead, last-applied.ts transfers only the fields that the
+// annotation lists.
 // Upstream: migrateToSSAIfNecessary in kubectl/pkg/cmd/apply.
 
 import { apiVersionOf } from '../../../machinery/api/resource.ts';

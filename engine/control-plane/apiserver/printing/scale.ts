@@ -1,5 +1,6 @@
 // Table output for the Scale subresource.
-// Upstream: pkg/printers/internalversion printScale. Same columns.
+// Upstream: pkg/printers/internalversion printScale. The columns match
+// upstream's.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { age, columns } from './column.ts';

@@ -1,6 +1,6 @@
 // Keeps the endpoints of the `kubernetes` Service in sync with the live API
-// servers. Each server renews an etcd key that has a 15 s TTL, and publishes
-// the addresses of all keys that it finds.
+// servers. Each server renews its own etcd key, which has a 15 s TTL. It then
+// publishes the addresses of all servers whose keys still exist.
 // Upstream: pkg/controlplane/reconcilers/lease.go, with the same intervals.
 
 import type { Process } from '../../../kernel/process.ts';

@@ -1,5 +1,5 @@
-// Checks whether etcd still has a quorum, and fails health checks and cached
-// reads while it does not.
+// Checks whether etcd still has a quorum. Without one, the API server fails its
+// health checks and stops serving reads from its caches.
 // Upstream: the etcd checks of storagebackend/factory, and the cacher, whose
 // watch requires a leader. This server probes etcd every second, while upstream
 // probes only when a client calls a health endpoint.
@@ -17,8 +17,8 @@ const PERIOD_MS: Millis = 1_000;
 /** Upstream's --etcd-healthcheck-timeout plus one probe period: how long etcd
  *  may be silent before health checks fail. */
 const UNWELL_MS: Millis = PERIOD_MS + 2_000;
-/** How long real API servers kept their caches without etcd in our
- *  recordings. */
+/** How long the caches keep serving while etcd is unreachable. The value was
+ *  measured on real API servers. */
 const STALE_MS: Millis = 33_000;
 
 export class StoreHealth {
@@ -37,8 +37,8 @@ export class StoreHealth {
     };
     clock.every(PERIOD_MS, () => {
       void store.range(KEY).then(answered, () => {});
-      // Count probes instead of elapsed time, so that a server that was paused
-      // keeps its caches.
+      // Count probes instead of elapsed time, so that an API server does not
+      // drop its caches just because its own process was paused.
       checks += 1;
       if (this.#isStale || checks * PERIOD_MS <= STALE_MS) return;
       this.#isStale = true;

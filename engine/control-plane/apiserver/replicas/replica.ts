@@ -1,5 +1,6 @@
-// The extra duties of an API server in a highly available control plane. They
-// are passed in as a plugin, so a lone API server runs none of them.
+// The extra work that an API server does as one of several replicas in a highly
+// available control plane. This code is passed to the server as a plugin, so a
+// single API server runs none of it.
 
 import type { ServerContext } from '../../../machinery/contract/component.ts';
 import { SAID }
@@ -10,8 +11,8 @@ import { FencedStore } from './service-allocation-fence.ts';
 import { announceForever, withdraw } from './endpoint-reconciler.ts';
 import { StoreHealth } from './etcd-health.ts';
 
-/** Creates the duties of one API server replica. `ip` is the address of its
- *  machine. */
+/** Creates the high-availability plugin for one API server replica. `ip` is the
+ *  address of the machine that the replica runs on. */
 export function replicaOf(
   ctx: ServerContext & { readonly store: Storage },
   ip: string,

@@ -1,9 +1,10 @@
-// The store for an API server that has replicas. It prevents two Services from
-// getting the same cluster IP or node port, even though each replica allocates
-// them from its own cache.
-// Upstream: IPAddress objects and the key ranges/servicenodeports. Here, one
-// fence key guards both. If a replica picks a value that another has just
-// allocated, it rejects the request, whereas upstream picks again.
+// The etcd client for an API server that is one of several replicas. Each
+// replica allocates cluster IPs and node ports from its own cache, so this
+// client prevents two Services from getting the same one.
+// Upstream: IPAddress objects and the key ranges/servicenodeports. In this
+// simulator, a single etcd key (the fence) guards both IPs and ports. If a
+// replica picks a value that another replica has just allocated, the request is
+// rejected. Upstream picks another value instead.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Random } from '../../../kernel/random.ts';
@@ -22,8 +23,8 @@ import { invalidValue } from '../validation/cause.ts';
 import type { Cause } from '../validation/cause.ts';
 
 const FENCE = '/registry/ranges/services';
-/** The maximum backoff after the first lost race. It doubles on each retry, up
- *  to RETRY_MAX_MS. */
+/** The longest random delay after the first conflict with another writer. It
+ *  doubles on each retry, up to RETRY_MAX_MS. */
 const RETRY_MS: Millis = 20;
 const RETRY_MAX_MS: Millis = 2_000;
 
@@ -55,9 +56,11 @@ export class FencedStore extends PatientStore {
     ));
   }
 
-  /** Bumps the fence key, checks all Services stored before that, and writes
-   *  only if the fence has not changed since. Of two concurrent writers, one is
-   *  therefore certain to see the other's Service. */
+  /** Writes a Service without racing other API servers. First updates the fence
+   *  (an etcd key that all replicas share), then checks the Services stored up
+   *  to that point for clashes. The write succeeds only if the fence has not
+   *  changed since. Of two concurrent writers, one is therefore certain to see
+   *  the other's Service. */
   *#behindFence(
     wanted: v1.Service,
     write: (fence: Compare) => Process<TxnResult>,

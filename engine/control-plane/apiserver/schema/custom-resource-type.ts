@@ -1,6 +1,6 @@
-// The type information of a custom resource. Built-in kinds have struct
-// definitions, while a custom resource is decoded and defaulted from its
-// schema.
+// The type information of a custom resource. Built-in kinds have type
+// definitions in the code, but a custom resource is decoded and defaulted from
+// the schema in its CRD.
 // Upstream: apiextensions-apiserver's schemaCoercingDecoder and
 // unstructuredDefaulter.
 

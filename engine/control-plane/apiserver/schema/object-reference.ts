@@ -1,6 +1,6 @@
-// The struct definition of ObjectReference, in the notation that schema.ts
+// The fields of the ObjectReference type, in the notation that schema.ts
 // describes.
-// Upstream: api/core/v1 types.go. Same fields.
+// Upstream: api/core/v1 types.go. The fields match upstream's.
 
 export const REFERENCE_TYPES = `
 ObjectReference: kind string, namespace string, name string, uid string,

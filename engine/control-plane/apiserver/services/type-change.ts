@@ -1,7 +1,7 @@
 // Clears the fields that no longer apply when a Service changes type, so that
 // patching only `type` is valid.
 // Upstream: dropTypeDependentFields of pkg/registry/core/service/strategy.go.
-// Same. Cluster IPs and node ports are dropped in service-addresses.ts.
+// Cluster IPs and node ports are dropped in service-addresses.ts.
 
 import { isExternallyAccessible, needsHealthCheck }
   from '../../../machinery/api/service-types.ts';
@@ -22,8 +22,9 @@ const DEPENDENT: readonly (readonly [keyof Spec, (spec: Spec) => boolean])[] = [
   ['internalTrafficPolicy', ({ type }) => type !== 'ExternalName'],
 ];
 
-/** Drops the fields that applied to `old` but no longer apply. A field that
- *  this update also changed is kept, and left to validation. */
+/** Drops the fields that were valid for the Service's old spec but are not
+ *  valid for its new one. If the update also changed such a field, the field is
+ *  kept so that validation can check it. */
 export function withoutOutgrown(service: v1.Service, old: Spec): v1.Service {
   const { spec } = service;
   const dropped = DEPENDENT.filter(([field, hasUse]) =>

@@ -64,8 +64,8 @@ class Members implements Pick<Network, 'call' | 'open'> {
     };
   }
 
-  /** Sends a request, and retries it on the next member only if that cannot
-   *  apply a write twice. */
+  /** Sends a request. If it fails, retries on the next etcd member, unless a
+   *  retry could apply a write twice. */
   #ask(request: StorageRequest, tries: number): Call<Message> {
     const at = this.#current;
     const options = { timeoutMs: SILENCE_MS };

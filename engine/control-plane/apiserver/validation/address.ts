@@ -1,6 +1,6 @@
 // Validates IP addresses, CIDR ranges and endpoint ports.
-// Upstream: pkg/apis/core/validation and pkg/apis/discovery/validation. Here,
-// IPv6 addresses get only a rough syntax check.
+// Upstream: pkg/apis/core/validation and pkg/apis/discovery/validation. In this
+// simulator, IPv6 addresses get only a rough syntax check.
 
 import type { EndpointPort } from '../../../machinery/api/discoveryv1.ts';
 import { addressRange, isAddress, placeOf }

@@ -1,6 +1,6 @@
 // Validates a Pod's dnsConfig.
-// Upstream: pkg/apis/core/validation validatePodDNSConfig. Same limits and
-// messages.
+// Upstream: pkg/apis/core/validation validatePodDNSConfig. The limits and
+// messages match upstream's.
 
 import { dnsSubdomain } from '../../../machinery/api/names.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';
@@ -54,8 +54,8 @@ function checkSearches(searches: readonly string[], at: Place): void {
     if (search === '.') return;
     const name = withoutDot(search);
     const isFormed = name.split('.').every((label) => SEARCH_LABEL.test(label));
-    // Upstream's error message shows the example and pattern for a name without
-    // underscores.
+    // Upstream's error message shows the example and pattern for an ordinary
+    // name, even though underscores are allowed here.
     place.name(name, () => dnsSubdomain(isFormed ? name.replaceAll('_', 'x')
       : name).map((text) => text.replace("'-' or", "'_', '-' or")));
   });

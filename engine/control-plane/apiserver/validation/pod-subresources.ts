@@ -1,7 +1,8 @@
 // Validates updates to a Pod through its ephemeralcontainers and resize
 // subresources.
 // Upstream: pkg/apis/core/validation ValidatePodEphemeralContainersUpdate and
-// ValidatePodResize. Same errors, without the diff of Go structs.
+// ValidatePodResize. The errors match upstream's, without the diff of Go
+// structs.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import { dnsLabel } from '../../../machinery/api/names.ts';

@@ -1,7 +1,7 @@
 // Validates the fields that control how a Service is reached: external IPs,
 // traffic policies and load balancer settings.
 // Upstream: validateService and ValidateLoadBalancerStatus of
-// pkg/apis/core/validation. Same messages.
+// pkg/apis/core/validation. The messages match upstream's.
 
 import { isExternallyAccessible, needsHealthCheck }
   from '../../../machinery/api/service-types.ts';

@@ -1,6 +1,6 @@
 // Validation and printing shared by PVCs and PersistentVolumes: access modes,
 // sizes and StorageClass names.
-// Upstream: pkg/apis/core/validation and pkg/printers. Same.
+// Upstream: pkg/apis/core/validation and pkg/printers.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { dnsSubdomain } from '../../../machinery/api/names.ts';

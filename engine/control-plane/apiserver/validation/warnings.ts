@@ -1,6 +1,7 @@
 // Warnings that the API server returns for objects that it still accepts.
-// Upstream: pkg/api/pod/warnings.go and pkg/api/node/util.go. Same messages and
-// order, without those for long-removed annotations and volume types.
+// Upstream: pkg/api/pod/warnings.go and pkg/api/node/util.go. The messages and
+// their order match upstream's. Warnings about long-removed annotations and
+// volume types are omitted.
 
 import type { ApiObject } from '../../../machinery/api/meta.ts';
 import { dnsLabel } from '../../../machinery/api/names.ts';

@@ -1,5 +1,5 @@
 // Validation shared by the workload kinds, which create Pods from a template.
-// Upstream: pkg/apis/apps/validation. Same.
+// Upstream: pkg/apis/apps/validation.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { matchesLabels } from '../../../machinery/api/selectors.ts';
@@ -62,8 +62,9 @@ export function checkReplicaTemplate(
 
 type Counts = Readonly<Record<string, number | undefined>>;
 
-/** Checks that the status counts in `all` are not negative, and that the ready,
- *  available and `limited` counts do not exceed `replicas`. */
+/** Checks a workload's status counts. The fields named in `all` must not be
+ *  negative. The ready count, the available count and the field named by
+ *  `limited` must not exceed `replicas`. */
 export function checkCounts(
   status: appsv1.DeploymentStatus | appsv1.ReplicaSetStatus,
   at: Place,

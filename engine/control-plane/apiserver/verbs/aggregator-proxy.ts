@@ -1,7 +1,7 @@
 // Proxies requests for aggregated kinds, such as metrics, to the component that
 // serves them.
-// Upstream: kube-aggregator, with an APIService for each such group. Here the
-// kinds are built in, and only reads are proxied.
+// Upstream: kube-aggregator, which uses an APIService for each aggregated API
+// group. In this simulator, the kinds are built in, and only reads are proxied.
 
 import type { Process } from '../../../kernel/process.ts';
 import { ApiError, isApiError } from '../../../machinery/api/errors.ts';

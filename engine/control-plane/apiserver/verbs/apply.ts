@@ -1,6 +1,7 @@
 // The server-side apply verb: a patch that creates the object if it does not
 // exist.
-// Upstream: apiserver/pkg/endpoints/handlers/patch.go. Same steps and errors.
+// Upstream: apiserver/pkg/endpoints/handlers/patch.go. The steps and errors
+// match upstream's.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isAlreadyExists, isNotFound } from '../../../machinery/api/errors.ts';
@@ -46,6 +47,6 @@ function newObject(
       + `specified uid ${uid}, and no existing object was found`);
   }
   checkName(target, object);
-  // As upstream, ignore a resourceVersion when the apply creates the object.
+  // As in upstream, ignore a resourceVersion when the apply creates the object.
   return { ...object, metadata: { ...object.metadata, resourceVersion: '' } };
 }

@@ -1,8 +1,9 @@
 // Manages the lifecycle of CustomResourceDefinitions: accepts their names,
 // serves their kinds, and deletes their custom resources when a CRD is deleted.
 // Upstream: the naming, establishing and finalizing controllers of
-// apiextensions-apiserver, and customresource_handler.go. Same conditions and
-// order, but one process does the work of all three.
+// apiextensions-apiserver, and customresource_handler.go. The conditions and
+// their order match upstream's, but a single loop does the work of all three
+// controllers.
 
 import type { Process, Wait } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
@@ -29,8 +30,9 @@ type Definition = CustomResourceDefinition;
 const LOOK_MS: Millis = 5_000;
 const RETRY_MS: Millis = 1_000;
 
-/** Keeps the served kinds in sync with the stored CRDs from startup on, and
- *  moves each CRD through its lifecycle. Idle while there are no CRDs. */
+/** Keeps the kinds that the API server serves in sync with the stored CRDs, and
+ *  moves each CRD through its lifecycle. Runs from startup, but is idle while
+ *  there are no CRDs. */
 export function* serveDefinitions(registry: Registry): Process {
   const definitions = new Definitions(registry);
   for (;;) {
@@ -77,8 +79,8 @@ class Definitions {
     this.#wake();
   }
 
-  /** Watches CRDs like a client, but synchronously, so that any request after a
-   *  change already sees it. */
+  /** Watches CRDs. Unlike a client's watch, this one is notified synchronously,
+   *  so the very next request already sees a changed CRD. */
   #follow(): void {
     const changed = (): void => {
       this.#serve();

@@ -1,7 +1,7 @@
-// Decides which of a CustomResourceDefinition's names are accepted: those that
-// no other CRD in its group uses.
+// Decides which of a CustomResourceDefinition's names to accept. A name is
+// accepted if no other CRD in the same API group uses it.
 // Upstream: apiextensions-apiserver/pkg/controller/status/naming_controller.go.
-// Same order, conditions and messages.
+// The order, conditions and messages match upstream's.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import type {

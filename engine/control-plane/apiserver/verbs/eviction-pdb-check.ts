@@ -1,6 +1,7 @@
 // Checks an eviction against the Pod's PodDisruptionBudget and, if it is
 // allowed, decrements disruptionsAllowed.
-// Upstream: pkg/registry/core/pod/storage/eviction.go. Same rules and messages.
+// Upstream: pkg/registry/core/pod/storage/eviction.go. The rules and messages
+// match upstream's.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isPodReady } from '../../../machinery/api/conditions.ts';

@@ -1,5 +1,5 @@
-// Updates managedFields on writes. Only objects that have been server-side
-// applied have managedFields, so all other writes cost just one check.
+// Updates managedFields on writes. An object has managedFields only after a
+// server-side apply, so writes to other objects skip this work after one check.
 // Upstream: managerOrUserAgent in apiserver/pkg/endpoints/handlers/create.go,
 // fieldmanager/equality.go.
 
@@ -38,8 +38,8 @@ export function hasRecord({ metadata }: ApiObject): boolean {
   return metadata.managedFields !== undefined;
 }
 
-/** Describes the client behind a write. Without a fieldManager option, its
- *  manager name is its user name up to the first slash. */
+/** Describes the client behind a write. If the request has no fieldManager
+ *  option, the manager name is the user name up to the first slash. */
 function writerOf(
   { clock }: Registry,
   { kind: { resource }, subresource, options, user }: Target,

@@ -11,8 +11,8 @@ import { badRequest } from '../refusals.ts';
 import { askKubelet, podOf } from './exec.ts';
 import type { Registry, Target } from './registry.ts';
 
-/** The timeout for the kubelet's reply, on top of the time that the request may
- *  wait for new lines. */
+/** How long to wait for the kubelet's reply. This is added to the time that the
+ *  request may spend waiting for new log lines. */
 const TIMEOUT_MS = 20_000;
 /** The empty log returned for an unscheduled Pod. */
 const NOTHING: LogOutcome = { text: '', next: 0, isOver: true };

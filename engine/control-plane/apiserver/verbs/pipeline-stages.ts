@@ -1,8 +1,9 @@
-// The pipeline stages at which the API server may reject a create, and what
-// each reports when a request is traced.
+// Types for tracing a create request through the API server: the pipeline
+// stages that may reject the request, and the data recorded at each stage.
 // Upstream: DefaultBuildHandlerChain of apiserver/pkg/server/config.go, then
-// endpoints/handlers/create.go. Same order, without API Priority and Fairness.
-// Upstream has no such reports.
+// endpoints/handlers/create.go. The stages are in upstream's order, but API
+// Priority and Fairness is omitted.
+// Upstream does not trace requests in this way.
 
 import type { UserInfo } from '../../../machinery/api/authenticationv1.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';
@@ -26,8 +27,8 @@ export interface Passage {
  *  passes. */
 export type Follower = (passage: Passage) => void;
 
-/** The result of a traced request. An error response comes from the stage after
- *  the last one in `passages`. */
+/** The result of a traced request. If the response is an error, the request was
+ *  rejected by the first stage that `passages` does not list. */
 export interface Followed {
   readonly passages: readonly Passage[];
   readonly response: HttpResponse;

@@ -1,7 +1,7 @@
 // The pods/portforward subresource, which relays a connection to a Pod's port
 // through the node's kubelet.
-// Upstream: pkg/registry/core/pod/rest/subresources.go. Here it is one request
-// and one reply instead of streams.
+// Upstream: pkg/registry/core/pod/rest/subresources.go. Unlike upstream, a
+// forwarded connection is one request and one reply instead of a stream.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { PortForwardOptions }

@@ -1,7 +1,7 @@
 // Charges a new object to its namespace's ResourceQuotas before it is stored.
 // All quotas are checked first, and then each one's usage is updated.
-// Upstream: apiserver/pkg/admission/plugin/resourcequota/controller.go. Same
-// writes, but requests are not batched.
+// Upstream: apiserver/pkg/admission/plugin/resourcequota/controller.go. The
+// writes match upstream's, but requests are not batched.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isTerminating } from '../../../machinery/api/pods.ts';

@@ -1,7 +1,7 @@
 // Random number generators for the UIDs and generated names of new objects.
-// Upstream: none; it draws both from one global source. Here each group of
-// objects has its own generator, so that an extra Event does not change the
-// names of later Pods.
+// Upstream: no equivalent. A real API server uses one global random source. In
+// this simulator, each group of objects has its own generator, so that an extra
+// Event does not change the names of later Pods.
 
 import type { Random } from '../../../kernel/random.ts';
 import type { ObjectMeta } from '../../../machinery/api/meta.ts';
@@ -21,9 +21,9 @@ export class RandomSources {
     this.#random = random;
   }
 
-  /** Returns the generator for a new object. Objects with the same
-   *  generateName, such as a ReplicaSet's Pods, share one, as do all explicitly
-   *  named objects of a kind. */
+  /** Returns the random generator for a new object. Objects with the same
+   *  generateName, such as a ReplicaSet's Pods, share a generator. All
+   *  explicitly named objects of a kind also share one. */
   of(
     { resource }: Resource,
     { name, generateName, namespace }: ObjectMeta,
@@ -39,8 +39,9 @@ export class RandomSources {
     return source;
   }
 
-  /** Clears the cache. The parent generator is forked too, or a recreated
-   *  generator would repeat its UIDs. */
+  /** Discards the cached generators. Also replaces the parent generator that
+   *  they derive from, because otherwise a recreated generator would repeat
+   *  earlier UIDs. */
   #beginAnew(): void {
     this.#sources.clear();
     this.#random = this.#random.fork('anew');

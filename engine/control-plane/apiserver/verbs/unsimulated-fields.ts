@@ -1,7 +1,7 @@
 // Fields that are stored as on a real API server but have no effect in the
 // simulated cluster. Setting one through kubectl produces a warning.
 // docs/manifests.md has the same list.
-// Upstream: none; all of these fields work there.
+// Upstream: no equivalent. All of these fields work on a real cluster.
 
 import { isEqual } from '../../../machinery/api/equal.ts';
 import type { ApiObject } from '../../../machinery/api/meta.ts';
@@ -10,8 +10,9 @@ import { DEFAULTS } from '../defaulting/defaults.ts';
 import { rootOf, structOf } from '../schema/index.ts';
 import type { Struct, Type } from '../schema/index.ts';
 
-/** Each reason, with the `Struct.field` names that it applies to. A value after
- *  `=` is what the simulation does anyway, and causes no warning. */
+/** Pairs each reason for a warning with the fields (`Type.field`) that it
+ *  applies to. In `Type.field=value`, the value describes what the simulation
+ *  does anyway, so setting that value causes no warning. */
 const LIST: readonly (readonly [reason: string, fields: string])[] = [
   ['an empty folder of the node takes its place', `PersistentVolumeSpec.nfs
     PersistentVolumeSpec.csi
@@ -67,7 +68,7 @@ interface Entry {
   readonly neutral: string | undefined;
 }
 
-/** The fields that have no effect, keyed by 'Struct.field'. */
+/** The fields that have no effect in the simulation, keyed by 'Type.field'. */
 export const WITHOUT_EFFECT: ReadonlyMap<string, Entry> = new Map(
   LIST.flatMap(([reason, fields]) => fields.trim().split(/\s+/).map((text) => {
     const [field = '', neutral] = text.split('=');
@@ -113,7 +114,7 @@ function walk(
   }
 }
 
-/** Maps a struct to another struct whose fields it shares. */
+/** Maps an API type to another type that has the same fields. */
 const OTHER_NAMES: Readonly<Record<string, string>> = {
   EphemeralContainer: 'Container',
 };
@@ -127,7 +128,8 @@ function descend(type: Type, value: unknown, path: string, tell: Tell): void {
   }
 }
 
-/** Whether a field is empty, has its default, or has its neutral value. */
+/** Whether setting a field needs no warning: its value is empty, is the
+ *  default, or is what the simulation does anyway. */
 function isNeutral(
   struct: string,
   field: string,

@@ -1,6 +1,6 @@
 // The CronJob controller: creates Jobs on schedule and deletes old ones.
-// Upstream: pkg/controller/cronjob/cronjob_controllerv2.go. Same writes and
-// Events.
+// Upstream: pkg/controller/cronjob/cronjob_controllerv2.go. The writes and
+// Events match upstream's.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
@@ -68,9 +68,9 @@ class CronJobController {
     return parseTime(this.#ctx.clock.date());
   }
 
-  /** Returns how long to delay the sync after an update. A changed schedule
-   *  waits for its next run, so that its past times are not treated as
-   *  missed. */
+  /** Returns how long to delay the sync after a CronJob is updated. If the
+   *  schedule changed, the sync waits for the next scheduled time, so that past
+   *  times in the new schedule do not count as missed. */
   #pauseAfter(before: batchv1.CronJob, after: batchv1.CronJob): Millis {
     const isSame = before.spec.schedule === after.spec.schedule
       && before.spec.timeZone === after.spec.timeZone;
@@ -110,9 +110,9 @@ class CronJobController {
     this.#ctx.client.events.event(cronJob, type, reason, message);
   }
 
-  /** Updates status.active and lastSuccessfulTime, with one Event for each Job
-   *  that finished or disappeared. The Jobs in `old` were just deleted and
-   *  already have their Event. */
+  /** Updates status.active and lastSuccessfulTime, and records an Event for
+   *  each Job that finished or disappeared. The Jobs in `old` get no Event
+   *  here, because they already got one when they were deleted. */
   *#lookAtJobs(
     cronJob: batchv1.CronJob,
     own: readonly batchv1.Job[],
@@ -281,8 +281,8 @@ function startOf({ metadata, status }: batchv1.Job): string {
   return `${status.startTime ?? ''} ${metadata.name}`;
 }
 
-/** Builds the Job for a scheduled time. Its name includes the minute, so the
- *  API server rejects a duplicate for the same time. */
+/** Builds the Job for a scheduled time. The Job's name includes the scheduled
+ *  minute, so the API server rejects a second Job for the same time. */
 function jobOf(cronJob: batchv1.CronJob, due: Millis) {
   const { metadata: { name, namespace }, spec } = cronJob;
   const { jobTemplate, timeZone = 'UTC' } = spec;

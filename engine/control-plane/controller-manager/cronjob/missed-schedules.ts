@@ -1,5 +1,5 @@
 // Computes a CronJob's missed and upcoming schedule times.
-// Upstream: pkg/controller/cronjob/utils.go. Same. As upstream, the number of
+// Upstream: pkg/controller/cronjob/utils.go. As in upstream, the number of
 // missed times is only estimated, so an irregular schedule may skip a run after
 // a long pause.
 
@@ -10,10 +10,10 @@ import { nextTime } from '../../../machinery/formats/cron.ts';
 import type { Schedule } from '../../../machinery/formats/cron.ts';
 import type { TimeZone } from '../../../machinery/formats/time-zone.ts';
 
-/** Added to each delay, so that a slightly slow clock has still reached the
- *  scheduled minute. */
+/** A margin added to each delay, so that the scheduled minute has begun even if
+ *  the clock is slightly slow. */
 const LATER_MS: Millis = 100;
-/** More missed schedule times than this cause a warning. */
+/** The controller warns if a CronJob has missed more runs than this. */
 const MANY = 100;
 
 /** A CronJob's parsed schedule and time zone. */

@@ -1,8 +1,8 @@
 // The DaemonSet controller: runs one Pod on each eligible node and updates them
 // node by node.
-// Upstream: pkg/controller/daemon/{daemon_controller,update}.go. Same writes
-// and Events. Here, Pods are watched only once a DaemonSet exists, and orphaned
-// Pods are not adopted.
+// Upstream: pkg/controller/daemon/{daemon_controller,update}.go. The writes and
+// Events match upstream's. In this simulator, Pods are watched only once a
+// DaemonSet exists, and orphaned Pods are not adopted.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../kernel/time.ts';
@@ -29,8 +29,9 @@ import { statusOf } from './status.ts';
 const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation';
 const WORKERS = 2;
 const BURST = 250;
-/** The initial backoff for replacing failed Pods on a node. The first failure
- *  is replaced immediately, and the delay doubles with each later one. */
+/** The initial backoff for replacing failed Pods on a node. The first failed
+ *  Pod is replaced immediately, and the delay doubles with each later
+ *  failure. */
 const FAILED_MS: Millis = 1_000;
 const FAILED_MS_MAX: Millis = 15 * 60_000;
 
@@ -58,7 +59,7 @@ class DaemonSetController {
   readonly #control: PodControl;
   /** The latest failure, by DaemonSet key and then by node name. */
   readonly #failures = new Map<Key, Map<string, Failure>>();
-  /** Set when the first DaemonSet appears. */
+  /** The Pod index, created when the first DaemonSet appears. */
   #pods: PodsByOwner | undefined;
   #revisions: Revisions | undefined;
 

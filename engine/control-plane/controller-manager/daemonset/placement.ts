@@ -1,6 +1,6 @@
 // Decides which nodes should run a DaemonSet's Pods, and pins each Pod to its
 // node.
-// Upstream: NodeShouldRunDaemonPod and pkg/controller/daemon/util. Same.
+// Upstream: NodeShouldRunDaemonPod and pkg/controller/daemon/util.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import type { New } from '../../../machinery/api/meta.ts';
@@ -82,8 +82,8 @@ export function forNode(pod: New<v1.Pod>, name: string): New<v1.Pod> {
   };
 }
 
-/** The node that the Pod runs on or, until it is bound, the one that its
- *  affinity names. */
+/** Returns the node that the Pod runs on. For a Pod that is not bound yet,
+ *  returns the node named in its node affinity. */
 export function nodeNameOf({ spec }: v1.Pod): string {
   if (spec.nodeName) return spec.nodeName;
   const [term] = spec.affinity?.nodeAffinity

@@ -1,6 +1,6 @@
 // Plans a step of a DaemonSet's rolling update: which old Pods to delete, and
 // where to start a new Pod alongside the old one.
-// Upstream: rollingUpdate of pkg/controller/daemon/update.go. Same.
+// Upstream: rollingUpdate of pkg/controller/daemon/update.go.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { isPodReady } from '../../../machinery/api/conditions.ts';
@@ -52,8 +52,9 @@ export interface Plan {
   readonly coming: readonly string[];
 }
 
-/** A node's Pods: `fresh` has the current template and `old` an earlier one. A
- *  node with more than one of either has no Pair. */
+/** A DaemonSet's Pods on one node: `fresh` has the current template, and `old`
+ *  has an earlier one. There is no Pair for a node that has several fresh or
+ *  several old Pods. */
 interface Pair {
   readonly fresh: v1.Pod | undefined;
   readonly old: v1.Pod | undefined;
@@ -146,8 +147,9 @@ function besideOld(
   };
 }
 
-/** Returns a node's surplus Pods. `running` is sorted oldest first. With surge,
- *  an old and a new Pod both stay while only the old one works. */
+/** Returns a node's surplus Pods. `running` is sorted oldest first. In a surge
+ *  update, both an old and a new Pod are kept as long as only the old one is
+ *  available. */
 export function excessOf(
   running: readonly v1.Pod[],
   hash: string,

@@ -1,5 +1,5 @@
 // Computes a DaemonSet's status.
-// Upstream: updateDaemonSetStatus of pkg/controller/daemon. Same.
+// Upstream: updateDaemonSetStatus of pkg/controller/daemon.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { isPodReady } from '../../../machinery/api/conditions.ts';
@@ -12,7 +12,7 @@ export interface NodePodState {
   /** The DaemonSet's oldest Pod on the node, if any. */
   readonly pod: v1.Pod | undefined;
   readonly isAvailable: boolean;
-  /** Whether that Pod has the current template. */
+  /** Whether `pod` was created from the DaemonSet's current template. */
   readonly isFresh: boolean;
 }
 

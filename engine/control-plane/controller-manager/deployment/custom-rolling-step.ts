@@ -11,10 +11,10 @@ export type RollingStepHook = (
   deployment: appsv1.Deployment, newSet: SetNow, oldSets: readonly SetNow[],
 ) => { readonly newSet: number; readonly oldSets: readonly number[] };
 
-/** Wraps `step` so that it sees only Pods that will stay. A ReplicaSet's status
- *  lags its spec by a few milliseconds, and still counts Pods that are being
- *  removed. A new ReplicaSet starts at 0, because old Pods may have to be
- *  removed first. */
+/** Wraps a custom rolling update step so that its counts exclude Pods that are
+ *  being removed. A ReplicaSet's status still counts such Pods, because it lags
+ *  the spec by a few milliseconds. A new ReplicaSet starts with 0 replicas,
+ *  because old Pods may have to be removed first. */
 export function customRollingStep(step: RollingStepHook): RollingStep {
   const staying = ({ replicas, available }: SetNow): SetNow =>
     ({ replicas, available: Math.min(replicas, available) });

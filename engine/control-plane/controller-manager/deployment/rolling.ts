@@ -1,6 +1,6 @@
 // Computes one step of a rolling update: the replica count that each ReplicaSet
 // should have now.
-// Upstream: pkg/controller/deployment/rolling.go. Same.
+// Upstream: pkg/controller/deployment/rolling.go.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import { boundsOf } from './sets.ts';
@@ -18,13 +18,13 @@ type Sizes = readonly number[];
 
 export interface StepSizes {
   readonly newSet: number;
-  /** Successive replica counts for the old ReplicaSets, written one after the
-   *  other. */
+  /** The replica counts to set on the old ReplicaSets. Each entry is one round
+   *  of updates, and the rounds are applied in order. */
   readonly oldSets: readonly Sizes[];
 }
 
-/** Decides one step. If the new ReplicaSet does not exist yet, returns its
- *  initial size. `oldSets` is sorted oldest first. */
+/** Decides one step of a rolling update. `oldSets` is sorted oldest first. If
+ *  the new ReplicaSet does not exist yet, the result holds its initial size. */
 export type RollingStep = (
   deployment: appsv1.Deployment,
   newSet: SetNow | undefined,
@@ -33,10 +33,10 @@ export type RollingStep = (
 
 const NONE: SetNow = { replicas: 0, available: 0 };
 
-/** Scales up or down within maxSurge and maxUnavailable. Old ReplicaSets first
- *  lose their unavailable Pods, which costs no capacity, and then the available
- *  Pods that can be spared. A ReplicaSet with both is therefore updated
- *  twice. */
+/** Scales the ReplicaSets up or down within maxSurge and maxUnavailable. Old
+ *  ReplicaSets first lose their unavailable Pods, because that costs no
+ *  capacity. They then lose as many available Pods as can be spared. An old
+ *  ReplicaSet may therefore be updated twice in one step. */
 export const rollingStep: RollingStep = (
   deployment, newSet = NONE, oldSets,
 ) => {

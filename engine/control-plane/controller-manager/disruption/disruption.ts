@@ -1,8 +1,9 @@
 // The disruption controller: counts the healthy Pods of each
 // PodDisruptionBudget and computes how many may be evicted.
-// Upstream: pkg/controller/disruption/disruption.go. Same writes and Events.
-// Here, Pods are watched only once a PDB exists, and stale disruption
-// conditions on Pods that were not deleted are not cleaned up.
+// Upstream: pkg/controller/disruption/disruption.go. The writes and Events
+// match upstream's. Unlike upstream, this controller watches Pods only once a
+// PDB exists. It also does not clean up a stale disruption condition on a Pod
+// that was never deleted.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isPodReady, setCondition } from '../../../machinery/api/conditions.ts';
@@ -22,7 +23,7 @@ import type { Informer } from '../../../machinery/cache/informer.ts';
 import { goSelector } from '../format-selector.ts';
 import { PodScales } from './pod-scales.ts';
 
-/** An evicted Pod that has not been seen terminating after this long counts as
+/** If an evicted Pod has not started terminating after this long, it counts as
  *  healthy again. */
 const DELETION_MS = 120_000;
 
@@ -100,8 +101,8 @@ class DisruptionController {
     return { requeueAfterMs: Math.min(...times) + DELETION_MS - now };
   }
 
-  /** Returns the entries of status.disruptedPods whose Pods are not terminating
-   *  yet, without those that have timed out. */
+  /** Returns the entries to keep in status.disruptedPods. An entry is dropped
+   *  once its Pod is terminating or the entry has timed out. */
   #disrupted(
     { metadata: { namespace }, status }: PodDisruptionBudget,
     pods: readonly v1.Pod[],
@@ -115,7 +116,8 @@ class DisruptionController {
       if (parseTime(since) + DELETION_MS > now) left[name] = since;
       else {
         this.#ctx.client.events.event(pod, 'Warning', 'NotDeleted',
-          // Upstream also prints the namespace where the PDB's name belongs.
+          // The namespace appears twice on purpose. Upstream also prints it in
+          // place of the PDB's name.
           `Pod was expected by PDB ${namespace}/${namespace} to be deleted but `
           + 'it wasn\'t');
       }

@@ -1,8 +1,8 @@
 // Computes the expected number of Pods for a PDB from the replica counts of the
 // Pods' controllers.
-// Upstream: the podControllerFinders of pkg/controller/disruption. Same for the
-// kinds that have `spec.replicas`. Other controllers are not queried, even if
-// their CRD has a scale subresource.
+// Upstream: the podControllerFinders of pkg/controller/disruption. The behavior
+// matches upstream's for kinds that have `spec.replicas`. Controllers of other
+// kinds are not queried, even if their CRD has a scale subresource.
 
 import type { Process } from '../../../kernel/process.ts';
 import { all } from '../../../kernel/call.ts';
@@ -68,8 +68,9 @@ export class PodScales {
     return { expected, unmanaged };
   }
 
-  /** Returns the UID and replica count of the workload that scales a Pod. For a
-   *  Deployment's ReplicaSet, that is the Deployment. */
+  /** Returns the UID and replica count of the workload that scales a Pod. If
+   *  the Pod's ReplicaSet belongs to a Deployment, that workload is the
+   *  Deployment. */
   #scaleOf(
     pod: v1.Pod, controller: OwnerReference,
   ): [string, number] | undefined {

@@ -1,7 +1,8 @@
 // EndpointSlice hints, which tell kube-proxy which zone or node an endpoint
 // should serve.
-// Upstream: staging/src/k8s.io/endpointslice/trafficdist. Same, but the older
-// service.kubernetes.io/topology-mode annotation produces no hints here.
+// Upstream: staging/src/k8s.io/endpointslice/trafficdist. The behavior matches
+// upstream's, but the older service.kubernetes.io/topology-mode annotation
+// produces no hints here.
 
 import { defined } from '../../../machinery/api/defined.ts';
 import type * as discoveryv1 from '../../../machinery/api/discoveryv1.ts';

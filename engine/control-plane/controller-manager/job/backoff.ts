@@ -1,5 +1,5 @@
 // Computes how long a Job waits after failures before it creates the next Pod.
-// Upstream: pkg/controller/job/backoff_utils.go. Same.
+// Upstream: pkg/controller/job/backoff_utils.go.
 
 import type { Millis } from '../../../kernel/time.ts';
 import { conditionOf } from '../../../machinery/api/conditions.ts';
@@ -37,8 +37,8 @@ export function endOf(pod: v1.Pod): Millis {
   const { metadata, status: { containerStatuses = [] } } = pod;
   const ends = containerStatuses.map(({ state }) =>
     state?.terminated?.finishedAt);
-  // Undefined sorts last, so `last` is undefined if any container is still
-  // running.
+  // Undefined values sort to the end, so after reversing, `last` is undefined
+  // if any container is still running.
   const [last] = ends.toSorted().reverse();
   if (last !== undefined) return parseTime(last);
   const ready = conditionOf(pod, 'Ready');

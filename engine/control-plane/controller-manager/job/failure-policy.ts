@@ -1,5 +1,5 @@
 // Matches a failed Pod against its Job's podFailurePolicy.
-// Upstream: pkg/controller/job/pod_failure_policy.go. Same.
+// Upstream: pkg/controller/job/pod_failure_policy.go.
 
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';
 import type * as v1 from '../../../machinery/api/v1.ts';

@@ -1,6 +1,7 @@
 // Completion indexes of an indexed Job, and their string format, such as
 // '0-2,5'.
-// Upstream: pkg/controller/job/indexed_job_utils.go. Same format.
+// Upstream: pkg/controller/job/indexed_job_utils.go. The format matches
+// upstream's.
 
 import type * as v1 from '../../../machinery/api/v1.ts';
 

@@ -1,7 +1,8 @@
 // The Job controller: creates Pods until enough have succeeded, and counts each
 // Pod exactly once.
-// Upstream: pkg/controller/job/job_controller.go. Same writes and Events. Here,
-// Pods are watched only once a Job exists, and none are adopted.
+// Upstream: pkg/controller/job/job_controller.go. The writes and Events match
+// upstream's. In this simulator, Pods are watched only once a Job exists, and
+// none are adopted.
 
 import type { Call } from '../../../kernel/call.ts';
 import { all } from '../../../kernel/call.ts';
@@ -64,7 +65,7 @@ class JobController {
   readonly #control: PodControl;
   readonly #writes = new OwnWrites();
   readonly #backoffs = new Map<Key, Backoff>();
-  /** Set when the first Job appears. */
+  /** The Pod index, created when the first Job appears. */
   #pods: PodsByOwner | undefined;
 
   constructor(ctx: ComponentContext) {
@@ -228,8 +229,9 @@ class JobController {
   // ---- the status ----
 
   // #region settle
-  /** Records finished Pods in the status, removes their finalizers, and only
-   *  then counts them. This order counts each Pod exactly once. */
+  /** Counts finished Pods in three steps: records their UIDs in the Job's
+   *  status, removes their finalizers, and then updates the counters. This
+   *  order counts each Pod exactly once. */
   *#settle(
     job: batchv1.Job,
     tally: Tally,
@@ -323,8 +325,9 @@ class JobController {
   }
 }
 
-/** Returns the Pods that this sync records as finished and then releases. Once
- *  the Job has an outcome or is being deleted, that is all of them. */
+/** Returns the Pods that this sync should record as finished and remove the
+ *  tracking finalizer from. Once the Job has an outcome or is being deleted,
+ *  all tracked Pods are returned. */
 function endedIn(
   job: batchv1.Job,
   { tracked, retried }: Tally,
@@ -363,7 +366,8 @@ function progress(
     active: active.length + created - deleted.length || undefined,
     ready: active.filter((pod) => isPodReady(pod) && !gone.has(pod)).length,
     terminating: terminating.length + deleted.length,
-    // Includes Pods that an earlier sync released but did not get to count.
+    // These counts include Pods whose finalizer an earlier sync removed without
+    // getting as far as counting them.
     succeeded: tally.succeeded
       - (isIndexed(job) ? 0 : tally.newlySucceeded.length) || undefined,
     failed: tally.failedBefore || undefined,

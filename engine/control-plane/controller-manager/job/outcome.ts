@@ -1,6 +1,6 @@
 // Decides whether a Job has completed or failed, and why.
-// Upstream: pkg/controller/job/{job_controller,success_policy}.go. Same rules,
-// reasons and order.
+// Upstream: pkg/controller/job/{job_controller,success_policy}.go. The rules,
+// reasons and order match upstream's.
 
 import type { Millis } from '../../../kernel/time.ts';
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';
@@ -24,8 +24,8 @@ export function outcomeOf(job: batchv1.Job): JobOutcome['type'] | undefined {
     conditionOf(job, type)?.status === 'True');
 }
 
-/** The interim condition that announces each outcome while Pods are still
- *  running. */
+/** For each outcome, the condition that a Job gets first, while some of its
+ *  Pods are still running. */
 export const INTERIM = {
   Complete: 'SuccessCriteriaMet', Failed: 'FailureTarget',
 } as const satisfies Record<JobOutcome['type'], string>;
@@ -70,8 +70,9 @@ function byFailure(
       'Job has reached the specified backoff limit') : undefined;
 }
 
-/** Whether container restarts have reached backoffLimit. They count under
- *  restartPolicy OnFailure, because failures create no new Pods there. */
+/** Whether container restarts have reached backoffLimit. Restarts count only
+ *  under restartPolicy OnFailure, where a failure restarts the container
+ *  instead of creating a new Pod. */
 function hasRestartedTooOften(
   { spec: { template, backoffLimit = 6 } }: batchv1.Job,
   active: readonly v1.Pod[],
@@ -127,8 +128,9 @@ function bySuccess(job: batchv1.Job, tally: Tally): JobOutcome | undefined {
   } : undefined;
 }
 
-/** Whether a success policy rule is met: all of its indexes have succeeded or,
- *  if it has succeededCount, at least that many. */
+/** Whether a successPolicy rule is met. If the rule has succeededCount, at
+ *  least that many of its indexes must have succeeded. Otherwise all of them
+ *  must have. */
 function isMet(
   { succeededIndexes, succeededCount }: batchv1.SuccessPolicyRule,
   succeeded: ReadonlySet<number>,

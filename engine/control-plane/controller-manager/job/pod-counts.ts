@@ -1,5 +1,5 @@
 // Classifies and counts a Job's Pods for one sync.
-// Upstream: pkg/controller/job/{job_controller,indexed_job_utils}.go. Same.
+// Upstream: pkg/controller/job/{job_controller,indexed_job_utils}.go.
 
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';
 import { isActive, isFinished, isTerminating }
@@ -34,8 +34,9 @@ export interface Tally {
   /** The indexes that have failed for good. Undefined without
    *  backoffLimitPerIndex. */
   readonly failedIndexes: ReadonlySet<number> | undefined;
-  /** The last failed Pod of each index that will be retried. It is kept until
-   *  its replacement exists, because its annotations hold the failure count. */
+  /** The last failed Pod of each index that will be retried. The Pod is kept
+   *  until its replacement exists, because the failure count is stored in the
+   *  failed Pod's annotations. */
   readonly retried: ReadonlyMap<number, v1.Pod>;
 }
 
@@ -81,8 +82,8 @@ export function waitsForEnd({ spec }: batchv1.Job): boolean {
   return spec.podReplacementPolicy === 'Failed';
 }
 
-/** Whether a Pod counts as failed. A deleted Pod does so immediately, unless
- *  podReplacementPolicy is Failed. */
+/** Whether a Pod counts as failed. A Pod that is being deleted counts as failed
+ *  right away, unless the Job's podReplacementPolicy is Failed. */
 export function hasFailed(job: batchv1.Job, pod: v1.Pod): boolean {
   const { phase } = pod.status;
   return phase === 'Failed'

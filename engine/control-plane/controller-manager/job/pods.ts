@@ -1,7 +1,7 @@
 // Determines which Pods a Job is missing and which are surplus, and builds the
 // manifests of new Pods.
 // Upstream: manageJob of pkg/controller/job/job_controller.go, and
-// indexed_job_utils.go. Same.
+// indexed_job_utils.go.
 
 import type { Millis } from '../../../kernel/time.ts';
 import type * as batchv1 from '../../../machinery/api/batchv1.ts';

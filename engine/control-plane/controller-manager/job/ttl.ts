@@ -1,6 +1,6 @@
 // The TTL-after-finished controller: deletes finished Jobs after their
 // ttlSecondsAfterFinished.
-// Upstream: pkg/controller/ttlafterfinished. Same.
+// Upstream: pkg/controller/ttlafterfinished.
 
 import { conditionOf } from '../../../machinery/api/conditions.ts';
 import { keyOf } from '../../../machinery/api/key.ts';

@@ -1,5 +1,5 @@
 // Splits the cluster CIDR into equal subnets and tracks which node owns each.
-// Upstream: pkg/controller/nodeipam/ipam/cidrset. As upstream, allocation
+// Upstream: pkg/controller/nodeipam/ipam/cidrset. As in upstream, allocation
 // continues after the last subnet handed out. This version also records each
 // subnet's owner.
 
@@ -10,7 +10,8 @@ import type { AddressRange } from '../../../machinery/packets/address-range.ts';
 export class CidrSet {
   readonly #whole: AddressRange;
   readonly #maskSize: number;
-  /** Each node's CIDR. One that another client assigned may have any size. */
+  /** Each node's CIDR. A CIDR that another client assigned may have any
+   *  size. */
   readonly #owned = new Map<string, AddressRange>();
   /** The offset into the cluster CIDR at which the next search starts. */
   #next = 0;

@@ -1,9 +1,10 @@
 // The node IPAM controller: assigns each Node a /24 Pod CIDR from the cluster
 // CIDR.
-// Upstream: pkg/controller/nodeipam/ipam (range_allocator.go, cidrset). Same
-// order, write and Events. Here the cluster CIDR and mask are fixed, and a node
-// whose patch failed is offered the same CIDR again, whereas upstream releases
-// or leaks it.
+// Upstream: pkg/controller/nodeipam/ipam (range_allocator.go, cidrset). The
+// allocation order, the patch and the Events match upstream's. In this
+// simulator, the cluster CIDR and mask size are fixed. If patching a Node
+// fails, the Node is offered the same CIDR again, whereas upstream releases or
+// leaks that CIDR.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isApiError, isNotFound } from '../../../machinery/api/errors.ts';
@@ -27,7 +28,8 @@ export const nodeIpamController: Component = (ctx) => {
 class RangeAllocator {
   readonly #ctx: ComponentContext;
   readonly #nodes: Informer<v1.Node>;
-  /** Held only in memory, and rebuilt from the Nodes after a restart. */
+  /** The allocated CIDRs. They are held only in memory, and are rebuilt from
+   *  the Nodes after a restart. */
   readonly #ranges = new CidrSet(CLUSTER_CIDR, MASK_SIZE);
 
   constructor(ctx: ComponentContext) {

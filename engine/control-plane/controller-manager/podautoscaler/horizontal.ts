@@ -1,7 +1,8 @@
 // The HorizontalPodAutoscaler controller: every 15 s, it reads Pod metrics and
 // sets the target's replica count.
-// Upstream: pkg/controller/podautoscaler/horizontal.go. Same writes, Events and
-// messages. Here it starts when the first HPA appears.
+// Upstream: pkg/controller/podautoscaler/horizontal.go. The writes, Events and
+// messages match upstream's. Unlike upstream, the controller starts only when
+// the first HPA appears.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { HorizontalPodAutoscaler }

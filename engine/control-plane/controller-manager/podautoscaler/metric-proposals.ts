@@ -1,7 +1,8 @@
 // Computes a replica count for each metric of an HPA. The largest count wins.
 // Upstream: computeReplicasForMetrics and computeStatusFor… of
-// pkg/controller/podautoscaler/horizontal.go. Same messages. As in a new
-// cluster, there is no adapter for custom or external metrics.
+// pkg/controller/podautoscaler/horizontal.go. The messages match upstream's.
+// Custom and external metrics are unavailable, as on a real cluster that has no
+// metrics adapter installed.
 
 import type { Process } from '../../../kernel/process.ts';
 import type * as autoscalingv2 from '../../../machinery/api/autoscalingv2.ts';
@@ -39,8 +40,8 @@ interface Failure {
   /** The Event and condition reason, such as 'FailedGetResourceMetric'. */
   readonly reason: string;
   readonly message: string;
-  /** The message with the metric identified, for the summary of all invalid
-   *  metrics. */
+  /** The error message including which metric failed. It is used in the summary
+   *  of all invalid metrics. */
   readonly among: string;
 }
 
@@ -55,15 +56,16 @@ export interface Proposals {
   /** One status per metric, in spec order. A failed metric has the type ''. */
   readonly statuses: readonly MetricStatus[];
   readonly failures: readonly Failure[];
-  /** The largest proposal, or undefined if the HPA must not scale. */
+  /** The largest replica count that any metric proposes, or undefined if the
+   *  HPA must not scale. */
   readonly best: { readonly replicas: number; readonly name: string }
     | undefined;
 }
 
 const UNKNOWN: MetricStatus = { type: '' };
 
-/** Evaluates all metrics. If some fail, the others may scale up but not
- *  down. */
+/** Evaluates all of an HPA's metrics. If some metrics fail, the remaining ones
+ *  may scale the target up but not down. */
 export function* proposalsOf(around: MetricContext): Process<Proposals> {
   const statuses: MetricStatus[] = [];
   const failures: Failure[] = [];
@@ -166,8 +168,8 @@ function tolerancesOf(
   };
 }
 
-/** Returns the failure for a Pods, Object or External metric, whose API is not
- *  served here. */
+/** Returns the failure for a metric of type Pods, Object or External. This
+ *  simulator does not serve the APIs for those metrics. */
 function withoutAdapter(
   { metadata: { namespace } }: Autoscaler,
   { pods, object, external }: MetricSpec,

@@ -1,6 +1,7 @@
 // Reads Pod resource usage from the metrics API.
-// Upstream: pkg/controller/podautoscaler/metrics/client.go. Same, but without
-// custom or external metrics, as in a cluster with no adapter.
+// Upstream: pkg/controller/podautoscaler/metrics/client.go. The behavior
+// matches upstream's, but without custom or external metrics, as in a cluster
+// with no adapter.
 
 import type { Process } from '../../../kernel/process.ts';
 import { parseDuration } from '../../../machinery/api/duration.ts';

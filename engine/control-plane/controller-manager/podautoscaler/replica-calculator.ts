@@ -1,7 +1,7 @@
 // Computes the replica count for one metric: the current count multiplied by
 // the ratio of actual to target usage.
 // Upstream: pkg/controller/podautoscaler/replica_calculator.go and
-// metrics/utilization.go. Same results and messages.
+// metrics/utilization.go. The results and messages match upstream's.
 
 import { conditionOf } from '../../../machinery/api/conditions.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
@@ -46,8 +46,8 @@ export interface ReplicaQuery {
   readonly tolerances: Tolerances;
   /** The current time, in ms since the Unix epoch. */
   readonly now: Millis;
-  /** For this long after a Pod starts, its CPU usage counts only if it was
-   *  measured while the Pod was ready. */
+  /** The CPU initialization period. For this long after a Pod starts, a CPU
+   *  sample counts only if the Pod was ready when it was taken. */
   readonly initializationMs: Millis;
   /** A Pod that became unready within this time of starting is treated as never
    *  having been ready. */
@@ -105,8 +105,8 @@ export function replicasFor(question: ReplicaQuery): Proposal | string {
   const guessed = usageOf(amounts, requests, target);
   if (typeof guessed === 'string') return guessed;
   const wanted = Math.ceil(guessed.ratio * amounts.size);
-  // Assumptions about Pods without metrics may dampen a change, but never
-  // reverse it.
+  // The usage assumed for Pods without metrics may reduce the size of a change,
+  // but must never reverse its direction.
   const isTurned = (guessed.ratio - 1) * (ratio - 1) < 0
     || (guessed.ratio - 1) * (wanted - replicas) < 0;
   return isTurned || isWithin(guessed.ratio, tolerances) ? stay

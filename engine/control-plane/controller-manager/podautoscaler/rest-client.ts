@@ -1,7 +1,7 @@
 // Sends raw HTTP requests for the scale subresource and the metrics API, which
 // have no typed client.
-// Upstream: client-go/rest. Here, an error response is returned instead of
-// thrown.
+// Upstream: client-go/rest. In this simulator, an error response is returned
+// instead of thrown.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isApiError } from '../../../machinery/api/errors.ts';

@@ -1,6 +1,6 @@
 // Reads and writes the scale subresource of an object of any kind.
-// Upstream: client-go/scale, with its RESTMapper. Here, custom resource kinds
-// are looked up through discovery on every use.
+// Upstream: client-go/scale, with its RESTMapper. In this simulator, custom
+// resource kinds are looked up through discovery on every use.
 
 import type { Process } from '../../../kernel/process.ts';
 import type * as autoscalingv2 from '../../../machinery/api/autoscalingv2.ts';

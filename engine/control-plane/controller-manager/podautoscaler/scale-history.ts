@@ -1,8 +1,8 @@
 // Applies an HPA's scaling behavior to a recommended replica count: recent
 // recommendations stabilize it, and policies limit the rate of change.
 // Upstream: stabilizeRecommendation…, convertDesiredReplicas… and
-// calculateScale…Limit… of pkg/controller/podautoscaler/horizontal.go. Same
-// results and messages.
+// calculateScale…Limit… of pkg/controller/podautoscaler/horizontal.go. The
+// results and messages match upstream's.
 
 import type * as autoscalingv2 from '../../../machinery/api/autoscalingv2.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
@@ -10,8 +10,8 @@ import type { Millis } from '../../../machinery/api/meta.ts';
 type Rules = autoscalingv2.HPAScalingRules;
 type Behavior = autoscalingv2.HorizontalPodAutoscalerBehavior;
 
-/** Without `behavior`, one sync may always scale up to at least this many
- *  replicas. */
+/** If the HPA has no `spec.behavior`, a single sync may always scale up to at
+ *  least this many replicas. */
 const SCALE_UP_MIN = 4;
 
 interface Recommendation {
@@ -33,7 +33,8 @@ export interface ScaleRequest {
   readonly min: number;
   readonly max: number;
   readonly behavior: Behavior | undefined;
-  /** The scale-down stabilization window to use if `behavior` sets none. */
+  /** The scale-down stabilization window to use if the HPA's `spec.behavior`
+   *  sets none. */
   readonly downWindowMs: Millis;
 }
 
@@ -123,7 +124,8 @@ export class ScaleHistory {
     };
   }
 
-  /** Records a scale event, which counts against the policies' rate limits. */
+  /** Records a change in the replica count, which counts against the rate
+   *  limits of the HPA's scaling policies. */
   scaled(now: Millis, change: number, behavior: Behavior | undefined): void {
     if (behavior === undefined) return;
     const longest = Math.max(0, ...[behavior.scaleUp, behavior.scaleDown]
@@ -147,7 +149,7 @@ export class ScaleHistory {
         at > now - Math.max(upMs, downMs)),
       { at: now, replicas: desired },
     ];
-    // Without `behavior`, only scaling down is stabilized.
+    // If the HPA has no `spec.behavior`, only scaling down is stabilized.
     return behavior === undefined ? most
       : Math.min(Math.max(current, least), most);
   }

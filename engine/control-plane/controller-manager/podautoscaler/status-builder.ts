@@ -1,6 +1,6 @@
 // Builds an HPA's status during a sync.
 // Upstream: setCondition and setStatus of
-// pkg/controller/podautoscaler/horizontal.go. Same.
+// pkg/controller/podautoscaler/horizontal.go.
 
 import { setCondition } from '../../../machinery/api/conditions.ts';
 import { defined } from '../../../machinery/api/defined.ts';

@@ -1,8 +1,9 @@
 // The ResourceQuota controller: recalculates each namespace's usage. The API
 // server charges only for creates, so deletions and pre-existing objects are
 // counted here.
-// Upstream: pkg/controller/resourcequota. Same writes. Here, other kinds are
-// watched only once a quota exists, and all of them are counted.
+// Upstream: pkg/controller/resourcequota. The writes match upstream's. In this
+// simulator, the controller counts objects of every kind, and starts watching
+// them only once a ResourceQuota exists.
 
 import type { Process } from '../../../kernel/process.ts';
 import { all } from '../../../kernel/call.ts';

@@ -1,7 +1,7 @@
-// The ReplicationController controller. It presents ReplicationControllers as
-// ReplicaSets to the ReplicaSet controller.
-// Upstream: pkg/controller/replication. Same, except that it starts and watches
-// Pods only once a ReplicationController exists.
+// The controller for ReplicationControllers. It reuses the ReplicaSet
+// controller by presenting each ReplicationController as a ReplicaSet.
+// Upstream: pkg/controller/replication. Unlike upstream, the controller does
+// not start or watch Pods until a ReplicationController exists.
 
 import type { Call } from '../../../kernel/call.ts';
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';

@@ -1,6 +1,7 @@
 // Creates the PVCs that a StatefulSet's Pods need, and sets their
 // ownerReferences according to the retention policy.
-// Upstream: pkg/controller/statefulset/stateful_pod_control.go. Same writes.
+// Upstream: pkg/controller/statefulset/stateful_pod_control.go. The writes
+// match upstream's.
 
 import type { Process } from '../../../kernel/process.ts';
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
@@ -23,7 +24,8 @@ type Claim = v1.PersistentVolumeClaim;
 
 export class Claims {
   readonly #ctx: ComponentContext;
-  /** Set when the first StatefulSet with volumeClaimTemplates appears. */
+  /** The PVC informer, created when the first StatefulSet with
+   *  volumeClaimTemplates appears. */
   #informer: Informer<Claim> | undefined;
 
   constructor(ctx: ComponentContext) {
@@ -43,8 +45,8 @@ export class Claims {
       this.#informer!.get(`${namespace}/${name}`) ?? []);
   }
 
-  /** Creates a Pod's missing PVCs. Throws while one is being deleted, so that
-   *  the sync is retried. */
+  /** Creates a Pod's missing PVCs. Throws if one of its PVCs is being deleted,
+   *  so that the sync is retried. */
   *provide(set: StatefulSet, pod: string): Process {
     for (const claim of claimsFor(set, pod)) {
       const { name, namespace } = claim.metadata;
@@ -79,8 +81,8 @@ export class Claims {
       `Create Claim ${name} Pod ${pod} in ${where} success`);
   }
 
-  /** Whether one of the Pod's PVCs is about to be garbage collected with an
-   *  earlier Pod of the same name. */
+  /** Whether one of the Pod's PVCs is still owned by an earlier Pod of the same
+   *  name, and so is about to be garbage collected. */
   isStale(set: StatefulSet, pod: string): boolean {
     const { whenScaled } = set.spec.persistentVolumeClaimRetentionPolicy ?? {};
     return whenScaled === 'Delete' && this.#of(set, pod).some((claim) =>

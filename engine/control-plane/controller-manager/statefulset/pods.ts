@@ -1,5 +1,5 @@
 // Builds the Pods and PVCs of a StatefulSet, and parses their ordinals.
-// Upstream: pkg/controller/statefulset/stateful_set_utils.go. Same.
+// Upstream: pkg/controller/statefulset/stateful_set_utils.go.
 
 import type * as appsv1 from '../../../machinery/api/appsv1.ts';
 import type { New } from '../../../machinery/api/meta.ts';

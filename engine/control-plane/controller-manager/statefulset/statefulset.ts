@@ -1,8 +1,8 @@
 // The StatefulSet controller: creates, updates and deletes Pods with stable
 // names, in order.
-// Upstream: pkg/controller/statefulset/stateful_set_control.go. Same writes and
-// Events. Here, Pods are watched only once a StatefulSet exists, and none are
-// adopted.
+// Upstream: pkg/controller/statefulset/stateful_set_control.go. The writes and
+// Events match upstream's. In this simulator, Pods are watched only once a
+// StatefulSet exists, and none are adopted.
 
 import type { Call } from '../../../kernel/call.ts';
 import { all } from '../../../kernel/call.ts';
@@ -40,8 +40,8 @@ type Revision = appsv1.ControllerRevision;
 /** The state of one sync of one StatefulSet. */
 interface Pass {
   readonly set: appsv1.StatefulSet;
-  /** `current` is the revision of Pods not yet updated, and `update` is that of
-   *  the latest template. */
+  /** `current` is the revision of the Pods that are not updated yet. `update`
+   *  is the revision of the latest template. */
   readonly current: Revision;
   readonly update: Revision;
   readonly pods: ReadonlyMap<number, v1.Pod>;
@@ -53,7 +53,7 @@ class StatefulSetController {
   readonly #queue;
   readonly #sets: Informer<appsv1.StatefulSet>;
   readonly #claims: Claims;
-  /** Set when the first StatefulSet appears. */
+  /** The Pod index, created when the first StatefulSet appears. */
   #pods: PodsByOwner | undefined;
   #revisions: Revisions | undefined;
 

@@ -1,8 +1,9 @@
 // The PersistentVolume controller: binds each PVC to a volume, and reclaims
 // volumes whose PVC is gone.
-// Upstream: pkg/controller/volume/persistentvolume/pv_controller.go. Same
-// writes and Events. Here, one worker handles both PVCs and volumes, so that
-// two workers never modify the same object, and recycling a volume is instant.
+// Upstream: pkg/controller/volume/persistentvolume/pv_controller.go. The writes
+// and Events match upstream's. Unlike upstream, a single worker handles both
+// PVCs and volumes, so two workers never modify the same object. Recycling a
+// volume takes no time.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isNotFound, notFound } from '../../../machinery/api/errors.ts';
@@ -47,8 +48,8 @@ class PersistentVolumeBinder {
   readonly #queue;
   readonly #classes: Informer<StorageClass>;
   readonly #writer: BindingWriter;
-  /** Created when an Event first needs to name the Pods that a PVC is waiting
-   *  for. */
+  /** The Pod informer. It is created the first time that an Event has to name
+   *  the Pods that a PVC is waiting for. */
   #pods: Informer<v1.Pod> | undefined;
 
   constructor(ctx: ComponentContext) {
@@ -153,9 +154,9 @@ class PersistentVolumeBinder {
     return undefined;
   }
 
-  /** Finds a volume for a PVC. With WaitForFirstConsumer, only a pre-bound
-   *  volume qualifies, which the scheduler reserves once it has picked the
-   *  Pod's node. */
+  /** Finds a volume for a PVC. With WaitForFirstConsumer, only a volume that is
+   *  already reserved for the PVC qualifies. The scheduler reserves one after
+   *  it has picked the Pod's node. */
   #found(claim: v1.PersistentVolumeClaim): v1.PersistentVolume | undefined {
     const volumes = this.#writer.volumes.list();
     return waitsForConsumer(this.#classes.get(classNameOf(claim)))
@@ -242,9 +243,9 @@ class PersistentVolumeBinder {
     } else yield* this.#writer.unbind(volume);
   }
 
-  /** Returns the PVC that a volume is bound to, or undefined if it is gone.
-   *  Falls back to the API server, because the PVC may not be in the cache
-   *  yet. */
+  /** Returns the PVC that a volume is bound to, or undefined if the PVC is
+   *  gone. On a cache miss, asks the API server, because the PVC may be too new
+   *  for the cache. */
   *#ownerOf(
     { status }: v1.PersistentVolume,
     claimRef: v1.ObjectReference,
@@ -309,8 +310,9 @@ function isOver(phase: string | undefined): boolean {
   return phase === 'Released' || phase === 'Failed';
 }
 
-/** Returns why a volume cannot be deleted, if so. Without a provisioner,
- *  Kubernetes can delete only temporary hostPath directories. */
+/** Returns the reason that a volume cannot be deleted, or undefined if it can.
+ *  Without a provisioner, Kubernetes can delete only temporary hostPath
+ *  directories. */
 function whyNotDeleted(
   { metadata: { name }, spec: { hostPath } }: v1.PersistentVolume,
 ): string | undefined {

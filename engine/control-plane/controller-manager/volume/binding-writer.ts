@@ -1,8 +1,8 @@
 // The API writes that bind and unbind PersistentVolumes and PVCs. Each
 // successful write is visible in the local cache immediately.
 // Upstream: the update functions of
-// pkg/controller/volume/persistentvolume/pv_controller.go. Same writes, in the
-// same order.
+// pkg/controller/volume/persistentvolume/pv_controller.go. The writes and their
+// order match upstream's.
 
 import type { Process } from '../../../kernel/process.ts';
 import { AssumeCache } from '../../../machinery/cache/assume-cache.ts';
@@ -66,8 +66,8 @@ export class BindingWriter {
     });
   }
 
-  /** Undoes a binding. A volume that a user pre-bound to a PVC stays reserved
-   *  for that name. */
+  /** Undoes a binding. If a user reserved the volume for a PVC, the volume
+   *  stays reserved for a PVC of that name. */
   *unbind(volume: v1.PersistentVolume): Process {
     const { metadata, spec: { claimRef, ...spec } } = volume;
     const { [BOUND_BY_CONTROLLER]: isOurs, ...annotations }

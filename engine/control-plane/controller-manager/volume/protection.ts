@@ -1,7 +1,7 @@
 // The PVC and PersistentVolume protection controllers, which delay deletion
 // until the object is no longer in use.
-// Upstream: pkg/controller/volume/{pvcprotection,pvprotection}. Same, except
-// that Pods are watched only once a PVC exists.
+// Upstream: pkg/controller/volume/{pvcprotection,pvprotection}. The behavior
+// matches upstream's, except that Pods are watched only once a PVC exists.
 
 import type { Process } from '../../../kernel/process.ts';
 import { keyOf } from '../../../machinery/api/key.ts';
@@ -37,7 +37,7 @@ class ClaimProtection {
   readonly #ctx: ComponentContext;
   readonly #queue;
   readonly #claims: Informer<v1.PersistentVolumeClaim>;
-  /** Created when the first PVC appears. */
+  /** The Pod informer, created when the first PVC appears. */
   #pods: Informer<v1.Pod> | undefined;
 
   constructor(ctx: ComponentContext) {

@@ -8,12 +8,13 @@ import type { Message, Position, VoteReply, VoteRequest } from './messages.ts';
 import { isMajority } from './quorum.ts';
 import type { State } from './state.ts';
 
-/** Starts a pre-vote after an election timeout, so that a member that is merely
- *  partitioned does not drive up the term. */
+/** Starts a pre-vote after an election timeout. Unlike a real election, a
+ *  pre-vote does not increment the term, so a partitioned member cannot drive
+ *  the term up. */
 export function timeOut(state: State): void {
   const { id, log } = state;
-  // A member whose removal is not committed yet may have the only complete log,
-  // so it may still campaign.
+  // A member may still campaign while its own removal is uncommitted, because
+  // it may have the only complete log.
   const mayStand = log.membership.voters.includes(id)
     || log.membershipAt(log.commit).voters.includes(id);
   if (!mayStand) return;

@@ -20,13 +20,13 @@ export function takeAppend(state: State, message: Message<Append>): void {
     state.send(from, { type: 'appendReply', index: previous.index, hint });
     return;
   }
-  // Keep the matching entries and everything after them, because a later
-  // message with more entries may have arrived first.
+  // Skip the entries that the log already has, and do not truncate after them.
+  // A later message with more entries may have arrived before this one.
   const fresh = entries.findIndex((entry) => !log.has(entry));
   if (fresh !== -1) log.append(entries.slice(fresh));
   const index = previous.index + entries.length;
-  // Entries beyond this message may be from a deposed leader, so do not commit
-  // them.
+  // Commit no further than this message's last entry. Later entries in the
+  // local log may come from a deposed leader.
   log.commitTo(Math.min(commit, index));
   state.send(from, { type: 'appendReply', index });
 }

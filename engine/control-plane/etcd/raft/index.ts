@@ -1,6 +1,6 @@
 // The entry point of the Raft implementation: the state machine and its input
 // and output types.
-// Upstream: none; this file only re-exports.
+// Upstream: no equivalent. This file only re-exports.
 
 export type {
   HardState, Entry, Index, MemberId, Membership, Message, Read, Snapshot, Term,

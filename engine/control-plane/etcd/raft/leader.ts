@@ -1,8 +1,9 @@
 // The Raft leader for one term. It appends entries, advances the commit index
 // and confirms linearizable reads.
 // Upstream: etcd-io/raft raft.go (stepLeader, maybeCommit, tickHeartbeat) and
-// read_only.go. Here, a membership change takes effect when it is appended, as
-// in Ongaro's thesis, and not when it is applied.
+// read_only.go. In etcd, a membership change takes effect when it is applied.
+// In this version, as in Ongaro's Raft thesis, it takes effect as soon as it is
+// appended to the log.
 
 import { assert } from '../../../kernel/assert.ts';
 import type {
@@ -32,8 +33,9 @@ export class Leader {
    *  set. */
   #successor: MemberId | undefined;
 
-  /** Appends an empty entry. Only by committing an entry of its own term can a
-   *  leader learn what earlier leaders committed. */
+  /** Starts the leader's term by appending an empty entry. A leader learns what
+   *  earlier leaders committed only after it commits an entry of its own
+   *  term. */
   constructor(state: State) {
     this.#state = state;
     this.#append({});
@@ -52,8 +54,8 @@ export class Leader {
       this.#successor = undefined;
       const isHeard = isMajority(state.log.membership, (id) => (
         id === state.id || this.#followers.get(id)!.isActive));
-      // Step down without a quorum, because a partitioned leader cannot commit
-      // anything.
+      // Step down if a majority has not responded, because a partitioned leader
+      // cannot commit anything.
       if (!isHeard) return state.become('follower', state.term);
       for (const each of this.#followers.values()) each.isActive = false;
     }
@@ -155,7 +157,8 @@ export class Leader {
     const state = this.#state;
     this.#round += 1;
     for (const [id, { match }] of this.#followers) {
-      // A follower's entries beyond `match` may be from a deposed leader.
+      // Cap the commit index at `match`, because the follower's later entries
+      // may come from a deposed leader.
       const commit = Math.min(match, state.log.commit);
       state.send(id, { type: 'heartbeat', commit, round: this.#round });
     }

@@ -1,6 +1,7 @@
 // One member's copy of the Raft log: a snapshot and the entries after it.
-// Upstream: etcd-io/raft log.go and log_unstable.go. Here, all entries are in
-// memory, and one index marks those not yet persisted.
+// Upstream: etcd-io/raft log.go and log_unstable.go. Unlike upstream, all
+// entries stay in memory, and a single index marks where the unpersisted
+// entries begin.
 
 import { assert } from '../../../kernel/assert.ts';
 import type {
@@ -99,8 +100,9 @@ export class Log {
     return at;
   }
 
-  /** Takes a snapshot at `index` and discards older entries, except the last
-   *  `kept`, which slightly lagging followers may need. */
+  /** Takes a snapshot at `index` and discards the entries that it covers. The
+   *  last `kept` of them are retained for followers that lag slightly
+   *  behind. */
   compact(index: Index, data: unknown, kept: number): void {
     assert(index <= this.commit, 'a snapshot has committed entries alone');
     const membership = this.membershipAt(index);

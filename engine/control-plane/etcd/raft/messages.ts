@@ -1,6 +1,6 @@
 // The types of Raft's persistent state and messages.
-// Upstream: etcd-io/raft raftpb/raft.proto. Here, each message type has its own
-// fields, and members are identified by name.
+// Upstream: etcd-io/raft raftpb/raft.proto. In this simulator, each message
+// type has its own fields, and members are identified by name.
 
 export type MemberId = string;
 /** Raft's election counter. Each term has at most one leader. */
@@ -24,8 +24,8 @@ export interface Membership {
  *  leader's first entry has neither. */
 export interface Content {
   readonly data?: unknown;
-  /** The new membership, which takes effect on a member as soon as the entry is
-   *  in its log. */
+  /** The new membership. Each member starts using it as soon as this entry is
+   *  in that member's log. */
   readonly membership?: Membership;
 }
 export type Entry = Position & Content;
@@ -66,7 +66,8 @@ export interface Append {
 export interface AppendReply {
   readonly type: 'appendReply';
   /** On success, the index up to which the follower's log matches the leader's.
-   *  In a rejection, the index of the `previous` entry that it lacks. */
+   *  In a rejection, the index of the append's `previous` entry, which the
+   *  follower lacks. */
   readonly index: Index;
   /** Set only in a rejection: the highest index at which the logs may match. */
   readonly hint?: Index;

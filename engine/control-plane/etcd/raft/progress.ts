@@ -1,7 +1,7 @@
 // Tracks the replication progress of one follower, and chooses what the leader
 // sends it next.
-// Upstream: etcd-io/raft tracker/progress.go. Here, there is no limit on
-// in-flight messages, and a snapshot is sent like any other probe.
+// Upstream: etcd-io/raft tracker/progress.go. In this simulator, there is no
+// limit on in-flight messages, and a snapshot is sent like any other probe.
 
 import { assert } from '../../../kernel/assert.ts';
 import type { Log } from './log.ts';

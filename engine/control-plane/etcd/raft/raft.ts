@@ -1,6 +1,6 @@
-// One Raft member as a pure state machine with no clock, disk or network.
-// Ticks, messages and proposals go in, and a Ready comes out that says what to
-// persist, send and apply.
+// One Raft member as a pure state machine with no clock, disk or network. Its
+// inputs are ticks, messages and proposals. Its output is a Ready: a batch of
+// state to persist, messages to send and entries to apply.
 // Upstream: etcd-io/raft rawnode.go, and Step in raft.go.
 
 import { assert } from '../../../kernel/assert.ts';
@@ -14,7 +14,8 @@ import type {
 import { State } from './state.ts';
 import type { Config, Role, Stored } from './state.ts';
 
-/** A batch of work for the code that drives Raft, to be done in field order. */
+/** A batch of work for the code that drives Raft. The work must be done in the
+ *  order in which the fields are listed. */
 export interface Ready {
   /** Messages that acknowledge nothing, so they can be sent before the disk
    *  write finishes. */
@@ -53,7 +54,8 @@ const OF_LEADER: readonly Message['type'][] = [
 
 export class Raft {
   readonly #state: State;
-  /** The state as of the last Ready that was handed out. */
+  /** The state that was last passed to the caller in a Ready (a batch of
+   *  work). */
   #ballot: HardState;
   #snapshot: Snapshot;
   #commit: Index;
@@ -91,9 +93,9 @@ export class Raft {
     if (state.silence >= state.patience) timeOut(state);
   }
 
-  /** Proposes an entry, and returns false if it was dropped immediately. An
-   *  accepted proposal may still be lost, so only its being applied confirms
-   *  it. */
+  /** Proposes a log entry. Returns false if the proposal was dropped
+   *  immediately. An accepted proposal may still be lost, so the caller knows
+   *  that it succeeded only when the entry is applied. */
   propose(data: unknown): boolean {
     const state = this.#state;
     if (state.leading !== undefined) return state.leading.propose(data);

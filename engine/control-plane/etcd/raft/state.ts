@@ -1,7 +1,7 @@
 // The state that a Raft member has in every role, including its outgoing
 // messages.
-// Upstream: the struct raft of etcd-io/raft raft.go. Here, leader-only state
-// lives in leader.ts and is discarded with the term.
+// Upstream: the struct raft of etcd-io/raft raft.go. Unlike upstream, the
+// leader's own state lives in leader.ts and is discarded when its term ends.
 
 import { assert } from '../../../kernel/assert.ts';
 import type { Leader } from './leader.ts';

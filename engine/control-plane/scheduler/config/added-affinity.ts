@@ -1,7 +1,7 @@
 // The NodeAffinity plugin with `addedAffinity`: required and preferred node
 // affinity that the scheduler's configuration applies to all Pods.
-// Upstream: addedAffinity in pkg/scheduler/framework/plugins/nodeaffinity. Same
-// messages.
+// Upstream: addedAffinity in pkg/scheduler/framework/plugins/nodeaffinity. The
+// messages match upstream's.
 
 import type { NodeAffinity } from '../../../machinery/api/affinity.ts';
 import {
@@ -41,8 +41,8 @@ export function withAddedAffinity(
         normalize,
       };
     },
-    // As upstream, a label change that satisfies only the added affinity
-    // requeues no Pods. A new node with that label does.
+    // As in upstream, a node label change that satisfies only `addedAffinity`
+    // does not requeue any Pods. Adding a new node with that label does.
     isHelpedBy: (pod, change) =>
       (!('node' in change) || fitsNode(wanting, change.node))
       && nodeAffinity.isHelpedBy(pod, change),

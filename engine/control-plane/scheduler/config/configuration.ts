@@ -28,7 +28,8 @@ export interface PluginConfig {
 export type Args = Readonly<Record<string, unknown>>;
 
 /** The scheduling framework's extension points. Upstream validates them in this
- *  order, so both report the same first error. */
+ *  order. Using the same order gives an invalid configuration the same first
+ *  error. */
 export const POINTS = [
   'preFilter', 'filter', 'postFilter', 'reserve', 'preScore', 'score',
   'preBind', 'bind', 'postBind', 'permit', 'preEnqueue', 'queueSort',

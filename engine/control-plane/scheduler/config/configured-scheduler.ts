@@ -1,6 +1,6 @@
 // Builds a scheduler from the KubeSchedulerConfiguration in its --config flag.
-// Upstream: cmd/kube-scheduler. Here, the flag holds the file's contents
-// instead of its path.
+// Upstream: cmd/kube-scheduler. Unlike upstream, --config holds the file's
+// contents instead of its path.
 
 import type { CheckedComponent, Flags }
   from '../../../machinery/contract/flags.ts';
@@ -15,9 +15,10 @@ import type { ReadDocuments } from './read.ts';
 import type { SchedulerPlugin } from './user-plugin.ts';
 import { registered } from './user-plugin-adapter.ts';
 
-/** The kinds that the scheduler watches, whatever its configuration says.
- *  Upstream: DefaultSelector of
- *  pkg/scheduler/framework/plugins/helper/spread.go names the spread kinds. */
+/** The kinds that the scheduler always watches, regardless of its
+ *  configuration. `spread` lists the workloads whose Pods are spread across
+ *  nodes by default. Upstream: DefaultSelector of
+ *  pkg/scheduler/framework/plugins/helper/spread.go. */
 const WATCHED_KINDS: Pick<SchedulerOptions, 'spread' | 'budgets'> = {
   spread: WORKLOADS.filter(({ workload }) => workload.isSpread),
   budgets: poddisruptionbudgets,
@@ -35,8 +36,9 @@ export function schedulerOptions(
   return { ...WATCHED_KINDS, ...optionsOf(read, registry) };
 }
 
-/** Creates the kube-scheduler component. `documentsIn` parses YAML, and a
- *  configuration can enable `plugins` in addition to the built-in ones. */
+/** Creates the kube-scheduler component. `documentsIn` is the YAML parser.
+ *  `plugins` are custom plugins that a configuration may enable in addition to
+ *  the built-in ones. */
 export function configuredScheduler(
   documentsIn: ReadDocuments,
   plugins: readonly SchedulerPlugin[] = [],

@@ -1,8 +1,8 @@
 // Decodes a value against a field schema. As in upstream's strict decoder, an
 // unknown field is an error.
-// Upstream: apimachinery/pkg/runtime/serializer/json. Same message for unknown
-// fields, and our own for other errors. A wrongly capitalized field also gets a
-// hint.
+// Upstream: apimachinery/pkg/runtime/serializer/json. The message for an
+// unknown field matches upstream's, and adds a hint if only the capitalization
+// is wrong. Other errors have their own wording.
 
 import type { FieldSchema, FieldType } from './schema.ts';
 

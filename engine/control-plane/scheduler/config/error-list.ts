@@ -1,6 +1,7 @@
 // Collects the validation errors of a scheduler configuration, so that they can
 // be reported together.
-// Upstream: apimachinery/pkg/util/validation/field/errors.go. Same messages.
+// Upstream: apimachinery/pkg/util/validation/field/errors.go. The messages
+// match upstream's.
 
 export class ErrorList {
   readonly #found: string[] = [];

@@ -1,8 +1,9 @@
 // The registry of built-in scheduler plugins: the extension points of each, and
 // a factory that builds it from its arguments.
-// Upstream: pkg/scheduler/framework/plugins/registry.go. Here, PreFilter and
-// PreScore are the first half of Filter and Score, and plugins that are not
-// modeled can be enabled but have no effect.
+// Upstream: pkg/scheduler/framework/plugins/registry.go. Unlike upstream,
+// PreFilter and PreScore are not separate hooks: they run as the first half of
+// Filter and Score. Plugins that are not simulated can be enabled, but have no
+// effect.
 
 import type {
   BindPlugin, FilterPlugin, PermitPlugin, PluginHost, PostBindPlugin,
@@ -40,8 +41,8 @@ import type {
 export interface PluginHooks {
   readonly preEnqueue?: PreEnqueuePlugin;
   readonly queueSort?: QueueSortPlugin;
-  /** Rejects a Pod before any node is examined. Absent if `filter` covers
-   *  that. */
+  /** Rejects a Pod before any node is examined. Absent if the `filter` hook
+   *  already does this. */
   readonly preFilter?: FilterPlugin;
   readonly filter?: FilterPlugin;
   readonly postFilter?: PostFilterPlugin;

@@ -1,6 +1,6 @@
 // Builds a scheduler's profiles from its configuration.
 // Upstream: pkg/scheduler/profile/profile.go, and NewFramework of
-// pkg/scheduler/framework/runtime/framework.go. Same messages.
+// pkg/scheduler/framework/runtime/framework.go. The messages match upstream's.
 
 import type { Profile } from '../framework.ts';
 import type { ProfilesOf, SchedulerOptions } from '../scheduler.ts';

@@ -1,6 +1,7 @@
 // Parses and validates a KubeSchedulerConfiguration.
-// Upstream: cmd/kube-scheduler/app/options/configfile.go. Same messages. As in
-// 1.36, v1 is the only version. Unlike upstream, extenders are rejected.
+// Upstream: cmd/kube-scheduler/app/options/configfile.go. The messages match
+// upstream's. As in Kubernetes 1.36, v1 is the only supported API version.
+// Unlike upstream, scheduler extenders are rejected.
 
 import { checkConfiguration } from './validate.ts';
 import { decoded, sameLetters } from './decode.ts';
@@ -57,8 +58,9 @@ export function readConfiguration(
   return whole;
 }
 
-/** Returns an error message if a title line precedes the manifest, which makes
- *  YAML read both as one string. */
+/** Returns an error message if the text has a line of prose, such as a title,
+ *  above the manifest. YAML would read the title and the manifest as one
+ *  string. */
 function titleAbove(text: string): string | undefined {
   const [first = ''] = text.replace(/^\ufeff/, '').trim().split(/\r\n?|\n/);
   if (!text.includes(KIND) || /^([\w"']+\s*:|[{#%-])/.test(first)) {

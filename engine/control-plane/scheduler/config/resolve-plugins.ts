@@ -2,7 +2,7 @@
 // weights, by applying its `enabled` and `disabled` lists to the defaults.
 // Upstream: mergePluginSet of pkg/scheduler/apis/config/v1/default_plugins.go,
 // and expandMultiPointPlugins of pkg/scheduler/framework/runtime/framework.go.
-// Same rules and messages.
+// The rules and messages match upstream's.
 
 import { sameLetters } from './decode.ts';
 import { POINTS } from './configuration.ts';
@@ -99,9 +99,11 @@ function merged(
   return [...kept, ...enabled.filter((each) => !replaced.has(each))];
 }
 
-/** Returns the plugins at one extension point: first those listed both there
- *  and under `multiPoint`, in the point's order, then the other `multiPoint`
- *  plugins, then the rest. */
+/** Returns the plugins at one extension point, in this order:
+ *  - those listed both at this point and under `multiPoint`, in the order given
+ *    at this point
+ *  - the other `multiPoint` plugins
+ *  - the plugins listed only at this point */
 function pluginsAt(
   point: ExtensionPoint,
   plugins: PluginSets,

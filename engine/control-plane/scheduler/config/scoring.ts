@@ -2,7 +2,7 @@
 // configured resources and strategy.
 // Upstream: pkg/scheduler/framework/plugins/noderesources
 // (resource_allocation.go, requested_to_capacity_ratio.go,
-// balanced_allocation.go). Same.
+// balanced_allocation.go).
 
 import type { ScorePlugin } from '../framework.ts';
 import { MAX_NODE_SCORE } from '../framework.ts';

@@ -1,5 +1,6 @@
 // Adapts a custom plugin to the interfaces that the built-in plugins implement.
-// Upstream: WithPlugin of cmd/kube-scheduler/app/server.go. Same messages.
+// Upstream: WithPlugin of cmd/kube-scheduler/app/server.go. The messages match
+// upstream's.
 
 import type { NodeName } from '../../../machinery/api/meta.ts';
 import type {

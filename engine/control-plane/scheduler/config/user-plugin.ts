@@ -1,7 +1,8 @@
 // The interface for custom scheduler plugins: an object with a name and one
 // method for each extension point that it implements.
-// Upstream: kube-scheduler/framework/interface.go in staging. Here, a plugin
-// returns a reason string instead of a Status, and throws to report an error.
+// Upstream: kube-scheduler/framework/interface.go in staging. In this
+// simulator, a plugin returns a reason string instead of a Status, and throws
+// to report an error.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { NodeName } from '../../../machinery/api/meta.ts';
@@ -18,7 +19,8 @@ export interface PluginNode {
   readonly pods: readonly v1.Pod[];
 }
 
-/** A Pod that has a node and that a `permit` plugin is holding back. */
+/** A Pod that has been assigned a node but is being held back by a `permit`
+ *  plugin. */
 export interface WaitingPod {
   readonly pod: v1.Pod;
   readonly nodeName: NodeName;
@@ -28,7 +30,9 @@ export interface WaitingPod {
   reject(reason: string): void;
 }
 
-/** The services and arguments passed to every plugin method. */
+/** Passed to every plugin method. It gives access to services such as the API
+ *  client, the clock and informers, and to the plugin's configured
+ *  arguments. */
 export interface PluginHandle extends Pick<
   ComponentContext, 'client' | 'clock' | 'informer' | 'log' | 'random' | 'spawn'
 > {
@@ -53,8 +57,8 @@ export interface SchedulerPlugin {
   filter?(
     pod: v1.Pod, node: PluginNode, handle: PluginHandle,
   ): string | undefined;
-  /** Runs when no node fits. It may free up capacity and nominate a node, or
-   *  return a message that says why it cannot. */
+  /** Runs when no node fits. The plugin may free up capacity and nominate a
+   *  node, or return a message that says why it cannot. */
   postFilter?(
     pod: v1.Pod, reasons: ReadonlyMap<NodeName, string>, handle: PluginHandle,
   ): string | { readonly nominatedNodeName: NodeName } | undefined;
@@ -90,7 +94,8 @@ export interface SchedulerPlugin {
 /** A Pod in the scheduling queue. */
 export interface QueuedPod {
   readonly pod: v1.Pod;
-  /** When the Pod was queued or last requeued, in virtual milliseconds. */
+  /** When the Pod was queued or last requeued, in milliseconds of simulated
+   *  time. */
   readonly since: Queued['since'];
   /** The Pod's position in the order of arrival. */
   readonly order: number;

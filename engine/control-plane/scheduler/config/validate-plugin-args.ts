@@ -1,6 +1,6 @@
 // Validates the arguments of the built-in scheduler plugins.
-// Upstream: pkg/scheduler/apis/config/validation/validation_pluginargs.go. Same
-// messages.
+// Upstream: pkg/scheduler/apis/config/validation/validation_pluginargs.go. The
+// messages match upstream's.
 
 import { qualifiedName } from '../../../machinery/api/names.ts';
 import { requirementOf } from '../../../machinery/api/selectors.ts';

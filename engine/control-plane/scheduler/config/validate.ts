@@ -1,6 +1,7 @@
 // Validates the values in a KubeSchedulerConfiguration, after decoding has
 // checked their types.
-// Upstream: pkg/scheduler/apis/config/validation/validation.go. Same messages.
+// Upstream: pkg/scheduler/apis/config/validation/validation.go. The messages
+// match upstream's.
 
 import { checkArgs } from './validate-plugin-args.ts';
 import { ErrorList } from './error-list.ts';

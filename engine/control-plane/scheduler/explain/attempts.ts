@@ -1,7 +1,9 @@
-// Extracts scheduling attempts from a run's journal: the Pod, time and outcome
-// of each. An attempt with the same outcome as the previous one does not update
-// the Pod, so it is found through its Event.
-// Upstream: none; a real cluster keeps only the last condition and some Events.
+// Extracts the Pod, time and outcome of each scheduling attempt from the
+// journal (the simulation's event log). An attempt that repeats the previous
+// outcome does not update the Pod, so such an attempt is detected from its
+// Kubernetes Event.
+// Upstream: no equivalent. A real cluster keeps only a Pod's latest condition
+// and some Events.
 
 import { conditionOf } from '../../../machinery/api/conditions.ts';
 import type { Key } from '../../../machinery/api/meta.ts';
@@ -13,14 +15,15 @@ import { MICROS_PER_SECOND } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/time.ts';
 import { claimsOf } from '../../../machinery/volumes/claim-matching.ts';
 
-/** The component name of the cluster's scheduler, whether it is built in or
- *  custom. */
+/** The name under which the cluster's scheduler runs, whether it is the
+ *  built-in scheduler or a custom one. */
 export const SCHEDULER = 'kube-scheduler';
 
 export interface Attempt {
   readonly pod: Key;
   readonly at: Micros;
-  /** The journal index of the write that records the outcome. */
+  /** The position, in the simulation's event log, of the write that records the
+   *  outcome. */
   readonly index: number;
   /** The chosen node. Absent if no node was feasible. */
   readonly nodeName?: string;
@@ -31,8 +34,8 @@ export interface Attempt {
   /** The node nominated by preemption. Null if the nomination was cleared, and
    *  absent if it is unchanged. */
   readonly nominatedNodeName?: string | null;
-  /** Set if the outcome repeats the previous one, so that only an Event records
-   *  it. */
+  /** Set if the attempt had the same outcome as the previous one. The Pod is
+   *  not updated then, so only an Event records the attempt. */
   readonly isRepeated?: true;
 }
 
@@ -53,7 +56,8 @@ export interface Failure extends Pick<Attempt, 'pod' | 'at'> {
  *  attempt. */
 const FOLLOWS_US: Micros = 100_000;
 
-/** Reads a journal once, entry by entry, from the beginning. */
+/** Finds scheduling attempts in the simulation's event log. Pass each log entry
+ *  to read() once, in order, starting with the first. */
 export class Attempts {
   /** The latest attempt for each Pod. */
   readonly #last = new Map<Key, Attempt>();
@@ -62,8 +66,8 @@ export class Attempts {
   /** The nodes chosen for Pods that are still waiting for their volumes. */
   readonly #reserved = new Map<Key, string>();
 
-  /** Returns the attempt, or the later failure of one, that a journal entry
-   *  records. */
+  /** Returns the scheduling attempt that an entry of the simulation's event log
+   *  records. The entry may instead record that an earlier attempt failed. */
   read(entry: JournalEntry): Attempt | Failure | undefined {
     const told = this.#read(entry);
     if (told !== undefined && !('failure' in told)) {
@@ -146,8 +150,8 @@ export class Attempts {
     return { ...attempt, nodeName: nominatedNodeName };
   }
 
-  /** Returns the journal index of a request's write, which precedes its
-   *  response. */
+  /** Returns the position of a request's write in the simulation's event log.
+   *  The write is logged before the response. */
   #writeOf({ key, sentAt, index, request }: Asked): number {
     const written = this.#written.get(`${request.subresource} ${key}`);
     return written !== undefined && written.at >= sentAt
@@ -155,9 +159,9 @@ export class Attempts {
   }
 }
 
-/** Returns when an Event was emitted, which is slightly before it was stored.
- *  Only the fraction of a second comes from the Event, because machine clocks
- *  may be set to any date. */
+/** Returns the time at which an Event was emitted, which is slightly before it
+ *  was stored. Only the fraction of a second is taken from the Event's
+ *  timestamp, because a simulated machine's clock may be set to any date. */
 function saidAt({ at, after }: Stored): Micros {
   const { eventTime, series } = after as v1.Event;
   const time = series?.lastObservedTime ?? eventTime ?? '';

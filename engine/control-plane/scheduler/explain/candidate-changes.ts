@@ -1,6 +1,7 @@
-// Proposes small changes to a Pod, a node or its other Pods that might make the
-// Pod fit. The filters then decide whether they do.
-// Upstream: none.
+// Proposes small changes that might make an unschedulable Pod fit on a node. A
+// change may affect the Pod, the node or the other Pods on the node. The caller
+// then runs the scheduler's filters to see whether the change helps.
+// Upstream: no equivalent.
 
 import type {
   NodeSelectorRequirement,
@@ -20,7 +21,8 @@ export type ChangeKind =
 
 export interface Change {
   readonly kind: ChangeKind;
-  /** A clause that follows 'if', such as 'node-1 had the label a=b'. */
+  /** Describes the change as a clause that can follow the word "if", such as
+   *  'node-1 had the label a=b'. */
   readonly text: string;
   /** Ranks changes of the same kind. Smaller is better. */
   readonly size: number;

@@ -1,5 +1,5 @@
-// Answers "why this node?" and "why is it Pending?" for any Pod of a run, from
-// the run's journal.
+// Answers "why this node?" and "why is it Pending?" for any Pod, using the
+// journal (the simulation's event log).
 // Upstream: kube-scheduler-simulator answers the first question in annotations,
 // and kubectl describe answers the second with the scheduler's message.
 
@@ -22,13 +22,15 @@ import { whyUntried } from './never-attempted.ts';
 import { waysFor } from './suggestions.ts';
 import type { Way } from './suggestions.ts';
 
-/** Selects a scheduling attempt. 'bound' is the attempt that gave the Pod its
- *  node. `before` selects the last attempt recorded before a journal index, and
- *  `until` the last one up to a time. */
+/** Selects one of a Pod's scheduling attempts. 'bound' is the attempt that gave
+ *  the Pod its node. `before` selects the last attempt before a position in the
+ *  simulation's event log. `until` selects the last attempt up to a given
+ *  time. */
 export type WhichAttempt = 'first' | 'last' | 'bound'
   | { readonly before: number } | { readonly until: Millis };
 
-/** A node's state and results at the time of the attempt. */
+/** A node's state and its plugin results at the time of a scheduling
+ *  attempt. */
 export interface ExplainedNode extends NodeVerdict {
   /** The node's free CPU, such as '2 of 4 CPU free'. */
   readonly room: string;
@@ -39,14 +41,15 @@ export interface ExplainedNode extends NodeVerdict {
 
 export interface PodExplanation {
   readonly pod: Key;
-  /** The number of attempts found in the journal. If it is 0, the scheduler
+  /** The number of scheduling attempts for the Pod. If this is 0, the scheduler
    *  never handled the Pod, and `why` gives the reason. */
   readonly attempts: number;
   /** The number of the attempt that is explained, starting at 1. */
   readonly attempt: number;
-  /** Virtual time of the attempt. */
+  /** The simulated time of the scheduling attempt. */
   readonly at?: Millis;
-  /** The journal index of the write that records the outcome. */
+  /** The position, in the simulation's event log, of the write that records the
+   *  outcome. */
   readonly index?: number;
   /** The nodes, sorted by name, with the result of each filter and score
    *  plugin. */
@@ -66,13 +69,14 @@ export interface PodExplanation {
   readonly why: readonly string[];
   /** The smallest changes that would have made the Pod schedulable. */
   readonly ways: readonly Way[];
-  /** True if the run's scheduler followed different rules from those shown, for
-   *  example a learner's code or another configuration. */
+  /** True if the scheduler that actually ran used different rules than this
+   *  explanation assumes. For example, it may have run a learner's code or
+   *  another configuration. */
   readonly hasOtherRules: boolean;
 }
 
-/** Explains what a scheduler did with a Pod. `entries` are a run's journal from
- *  its beginning: `cluster.entries()`. */
+/** Explains what the scheduler did with a Pod. `entries` is the simulation's
+ *  complete event log, as returned by `cluster.entries()`. */
 export function explainPod(
   entries: Iterable<JournalEntry>,
   pod: Key,
@@ -118,8 +122,8 @@ function evictionOf(
   return undefined;
 }
 
-/** Explains the scheduling decisions recorded at the given journal indexes,
- *  each of which may be a Pod update or an Event. */
+/** Explains the scheduling decisions at the given positions in the simulation's
+ *  event log. Each position may hold a Pod update or a Kubernetes Event. */
 export function explainDecisions(
   entries: Iterable<JournalEntry>,
   places: readonly number[],
@@ -147,7 +151,8 @@ export function explainDecisions(
 const OUTCOMES: ReadonlySet<string | undefined> =
   new Set(['Scheduled', 'FailedScheduling']);
 
-/** Finds the attempt that a journal entry records. */
+/** Finds the scheduling attempt that an entry of the simulation's event log
+ *  records. */
 function toldAt(
   entry: JournalEntry | undefined,
   all: readonly Attempt[],
@@ -162,9 +167,10 @@ function toldAt(
   return all.findLast(({ pod, at }) => pod === key && at <= entry.at);
 }
 
-/** Returns the selected attempt. If only an Event records it, the last attempt
- *  recorded in the Pod is returned before it, as a fallback in case the Event
- *  came too late. */
+/** Returns the selected scheduling attempt as the last item of a list. If only
+ *  an Event records that attempt, the list starts with a fallback: the latest
+ *  earlier attempt that updated the Pod. The fallback is needed when the Event
+ *  was written too late to reconstruct the scheduler's state. */
 function chosenOf(
   own: readonly Attempt[],
   which: WhichAttempt,

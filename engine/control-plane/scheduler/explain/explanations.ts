@@ -1,6 +1,8 @@
-// Reconstructs scheduling attempts from a run's journal: each plugin's result
-// for every node, the outcome, and the preemption victims.
-// Upstream: none; kube-scheduler-simulator records the same data while it runs.
+// Reconstructs scheduling attempts from the journal (the simulation's event
+// log): each plugin's result for every node, the outcome, and the preemption
+// victims.
+// Upstream: no equivalent. kube-scheduler-simulator records the same data while
+// the scheduler runs.
 
 import { MICROS_PER_MS } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/time.ts';
@@ -22,9 +24,10 @@ import { SchedulerReplay } from './scheduler-replay.ts';
 /** The details of one scheduling attempt for one Pod. */
 export interface Explanation {
   readonly pod: Key;
-  /** Virtual time of the attempt. */
+  /** The simulated time of the scheduling attempt. */
   readonly at: Millis;
-  /** The journal index of the write that records the outcome. */
+  /** The position, in the simulation's event log, of the write that records the
+   *  outcome. */
   readonly index: number;
   /** The number of this attempt, starting at 1. `attempts` is the Pod's
    *  total. */
@@ -43,8 +46,9 @@ export interface Explanation {
    *  node. */
   readonly victims: readonly Key[];
   readonly nominatedNodeName?: string;
-  /** True if the run's scheduler followed different rules from those shown, for
-   *  example a learner's code or another configuration. */
+  /** True if the scheduler that actually ran used different rules than this
+   *  explanation assumes. For example, it may have run a learner's code or
+   *  another configuration. */
   readonly hasOtherRules: boolean;
 }
 
@@ -58,15 +62,17 @@ export interface AttemptState {
 }
 
 export interface RecallOptions {
-  /** The options of the run's scheduler, as far as they are known. */
+  /** The options of the scheduler that ran in the simulation, as far as they
+   *  are known. */
   readonly scheduler: SchedulerOptions;
   /** Selects the attempts to explain. The default is all of them, and selecting
    *  fewer is faster. */
   readonly wanted?: (all: readonly Attempt[]) => readonly Attempt[];
 }
 
-/** Replays a journal from its beginning and yields a Situation for each
- *  selected attempt. Each is valid only until the next one is requested. */
+/** Replays the simulation's event log from the beginning, and yields the
+ *  scheduler's state at each selected attempt. A yielded state is valid only
+ *  until the next one is requested. */
 export function* situationsIn(
   entries: Iterable<JournalEntry>,
   { scheduler, wanted = (all) => all }: RecallOptions,
@@ -91,8 +97,9 @@ export function* situationsIn(
         const told = explanationOf(attempt, known, evictions);
         const own = all.filter((each) => each.pod === attempt.pod
           && lives.uidAt(each) === pod!.uid);
-        // Skip a repeated attempt if its Event came too late to reconstruct the
-        // state.
+        // Skip an attempt that only an Event records if the replay disagrees
+        // with it. The Event was then written too late to reconstruct the
+        // scheduler's state.
         if (!attempt.isRepeated || !told.hasOtherRules) {
           yield { ...known, explanation: {
             ...told, attempt: own.indexOf(attempt) + 1, attempts: own.length,
@@ -137,9 +144,9 @@ function explanationOf(
   };
 }
 
-/** Whether the recorded outcome matches the replayed decision. Any top-scoring
- *  node matches, as does any feasible node if a large cluster was only
- *  sampled. */
+/** Whether the recorded outcome matches the replayed decision. Any node with
+ *  the top score counts as a match. In a large cluster, where the scheduler
+ *  examines only a sample of the nodes, any feasible node does. */
 function agrees(
   { nodeName, message }: Attempt,
   decision: Decision,
@@ -184,14 +191,16 @@ class Lives {
   }
 }
 
-/** Whether a journal entry is a Preempted Event. */
+/** Whether an entry of the simulation's event log is the write of a Kubernetes
+ *  Event with the reason Preempted. */
 function isEviction(entry: JournalEntry): entry is EntryOf<'stored'> {
   return entry.kind === 'stored' && entry.resource.startsWith('events')
     && (entry.after as v1.Event | undefined)?.reason === 'Preempted';
 }
 
-/** Returns the Pods preempted for this Pod: those after a nomination or, if the
- *  attempt chose a node, all earlier ones. */
+/** Returns the Pods that were preempted for this Pod. If the attempt chose a
+ *  node, these are the Pods preempted before the attempt. Otherwise, they are
+ *  the Pods preempted after it. */
 function victimsOf(
   { uid }: PodInfo,
   { at, nodeName }: Attempt,

@@ -1,5 +1,6 @@
-// Presents the journal of several scheduler replicas as that of a single
-// scheduler, which is replaced whenever another replica acquires the Lease.
+// Rewrites the journal (the simulation's event log) so that several scheduler
+// replicas look like a single scheduler. That scheduler appears to be replaced
+// whenever another replica acquires the leader election Lease.
 
 import { CRASHES } from '../../../machinery/contract/journal.ts';
 import type { JournalEntry } from '../../../machinery/contract/journal.ts';
@@ -7,8 +8,8 @@ import { SAID }
   from '../../../machinery/contract/control-plane-replica-names.ts';
 import { SCHEDULER } from './attempts.ts';
 
-/** Returns the entries at their original indexes, with the current leader
- *  renamed to the single scheduler's name. */
+/** Returns the event log with the entries of the current leader attributed to
+ *  'kube-scheduler'. Every entry keeps its position. */
 export function withOneScheduler(
   entries: Iterable<JournalEntry>,
 ): JournalEntry[] {

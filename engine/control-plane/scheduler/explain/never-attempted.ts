@@ -1,6 +1,6 @@
 // Explains why the scheduler never attempted to schedule a Pod, and suggests
 // other Pods if the name is unknown.
-// Upstream: none.
+// Upstream: no equivalent.
 
 import { keyOf, keyParts } from '../../../machinery/api/key.ts';
 import type { Key } from '../../../machinery/api/meta.ts';

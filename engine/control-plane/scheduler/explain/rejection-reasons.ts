@@ -1,6 +1,6 @@
 // Explains in plain words why a node rejected a Pod, with the numbers and names
 // that the scheduler's own message omits.
-// Upstream: none.
+// Upstream: no equivalent.
 
 import { bytesText } from '../../../machinery/api/quantity.ts';
 import { controllerOf } from '../../../machinery/api/owners.ts';

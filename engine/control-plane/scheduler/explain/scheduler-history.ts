@@ -1,6 +1,7 @@
-// Extracts a scheduler's history from a run's journal, in order: its lists,
-// watch events, scheduling attempts and restarts.
-// Upstream: none; the journal is specific to this simulator.
+// Extracts a scheduler's history from the journal (the simulation's event log).
+// The history holds the scheduler's list responses, watch events, scheduling
+// attempts and restarts, in order.
+// Upstream: no equivalent. A real cluster has no such event log.
 
 import type { Micros } from '../../../kernel/time.ts';
 import { isFinished } from '../../../machinery/api/pods.ts';
@@ -31,7 +32,8 @@ export type HistoryEvent = { readonly at: Micros } & (
   /** The Pod's binding failed, so its node choice was undone. */
   | { readonly kind: 'undone'; readonly pod: Key; readonly said?: string });
 
-/** The faults after which a component has lost its in-memory state. */
+/** The injected faults that make a component, such as the scheduler, lose its
+ *  in-memory state. */
 const ENDS: ReadonlySet<string> = new Set([...CRASHES, 'stop', 'replace']);
 
 /** Returns the scheduler's history, sorted by time. */
@@ -68,20 +70,23 @@ export function momentsIn(
       if (listed !== undefined) moments.push(listed);
     }
   }
-  // At equal times, observations sort before the attempts that depend on them.
+  // If two entries have the same time, what the scheduler saw sorts before the
+  // scheduling attempt that depends on it.
   const rank = ({ kind }: HistoryEvent): number => (kind === 'tried' ? 1 : 0);
   return moments.sort((a, b) => a.at - b.at || rank(a) - rank(b));
 }
 
 type Asked = EntryOf<'request'>;
 
-/** Reconstructs the contents of list responses. The journal omits them, but the
- *  watch that follows each list reveals its resourceVersion. */
+/** Reconstructs the objects that each list request returned. The simulation's
+ *  event log omits them, but the watch that follows each list reveals the
+ *  list's resourceVersion. */
 class Lists {
   /** All writes so far, by resource. */
   readonly #writes = new Map<string, EntryOf<'stored'>[]>();
-  /** Resources that were listed but are not watched yet. A scheduler that is
-   *  paused in between processes the list when it resumes. */
+  /** Resources that were listed but are not watched yet. If the scheduler is
+   *  paused between the list and the watch, it processes the list when it
+   *  resumes. */
   readonly #answered = new Set<string>();
 
   note(entry: EntryOf<'stored'>): void {
@@ -90,8 +95,8 @@ class Lists {
     else writes.push(entry);
   }
 
-  /** Returns the listed objects once the following watch reveals their
-   *  resourceVersion. */
+  /** Returns the objects of a list response, once the watch request that
+   *  follows the list reveals its resourceVersion. */
   answered({ request, code, sentAt }: Asked): HistoryEvent | undefined {
     const resource = resourceOf(request);
     if (request.verb === 'list' && code === 200) {

@@ -1,7 +1,7 @@
-// Rebuilds a scheduler's in-memory state by replaying its history. It uses the
-// same informers, cache, nominations and plugins, but never acts on the
-// cluster.
-// Upstream: none.
+// Rebuilds a scheduler's in-memory state by replaying its history. The replay
+// uses the same informers, cache, nominations and plugins as the real
+// scheduler, but never acts on the cluster.
+// Upstream: no equivalent.
 
 import { createRandom } from '../../../kernel/random.ts';
 import { Realm } from '../../../kernel/realm.ts';
@@ -109,8 +109,9 @@ export class SchedulerReplay {
     return new SchedulingCycle(profile, createRandom('')).run(pod, this.cache);
   }
 
-  /** Lets plugins start the informers that they need for an attempt. Whatever
-   *  they wait for has either been replayed already or never arrived. */
+  /** Lets the plugins start the informers that they need for an attempt. There
+   *  is no need to wait for those informers: their data has either been
+   *  replayed already or never reached the scheduler. */
   #prepare({ preBinds = [], postFilters }: Profile, pod: PodInfo): void {
     for (const plugin of [...preBinds, ...postFilters]) {
       const process = plugin.prepare?.(pod);

@@ -1,8 +1,9 @@
 // Formats a scheduling explanation as the Pod annotations of
 // kube-scheduler-simulator, so that its web UI and other tools can read it.
 // Upstream: kubernetes-sigs/kube-scheduler-simulator,
-// simulator/scheduler/plugin (annotation, resultstore). Same keys and values,
-// without the extension points that an explanation does not cover.
+// simulator/scheduler/plugin (annotation, resultstore). The keys and values
+// match upstream's. Annotations are omitted for extension points that our
+// explanations do not cover.
 
 import type { PodExplanation } from './explain-pod.ts';
 

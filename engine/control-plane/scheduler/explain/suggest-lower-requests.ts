@@ -1,6 +1,7 @@
-// Finds the largest resource requests with which a Pod would fit on a node, by
-// binary search over the filters.
-// Upstream: none.
+// Finds the largest resource requests with which a Pod would fit on a node. It
+// does a binary search over the amount, running the scheduler's filters at each
+// step.
+// Upstream: no equivalent.
 
 import type { PodInfo } from '../pod-info.ts';
 import type { Resources } from '../resources.ts';

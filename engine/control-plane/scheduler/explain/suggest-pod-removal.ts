@@ -1,6 +1,6 @@
 // Finds Pods whose removal would let an unschedulable Pod fit: a single Pod if
 // that is enough, and otherwise a minimal set.
-// Upstream: none; preemption does a similar search, but only among
+// Upstream: no equivalent. Preemption does a similar search, but only among
 // lower-priority Pods.
 
 import type { NodeInfo } from '../node-info.ts';

@@ -1,6 +1,6 @@
 // Finds the smallest changes that would make a Pod schedulable. Each suggestion
 // is verified by running the filters, not guessed from their messages.
-// Upstream: none.
+// Upstream: no equivalent.
 
 import { HOSTNAME } from '../../../machinery/api/well-known.ts';
 import type { Profile, Snapshot } from '../framework.ts';
@@ -16,7 +16,7 @@ export interface Way {
   /** The suggestion as a sentence, such as 'report would fit on node-1 if it
    *  asked for …'. */
   readonly text: string;
-  /** The kinds of changes that it needs, most urgent first. */
+  /** The kinds of changes that the suggestion requires, most urgent first. */
   readonly kinds: readonly (ChangeKind | 'new-node')[];
   /** The node on which the Pod would fit. Absent if a new node is suggested. */
   readonly nodeName?: string;
@@ -29,8 +29,8 @@ const WAYS_MAX = 5;
  *  different. */
 const NODES_MAX = 50;
 
-/** Returns the suggestions with the fewest changes, keeping the smallest for
- *  each combination of change kinds. */
+/** Returns the suggestions that need the fewest changes. If several need the
+ *  same kinds of changes, only the smallest is kept. */
 export function waysFor(
   profile: Profile,
   pod: PodInfo,

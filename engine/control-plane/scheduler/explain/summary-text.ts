@@ -1,5 +1,5 @@
 // Answers "why this node?" and "why is it Pending?" in a few plain sentences.
-// Upstream: none.
+// Upstream: no equivalent.
 
 import type * as v1 from '../../../machinery/api/v1.ts';
 import { controllerOf } from '../../../machinery/api/owners.ts';

@@ -1,6 +1,6 @@
 // A what-if scenario: a Pod and a node, possibly modified, to run the filters
 // against.
-// Upstream: none.
+// Upstream: no equivalent.
 
 import type * as v1 from '../../../machinery/api/v1.ts';
 import type { Profile, Snapshot } from '../framework.ts';
@@ -18,8 +18,8 @@ export interface WhatIf {
 }
 
 /** Measures how far a Pod is from fitting on the node, where 0 means that it
- *  fits. Each filter not yet passed outweighs any number of rejection
- *  reasons. */
+ *  fits. The result depends mainly on how many filters the Pod has yet to pass.
+ *  The number of rejection reasons only breaks ties. */
 export function distance({ profile, pod, node, snapshot }: WhatIf): number {
   const verdicts = asking(profile, pod, snapshot)(node);
   if (isPassed(verdicts)) return 0;

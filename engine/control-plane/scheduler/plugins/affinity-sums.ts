@@ -1,6 +1,7 @@
-// Counts the inter-pod affinity and anti-affinity matches for an incoming Pod,
-// per topology domain and in both directions. Counts are cached for Pods with
-// the same labels and terms, and only changed nodes are recounted.
+// Counts the inter-pod affinity and anti-affinity matches for an incoming Pod
+// in each topology domain. It checks the incoming Pod's terms against existing
+// Pods, and their terms against the incoming Pod. Pods with the same labels and
+// terms share cached counts, and only changed nodes are recounted.
 // Upstream: PreFilter and PreScore of
 // pkg/scheduler/framework/plugins/interpodaffinity, which recount everything
 // for each Pod.
@@ -10,7 +11,8 @@ import type { Snapshot } from '../framework.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { TermsOf } from './affinity-terms.ts';
 
-/** The number of distinct Pod shapes whose sums are cached. */
+/** The number of cached results. Pods with the same namespace, labels and
+ *  affinity share one. */
 const KEPT = 8;
 
 /** A sum for each topology domain, by topology key and label value. */
@@ -18,7 +20,8 @@ export class DomainSums {
   readonly #byKey = new Map<string, Map<string, number>>();
   #parts = 0;
 
-  /** Whether nothing was added. False even if the amounts cancel out. */
+  /** Whether no amounts have been added. This is false if amounts were added,
+   *  even if they sum to zero. */
   get isEmpty(): boolean {
     return this.#parts === 0;
   }
@@ -163,7 +166,8 @@ export class AffinitySums {
   }
 }
 
-/** An LRU cache of the sums for recently scheduled Pod shapes. */
+/** An LRU cache of affinity counts for recently scheduled Pods. Pods with the
+ *  same namespace, labels and affinity share an entry. */
 export class SumsCache {
   readonly #terms: TermsOf;
   readonly #wantedWeight: number;
@@ -184,9 +188,8 @@ export class SumsCache {
     if (asks === undefined && snapshot.hasPodsWithAffinity === false) {
       return undefined;
     }
-    // Do not cache for a hypothetical snapshot, which is used once, or for
-    // terms that read namespace labels, which can change without any node
-    // changing.
+    // Skip the cache in two cases. A hypothetical snapshot is used only once.
+    // Terms that read namespace labels can go stale without any node changing.
     const isKept = snapshot.version !== undefined
       && !this.#terms.needNamespaces;
     const known = isKept

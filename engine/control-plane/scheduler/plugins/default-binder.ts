@@ -1,6 +1,6 @@
 // The DefaultBinder plugin: binds a Pod to its node, unless another Bind plugin
 // did.
-// Upstream: pkg/scheduler/framework/plugins/defaultbinder. Same.
+// Upstream: pkg/scheduler/framework/plugins/defaultbinder.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { PluginHost } from '../framework.ts';
@@ -14,8 +14,9 @@ export class DefaultBinder {
     this.#host = host;
   }
 
-  /** Binds a Pod. The request includes its UID, so that a slow request cannot
-   *  bind a newer Pod of the same name, which was never filtered. */
+  /** Binds a Pod. The request includes the Pod's UID. Without the UID, a slow
+   *  request could bind a newer Pod of the same name that never went through
+   *  the filters. */
   *bind({ key, uid }: PodInfo, nodeName: string): Process {
     yield* this.#host.ctx.client.pods.bind(key, nodeName, { uid });
   }

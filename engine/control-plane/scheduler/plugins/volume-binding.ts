@@ -1,8 +1,9 @@
 // The VolumeBinding plugin: places a Pod on a node that can reach its volumes.
 // For a WaitForFirstConsumer PVC, it chooses the volume together with the node.
-// Upstream: pkg/scheduler/framework/plugins/volumebinding. Same messages and
-// writes. Here, PVCs are watched only once a Pod uses one, storage capacity is
-// not tracked, and VolumeRestrictions and VolumeZone are not implemented.
+// Upstream: pkg/scheduler/framework/plugins/volumebinding. The messages and
+// writes match upstream's. In this simulator, PVCs are watched only once a Pod
+// uses one, storage capacity is not tracked, and VolumeRestrictions and
+// VolumeZone are not implemented.
 
 import { all } from '../../../kernel/call.ts';
 import type { Process } from '../../../kernel/process.ts';
@@ -55,7 +56,8 @@ export class VolumeBinding implements FilterPlugin, PreBindPlugin {
   readonly name = NAME;
   readonly scope = 'cluster';
   readonly #host: PluginHost;
-  /** Created when the first Pod with a PVC is scheduled. */
+  /** The cache of volumes and PVCs, created when the first Pod with a PVC is
+   *  scheduled. */
   #storage: Storage | undefined;
 
   constructor(host: PluginHost) {

@@ -2,7 +2,7 @@
 // nowhere. The victims get their grace period, and meanwhile the Pod is
 // nominated to their node.
 // Upstream: pkg/scheduler/framework/plugins/defaultpreemption and
-// framework/preemption. Same messages and order.
+// framework/preemption. The messages and order match upstream's.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Random } from '../../../kernel/random.ts';
@@ -37,8 +37,8 @@ const NOT_HELPFUL: Rejection = {
 
 const NEVER = 'not eligible due to preemptionPolicy=Never.';
 
-/** What preemption needs from the scheduler. Without it, the plugin only
- *  reports whether preemption would help. */
+/** What preemption needs from the scheduler. If no host is given, the plugin
+ *  only reports whether preemption would help. */
 export interface PreemptionHost {
   readonly random: Random;
   /** Waits for the PDB informer to sync, if PDBs could matter for this Pod. */

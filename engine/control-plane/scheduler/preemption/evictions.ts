@@ -1,7 +1,7 @@
 // Evicts preemption victims asynchronously, while the scheduling loop continues
 // with other Pods.
-// Upstream: pkg/scheduler/framework/preemption (prepareCandidateAsync). Same
-// order of writes to each Pod.
+// Upstream: pkg/scheduler/framework/preemption (prepareCandidateAsync). The
+// order of writes to each Pod matches upstream's.
 
 import { all } from '../../../kernel/call.ts';
 import type { Call } from '../../../kernel/call.ts';
@@ -27,7 +27,7 @@ export class Evictions implements PreemptionHost {
   readonly #cache: Cache;
   /** The PDB resource. Absent if the API server does not serve it. */
   readonly #resource: Resource<PodDisruptionBudget> | undefined;
-  /** Created when preemption first becomes possible. */
+  /** The PDB informer, created when preemption first becomes possible. */
   #budgets: Informer<PodDisruptionBudget> | undefined;
   /** The UIDs of preemptors whose evictions are in progress. */
   readonly #underWay = new Set<string>();
@@ -76,8 +76,9 @@ export class Evictions implements PreemptionHost {
       this.#run(preemptor, nodeName, staying));
   }
 
-  /** Evicts the last victim separately. Its deletion requeues the preemptor,
-   *  which must be allowed into the queue by then. */
+  /** Evicts the victims, handling the last one separately. Deleting the last
+   *  victim requeues the preemptor, so the preemptor must be allowed back into
+   *  the queue before that deletion. */
   *#run(
     preemptor: PodInfo,
     nodeName: string,
@@ -95,15 +96,15 @@ export class Evictions implements PreemptionHost {
     }
     this.#underWay.delete(uid);
     this.#lastAsked.delete(uid);
-    // If a victim disappeared before all were evicted, its deletion did not
-    // requeue the preemptor, so do that here.
+    // Requeue the preemptor here if a victim disappeared early. A deletion does
+    // not requeue the preemptor while evictions are still in progress.
     const isEarly = victims.some((victim) =>
       this.#cache.podOf(victim.uid) === undefined);
     if (!(cleared && gone) || isEarly) this.#host.activate(preemptor);
   }
 
-  /** Clears the nominations of lower-priority Pods on the node, which may no
-   *  longer fit. */
+  /** Clears the nominations of the lower-priority Pods that are nominated to
+   *  this node, because those Pods may no longer fit. */
   *#clearNominations(preemptor: PodInfo, nodeName: string): Process<boolean> {
     const lower = [...this.#cache.nominations.on(nodeName)]
       .filter(({ priority }) => priority < preemptor.priority);

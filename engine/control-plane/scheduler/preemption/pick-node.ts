@@ -1,6 +1,5 @@
 // Picks the node on which preemption does the least harm.
 // Upstream: pickOneNodeForPreemption of pkg/scheduler/framework/preemption.
-// Same.
 
 import { startOf } from './victims.ts';
 import type { Candidate } from './victims.ts';

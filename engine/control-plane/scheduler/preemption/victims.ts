@@ -1,7 +1,7 @@
-// Selects the Pods to preempt on one node: all lower-priority Pods, minus those
-// that can stay after all.
+// Selects the Pods to preempt on one node. It starts with all lower-priority
+// Pods, then spares those that the new Pod can fit alongside.
 // Upstream: pkg/scheduler/framework/plugins/defaultpreemption
-// (SelectVictimsOnNode, filterPodsWithPDBViolation). Same.
+// (SelectVictimsOnNode, filterPodsWithPDBViolation).
 
 import type { PodDisruptionBudget } from '../../../machinery/api/policyv1.ts';
 import { matches } from '../../../machinery/api/selectors.ts';
@@ -55,7 +55,8 @@ export function selectVictims(
     emptier.remove(each.uid);
     victims.add(each);
   }
-  // Only an inconsistent custom filter can leave no victims here.
+  // There is always a victim at this point, unless a custom filter gives
+  // inconsistent answers.
   if (victims.size === 0) return NO_VICTIMS;
   return {
     nodeName: node.name,
@@ -95,9 +96,9 @@ function overBudget(
   return over;
 }
 
-/** Whether evicting the Pod counts against the PDB. Unlike in the Eviction API,
- *  an empty selector matches nothing here. Pods in disruptedPods are already
- *  counted. */
+/** Whether evicting the Pod counts against the PDB. In preemption, unlike in
+ *  the Eviction API, an empty selector matches no Pods. Pods listed in
+ *  status.disruptedPods have already been counted. */
 function isKeptBy(
   pod: PodInfo['pod'],
   { metadata, spec: { selector }, status }: PodDisruptionBudget,
