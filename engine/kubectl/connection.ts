@@ -1,8 +1,8 @@
 // Sets up a command's connection to the API server: the address, the
 // credentials (--as, --as-group, --as-uid, --token) and request logging (-v).
 // Upstream: cli-runtime/pkg/genericclioptions/config_flags.go and client-go's
-// transport/round_trippers.go. Same behavior, except that there is only one
-// server and client certificates are not supported.
+// transport/round_trippers.go. The behavior matches kubectl's, except that
+// there is only one server and client certificates are not supported.
 
 import type { Stream } from '../kernel/realm.ts';
 import { ApiError } from '../machinery/api/errors.ts';
@@ -25,8 +25,9 @@ export interface Connection {
   readonly network: Pick<Network, 'open' | 'call'>;
 }
 
-/** Returns the default connection, wrapped if the command sets credentials or
- *  logs requests. Throws if it targets a server other than this cluster's. */
+/** Returns the connection for a command. This is the default connection, with a
+ *  wrapper if the command sets credentials or logs requests. Throws if the
+ *  command targets a server other than this cluster's. */
 export function connectionFor(
   ctx: ServerContext,
   args: Arguments,

@@ -1,7 +1,7 @@
 // Deletes objects and waits until they are gone. Used by `delete`, `apply
 // --force` and `replace --force`.
-// Upstream: kubectl/pkg/cmd/delete/delete_flags.go and wait/delete.go. Same
-// behavior.
+// Upstream: kubectl/pkg/cmd/delete/delete_flags.go and wait/delete.go. The
+// behavior matches kubectl's.
 
 import type { Process } from '../kernel/process.ts';
 import type { ApiObject, Millis } from '../machinery/api/meta.ts';
@@ -89,9 +89,9 @@ function uidOf(answer: unknown): string | undefined {
   return metadata?.uid ?? details?.uid;
 }
 
-/** Waits until the object with this UID is gone: lists, then watches, and lists
- *  again if the watch closes. Throws a UsageError at the deadline `end`, where
- *  0 means no deadline. */
+/** Waits until the object with this UID is gone. It lists and then watches, and
+ *  starts over if the watch closes. Throws a UsageError at the deadline `end`.
+ *  An `end` of 0 means no deadline. */
 export function* untilGone(
   { client, clock }: Pick<Invocation, 'client' | 'clock'>,
   { resource, name, key, uid }: DeletedTarget,

@@ -1,6 +1,6 @@
 // Warnings about deprecated flags and flag values.
 // Upstream: pflag's deprecation, GetDryRunStrategy of pkg/cmd/util and
-// parseCascadingFlag of pkg/cmd/delete. Same messages.
+// parseCascadingFlag of pkg/cmd/delete. The messages match kubectl's.
 
 import type { Clock } from '../machinery/contract/component.ts';
 import type { Arguments } from './arguments.ts';

@@ -1,6 +1,6 @@
 // Parses typed flag values: numbers, durations, lists and key=value pairs.
-// Upstream: spf13/pflag. Same messages for invalid numbers, but list values
-// cannot be quoted.
+// Upstream: spf13/pflag. The messages for invalid numbers match kubectl's, but
+// list values cannot be quoted.
 
 import { parseDuration } from '../machinery/api/duration.ts';
 import type { Millis } from '../machinery/api/meta.ts';
@@ -40,8 +40,8 @@ export function durationIn(
     + `${why} "${text}"`);
 }
 
-/** Reads a flag that may be repeated and may hold several values:
- *  `--verb=get,list --verb=watch` gives three. */
+/** Reads a flag that may be repeated and may hold comma-separated values. For
+ *  example, `--verb=get,list --verb=watch` gives three values. */
 export function listOf(args: Arguments, flag: string): readonly string[] {
   return (args.flags.get(flag) ?? []).flatMap((text) =>
     (text === '' ? [] : text.split(',')));

@@ -1,6 +1,6 @@
 // Resolves the port arguments of `kubectl port-forward` to Pod port numbers.
 // Upstream: kubectl/pkg/cmd/portforward and pkg/util/service_port.go, and
-// parsePorts of client-go/tools/portforward. Same messages.
+// parsePorts of client-go/tools/portforward. The messages match kubectl's.
 
 import type * as v1 from '../machinery/api/v1.ts';
 import { UsageError } from './errors.ts';

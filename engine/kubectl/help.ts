@@ -1,6 +1,6 @@
 // The help text for `kubectl VERB --help` and for `kubectl` with no arguments.
-// Upstream: kubectl/pkg/util/templates. Same sections in the same order, but
-// the wording is our own.
+// Upstream: kubectl/pkg/util/templates. The sections and their order match
+// kubectl's, but the wording is our own.
 
 import type { Flag, Flags, Verb, Verbs } from './invocation.ts';
 
@@ -34,7 +34,8 @@ function optionLine([name, flag]: readonly [string, Flag]): string[] {
   return [`    ${letter}--${name}=${value}:`, `\t${help}`, ''];
 }
 
-/** Upstream's groups and their order, from pkg/cmd/cmd.go. */
+/** The groups of commands in the help text. Upstream: pkg/cmd/cmd.go, which
+ *  lists them in the same order. */
 const GROUPS: readonly (readonly [title: string, verbs: string])[] = [
   ['Basic Commands (Beginner)', 'create expose run set'],
   ['Basic Commands (Intermediate)', 'explain get edit delete'],

@@ -35,7 +35,8 @@ export class Interruptible implements Wait {
 
   interrupt(): void {
     if (this.#outcome !== undefined) return;
-    // Ends the process, which closes its watches in `finally` blocks.
+    // Stop the command's generator. Its `finally` blocks close any open
+    // watches.
     this.#process.return(INTERRUPTED);
     this.#end({ code: INTERRUPTED });
   }

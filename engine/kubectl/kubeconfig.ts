@@ -1,8 +1,9 @@
 // An in-memory kubeconfig: clusters, users, and contexts, which combine a
 // cluster, a user and a namespace.
-// Upstream: client-go/tools/clientcmd. Same entries and messages. Unlike
-// upstream, the settings are stored with the cluster instead of in a file, and
-// a context without a cluster or user falls back to the built-in ones.
+// Upstream: client-go/tools/clientcmd. The entries and messages match
+// kubectl's. Unlike upstream, the kubeconfig is stored with the simulated
+// cluster instead of in a file. A context that names no cluster or user falls
+// back to the built-in ones.
 
 import { flagOf } from './arguments.ts';
 import type { Arguments } from './arguments.ts';

@@ -1,6 +1,7 @@
 // Parses a selector string such as 'app=web,tier in (a,b)' into a
 // LabelSelector.
-// Upstream: apimachinery/pkg/apis/meta/v1 ParseToLabelSelector. Same behavior.
+// Upstream: apimachinery/pkg/apis/meta/v1 ParseToLabelSelector. The behavior
+// matches kubectl's.
 
 import type { LabelSelector } from '../machinery/api/meta.ts';
 import { parseRequirements, SelectorProblem }

@@ -1,5 +1,6 @@
 // Reads and writes the last-applied-configuration annotation.
-// Upstream: kubectl/pkg/util/apply.go. Same annotation and format.
+// Upstream: kubectl/pkg/util/apply.go. The annotation and format match
+// kubectl's.
 
 import type { ApiObject } from '../machinery/api/meta.ts';
 import { LAST_APPLIED } from '../machinery/api/well-known.ts';
@@ -17,7 +18,8 @@ export function lastAppliedTo({ metadata }: ApiObject): Json {
   throw new UsageError('invalid JSON document');
 }
 
-/** Any client can write the annotation, so invalid JSON is returned as is. */
+/** Parses the annotation. Any client can write it, so it may be invalid JSON.
+ *  In that case, the text is returned unchanged. */
 function parsed(text: string): unknown {
   try {
     return JSON.parse(text);

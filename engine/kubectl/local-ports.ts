@@ -1,8 +1,9 @@
 // Simulates the local ports of the machine that runs kubectl. `port-forward`
 // listens on them, and programs in the terminal connect to them.
-// Upstream: the kernel's loopback. Unlike there, a connection waits for a
-// command that is about to listen, because no simulated time passes between two
-// typed commands.
+// Upstream: the operating system's loopback interface. Unlike on a real
+// machine, a connection waits for a command that is about to listen. This is
+// needed because no simulated time passes between two commands typed in the
+// terminal.
 
 import type { Process } from '../kernel/process.ts';
 import type { Delivery, Packet } from '../machinery/packets/packet.ts';
@@ -15,8 +16,8 @@ const EPHEMERAL = 32_768;
 
 export class LocalPorts {
   readonly #listeners = new Map<number, Listener>();
-  /** One signal per command that is about to listen. It fires once the command
-   *  has resolved its ports. */
+  /** One signal for each command that is about to listen. The signal fires once
+   *  the command knows which ports it will use. */
   readonly #preparing = new Set<Signal>();
 
   /** Delays connections while `work` determines which ports to listen on. */

@@ -1,6 +1,7 @@
-// --overrides: patches the object that `run` or `expose` generated, before it
-// is sent.
-// Upstream: kubectl/pkg/cmd/util/override_options.go. Same behavior.
+// The --overrides flag of `kubectl run` and `kubectl expose`, which patches the
+// generated object before it is sent.
+// Upstream: kubectl/pkg/cmd/util/override_options.go. The behavior matches
+// kubectl's.
 
 import type { Resource } from '../machinery/api/resource.ts';
 import { flagOf } from './arguments.ts';

@@ -1,6 +1,7 @@
 // Parent commands that only group subcommands, such as `set` in `kubectl set
 // image`.
-// Upstream: kubectl/pkg/cmd/util DefaultSubCommandRun. Same messages.
+// Upstream: kubectl/pkg/cmd/util DefaultSubCommandRun. The messages match
+// kubectl's.
 
 import type { Process } from '../kernel/process.ts';
 import { misuse } from './errors.ts';

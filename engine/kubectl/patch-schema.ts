@@ -1,7 +1,7 @@
 // The schema information that kubectl needs: each field's patch strategy.
 // Upstream: the patch tags that kubectl reads from the server's OpenAPI or has
-// compiled in. Same tags, but here the code that assembles the cluster injects
-// them.
+// compiled in. This simulator uses the same tags, but the code that sets up the
+// cluster passes them to kubectl.
 
 import type { Resource } from '../machinery/api/resource.ts';
 import type { Json } from './patches/json.ts';
@@ -10,8 +10,8 @@ export interface Schema {
   /** The type of a resource's objects; undefined for a custom resource. */
   rootOf(resource: Resource): Struct | undefined;
   structOf(name: string): Struct | undefined;
-  /** Applies a strategic merge patch, or a JSON merge patch if there is no
-   *  `struct`. */
+  /** Applies a strategic merge patch. If the object's type (`struct`) is
+   *  unknown, applies a JSON merge patch instead. */
   patched(target: Json, patch: Json, struct: Struct | undefined): Json;
   /** Applies a JSON patch, which is a list of operations. */
   changedBy(target: Json, operations: readonly unknown[]): Json;
@@ -37,7 +37,8 @@ export type Type =
   | { readonly kind: 'struct'; readonly name: string }
   | { readonly kind: 'list' | 'map'; readonly of: Type };
 
-/** Returns the struct type of a field, or of its list or map elements. */
+/** Returns the object type of a field. For a list or map field, returns the
+ *  type of its elements. */
 export function innerOf(
   schema: Schema,
   type: Type | undefined,

@@ -1,7 +1,7 @@
 // Resolves the resource arguments of read commands such as `get` and
 // `describe`, and fetches the objects.
-// Upstream: cli-runtime/pkg/resource/builder.go and visitor.go. Same selection
-// and error messages.
+// Upstream: cli-runtime/pkg/resource/builder.go and visitor.go. The selection
+// and error messages match kubectl's.
 
 import type { Process } from '../kernel/process.ts';
 import { parseDuration } from '../machinery/api/duration.ts';

@@ -1,7 +1,8 @@
-// --record: saves the command line in the change-cause annotation, which
-// `kubectl rollout history` shows.
-// Upstream: cli-runtime/pkg/genericclioptions/record_flags.go. Same format,
-// except that the values of a repeated flag are grouped together.
+// The --record flag of kubectl. It saves the command line in the change-cause
+// annotation, which `kubectl rollout history` shows.
+// Upstream: cli-runtime/pkg/genericclioptions/record_flags.go. The format
+// matches kubectl's, except that the values of a repeated flag are grouped
+// together.
 
 import type { ObjectMeta } from '../machinery/api/meta.ts';
 import { isOn } from './arguments.ts';

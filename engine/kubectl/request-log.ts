@@ -1,6 +1,7 @@
-// The request log of `-v=6`: each request's URL, status code and latency.
-// Upstream: client-go/transport/round_trippers.go, by klog. Same lines, but
-// higher levels add no more detail.
+// The request log that `kubectl -v=6` prints: each request's URL, status code
+// and latency.
+// Upstream: client-go/transport/round_trippers.go, which logs through klog. The
+// log lines match kubectl's, but levels above 6 add no more detail.
 
 import type { Call } from '../kernel/call.ts';
 import { isApiError } from '../machinery/api/errors.ts';

@@ -1,7 +1,7 @@
 // Sends requests as raw HTTP, for features that the typed client lacks: field
 // validation, dry runs and warning headers.
 // Upstream: cli-runtime/pkg/resource Helper, with client-go/rest's warning
-// handler. Same query parameters.
+// handler. The query parameters match kubectl's.
 
 import type { Process } from '../kernel/process.ts';
 import { ApiError, fromStatus } from '../machinery/api/errors.ts';
@@ -53,8 +53,8 @@ export function* send(
     path: `${pathOf(place)}${queryOf(query)}`,
     ...(contentType === undefined ? {}
       : { headers: { 'Content-Type': contentType } }),
-    // Keys are sorted as Go writes maps, so that the server reports errors in
-    // the same order.
+    // Sort the keys as Go does when it serializes a map, so that the server
+    // reports errors in the same order as for the real kubectl.
     ...(sent === undefined ? {} : { body: sorted(sent) }),
   });
   for (const text of warningsIn(headers)) warn(text);

@@ -1,6 +1,7 @@
 // Selects the objects that a command changes: from files, by name, or by
 // selector.
-// Upstream: cli-runtime/pkg/resource/builder.go. Same selection and messages.
+// Upstream: cli-runtime/pkg/resource/builder.go. The selection and messages
+// match kubectl's.
 
 import type { Process } from '../kernel/process.ts';
 import { keyOf } from '../machinery/api/key.ts';
@@ -28,8 +29,9 @@ export interface ChosenTargets {
   readonly problems: readonly Error[];
 }
 
-/** A command's own error messages: `none` for when no object is specified, and
- *  `local` for when --local is used with objects that are not in a file. */
+/** Error messages that differ between commands. `none` is used if no object is
+ *  specified. `local` is used if --local is combined with objects that do not
+ *  come from a file. */
 export interface UsageMessages {
   readonly none?: string;
   readonly local?: string;

@@ -28,8 +28,8 @@ export function* chosenPod(
   return { pod: pods[0]!, among: pods.length };
 }
 
-/** Returns the matching Pods, at least one, starting with the Pod most likely
- *  to have logs. */
+/** Returns the Pods that an argument refers to. The list is never empty, and
+ *  starts with the Pod most likely to have logs. */
 export function* podsOf(
   { client, args }: Invocation,
   word: string,

@@ -1,5 +1,5 @@
 // "Did you mean this?" suggestions for unknown commands.
-// Upstream: spf13/cobra SuggestionsFor. Same suggestions.
+// Upstream: spf13/cobra SuggestionsFor. The suggestions match kubectl's.
 
 import type { Verbs } from './invocation.ts';
 

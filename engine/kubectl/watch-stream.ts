@@ -22,8 +22,9 @@ interface WatchRequest {
   readonly timeoutMs?: Millis | undefined;
 }
 
-/** Passes each event to `tell` until it returns false, the timeout expires or
- *  the server closes the watch. Returns true if `tell` stopped it. */
+/** Passes each watch event to `tell`. Stops when `tell` returns false, the
+ *  timeout expires or the server closes the watch. Returns true only in the
+ *  first case. */
 export function* changesFrom(
   { network, clock, args }: Invocation,
   { path, accept = 'application/json', timeoutMs = requestTimeout(args) }:

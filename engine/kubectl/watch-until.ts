@@ -8,8 +8,9 @@ import { UsageError } from './errors.ts';
 import type { Invocation } from './invocation.ts';
 import type { Target } from './targets.ts';
 
-/** Returns the object as soon as `isSo` is true. Throws a UsageError if the
- *  object is deleted or `limitMs` passes, where 0 means no limit. */
+/** Returns the object as soon as `isSo` returns true for it. Throws a
+ *  UsageError if the object is deleted or `limitMs` elapses. A `limitMs` of 0
+ *  means no limit. */
 export function* until<T extends ApiObject>(
   { client, clock }: Invocation,
   { resource, name, key }: Target,

@@ -1,7 +1,7 @@
 // Reads, creates and patches objects, honoring shared flags such as --dry-run,
 // --validate and --field-manager.
-// Upstream: cli-runtime/pkg/resource Helper and kubectl/pkg/cmd/util. Same
-// behavior.
+// Upstream: cli-runtime/pkg/resource Helper and kubectl/pkg/cmd/util. The
+// behavior matches kubectl's.
 
 import type { Process } from '../kernel/process.ts';
 import { isNotFound } from '../machinery/api/errors.ts';
@@ -78,9 +78,9 @@ export function* createObject(
   });
 }
 
-/** Creates an object that a command generated from flags. With
- *  --dry-run=client, just returns it, with a namespace only if --namespace was
- *  given. */
+/** Creates an object that a command generated from its flags. With
+ *  --dry-run=client, returns the object without sending it. In that case, the
+ *  object has a namespace only if --namespace was given. */
 export function* createMade(
   invocation: Invocation,
   resource: Resource,

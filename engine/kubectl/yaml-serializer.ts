@@ -1,9 +1,10 @@
 // Serializes objects to YAML exactly as kubectl does, including its choice of
 // quotes and its line wrapping.
-// Upstream: go.yaml.in/yaml/v2 (encode.go, emitterc.go). Same output, except
-// where upstream's would not parse back to the same string: U+0085, U+2028,
-// U+2029 and U+007F to U+009F are escaped. Also, in a string that starts with a
-// byte order mark, only the characters that need it are escaped.
+// Upstream: go.yaml.in/yaml/v2 (encode.go, emitterc.go). The output matches
+// kubectl's, with two exceptions. U+0085, U+2028, U+2029 and U+007F to U+009F
+// are escaped, because upstream's output for them would not parse back to the
+// same string. In a string that starts with a byte order mark, only the
+// characters that need escaping are escaped.
 
 import { utf8 } from '../machinery/api/base64.ts';
 import { plainValue } from './manifests/plain-scalar.ts';
@@ -102,8 +103,8 @@ function isLongKey(name: string): boolean {
     || name.length > KEY_MAX / 3 && utf8(name).length > KEY_MAX;
 }
 
-/** Formats a string that starts at `column`. Keys pass -Infinity, so that they
- *  never wrap. */
+/** Formats a string that starts at `column`. For a map key, callers pass
+ *  -Infinity as the column, so that the key never wraps. */
 function text(value: string, indent: string, column: number): string {
   if (typeof plainValue(value) !== 'string' || MISREAD.test(value)) {
     return `"${value}"`;
@@ -116,8 +117,8 @@ function text(value: string, indent: string, column: number): string {
   return broken(`'${value.replaceAll("'", "''")}'`, indent, column);
 }
 
-/** Double-quotes a string. It may wrap at the first of several spaces, and then
- *  the next space is escaped. */
+/** Double-quotes a string. If a line wraps at the first of several consecutive
+ *  spaces, the following space is escaped. */
 function doubleQuoted(value: string, indent: string, column: number): string {
   const signs = [...value];
   let line = '"';

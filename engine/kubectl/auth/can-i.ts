@@ -1,4 +1,5 @@
-// kubectl auth can-i. Upstream: kubectl/pkg/cmd/auth/cani.go. Same behavior.
+// kubectl auth can-i. Upstream: kubectl/pkg/cmd/auth/cani.go. The behavior
+// matches kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import type { SelfSubjectAccessReview }

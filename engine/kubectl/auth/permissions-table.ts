@@ -1,6 +1,7 @@
 // Builds the table for `kubectl auth can-i --list`: one row per resource, and
 // one per non-resource URL and verb.
-// Upstream: kubectl/pkg/util/rbac/rbac.go. Same rows in the same order.
+// Upstream: kubectl/pkg/util/rbac/rbac.go. The rows and their order match
+// kubectl's.
 
 import type { SubjectRulesReviewStatus }
   from '../../machinery/api/authorizationv1.ts';

@@ -1,6 +1,6 @@
 // Checks whether one set of RBAC rules covers another.
-// Upstream: component-helpers/auth/rbac/validation/policy_comparator.go. Same
-// behavior.
+// Upstream: component-helpers/auth/rbac/validation/policy_comparator.go. The
+// behavior matches kubectl's.
 
 import type { PolicyRule } from '../../machinery/api/rbacv1.ts';
 

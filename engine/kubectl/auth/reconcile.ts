@@ -1,8 +1,8 @@
 // kubectl auth reconcile: adds a manifest's missing rules and subjects to roles
 // and bindings. Nothing is removed unless a --remove-extra-* flag is set.
 // Upstream: kubectl/pkg/cmd/auth/reconcile.go and
-// component-helpers/auth/rbac/reconciliation. Same messages and writes, except
-// that a ClusterRole's aggregation rule is left unchanged.
+// component-helpers/auth/rbac/reconciliation. The messages and writes match
+// kubectl's, except that a ClusterRole's aggregation rule is left unchanged.
 
 import type { Process } from '../../kernel/process.ts';
 import { isEqual } from '../../machinery/api/equal.ts';

@@ -1,4 +1,5 @@
-// kubectl auth whoami. Upstream: kubectl/pkg/cmd/auth/whoami.go. Same behavior.
+// kubectl auth whoami. Upstream: kubectl/pkg/cmd/auth/whoami.go. The behavior
+// matches kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import { selfsubjectreviews } from '../../machinery/api/resource.ts';

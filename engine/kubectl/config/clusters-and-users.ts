@@ -1,6 +1,7 @@
 // The `kubectl config` subcommands that manage clusters and users.
-// Upstream: kubectl/pkg/cmd/config/{get,set,delete}_*.go. Same messages, but
-// fewer fields are supported, and files named by flags are not read.
+// Upstream: kubectl/pkg/cmd/config/{get,set,delete}_*.go. The messages match
+// kubectl's, but fewer fields are supported, and files named by flags are not
+// read.
 
 import { flagOf } from '../arguments.ts';
 import type { Flags, Invocation, Verb, Verbs } from '../invocation.ts';

@@ -1,6 +1,6 @@
 // The `kubectl config` subcommands that manage contexts.
-// Upstream: kubectl/pkg/cmd/config/*context*.go. Same messages, with 'the
-// settings' in place of the kubeconfig file's name.
+// Upstream: kubectl/pkg/cmd/config/*context*.go. The messages match kubectl's,
+// but say 'the settings' where kubectl names the kubeconfig file.
 
 import { flagOf, isOn } from '../arguments.ts';
 import { UsageError } from '../errors.ts';

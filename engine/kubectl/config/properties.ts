@@ -1,6 +1,6 @@
 // kubectl config set and unset: change one kubeconfig value by its path.
-// Upstream: kubectl/pkg/cmd/config/{set,unset,navigation_step_parser}.go. Same
-// messages. Entry names may contain dots.
+// Upstream: kubectl/pkg/cmd/config/{set,unset,navigation_step_parser}.go. The
+// messages match kubectl's. Entry names may contain dots.
 
 import { UsageError } from '../errors.ts';
 import type { Invocation, Verbs } from '../invocation.ts';

@@ -1,5 +1,5 @@
 // kubectl config view: prints the settings in kubeconfig format.
-// Upstream: kubectl/pkg/cmd/config/view.go. Same format.
+// Upstream: kubectl/pkg/cmd/config/view.go. The format matches kubectl's.
 
 import { flagOf, isOn } from '../arguments.ts';
 import { UsageError } from '../errors.ts';

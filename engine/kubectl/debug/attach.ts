@@ -1,7 +1,8 @@
 // The attach step of `kubectl debug -i`, after the container has been created.
-// Upstream: kubectl/pkg/cmd/debug handleAttachPod. Unlike upstream, this is not
-// interactive. A shell runs stdin as its script, or stays running for a later
-// `exec`. Any other command's output is printed after it exits.
+// Upstream: kubectl/pkg/cmd/debug handleAttachPod. Unlike upstream, the session
+// is not interactive. If the container runs a shell, the shell runs stdin as a
+// script or stays running for a later `kubectl exec`. For any other command,
+// the output is printed after the command exits.
 
 import type { Process } from '../../kernel/process.ts';
 import { pods } from '../../machinery/api/resource.ts';

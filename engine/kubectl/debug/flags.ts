@@ -1,5 +1,5 @@
 // The flags of `kubectl debug` and the validation of their combinations.
-// Upstream: kubectl/pkg/cmd/debug DebugOptions. Same messages.
+// Upstream: kubectl/pkg/cmd/debug DebugOptions. The messages match kubectl's.
 
 import { flagOf, isOn } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';

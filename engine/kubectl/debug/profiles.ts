@@ -1,6 +1,6 @@
 // The profiles of `kubectl debug`: the privileges that each gives the debug
 // container, and the changes that it makes to the Pod.
-// Upstream: kubectl/pkg/cmd/debug/profiles.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/debug/profiles.go. The behavior matches kubectl's.
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import { isOn } from '../arguments.ts';
@@ -80,9 +80,10 @@ export function onHost(spec: v1.PodSpec, profile: Profile): v1.PodSpec {
   };
 }
 
-/** Builds a Pod's copy for --copy-to. Labels are dropped so that no Service or
- *  controller mistakes it for the original. Annotations and probes are dropped
- *  too. The --keep-* flags override this. */
+/** Builds the copy of a Pod for `kubectl debug --copy-to`. Labels are dropped
+ *  so that no Service or controller mistakes the copy for the original.
+ *  Annotations and probes are dropped too. The --keep-* flags preserve these
+ *  fields. */
 export function copied(
   { metadata, spec }: v1.Pod,
   args: Arguments,

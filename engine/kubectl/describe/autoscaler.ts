@@ -1,5 +1,6 @@
 // `kubectl describe` output for HorizontalPodAutoscalers.
-// Upstream: pkg/describe describeHorizontalPodAutoscalerV2. Same output.
+// Upstream: pkg/describe describeHorizontalPodAutoscalerV2. The output matches
+// kubectl's.
 
 import type * as autoscalingv2 from '../../machinery/api/autoscalingv2.ts';
 import type { Describer } from './describer.ts';

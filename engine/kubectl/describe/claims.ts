@@ -1,6 +1,7 @@
 // `kubectl describe` output for the spec of a PersistentVolumeClaim, whether
 // standalone or a template in a Pod's ephemeral volume.
-// Upstream: pkg/describe printPersistentVolumeClaim. Same output.
+// Upstream: pkg/describe printPersistentVolumeClaim. The output matches
+// kubectl's.
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import { annotationLines, bracketed, pairs } from './format-values.ts';

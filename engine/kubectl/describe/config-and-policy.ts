@@ -1,6 +1,6 @@
 // `kubectl describe` output for ConfigMaps, Secrets, ServiceAccounts,
 // PriorityClasses and PodDisruptionBudgets.
-// Upstream: pkg/describe. Same lines in the same order.
+// Upstream: pkg/describe. The lines and their order match kubectl's.
 
 import { fromBase64 } from '../../machinery/api/base64.ts';
 import type * as policyv1 from '../../machinery/api/policyv1.ts';

@@ -1,6 +1,7 @@
 // `kubectl describe` output for containers: with their status in a Pod, and
 // without it in a Pod template.
-// Upstream: pkg/describe describeContainers. Same lines in the same order.
+// Upstream: pkg/describe describeContainers. The lines and their order match
+// kubectl's.
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import { milliValue } from '../../machinery/api/quantity.ts';
@@ -197,8 +198,8 @@ function sourceCells(
     `Optional: ${key.optional ?? false}`];
 }
 
-/** Resolves a `fieldRef`. Like upstream, this supports only metadata fields,
- *  and not a single label. */
+/** Resolves a `fieldRef`. As in kubectl, only metadata fields are supported,
+ *  and a path cannot select an individual label. */
 function fieldText({ metadata }: v1.Pod, path: string): string {
   switch (path) {
     case 'metadata.labels': return quotedPairs(metadata.labels);

@@ -5,7 +5,7 @@ import type { ApiObject } from '../../machinery/api/meta.ts';
 import type { Client } from '../../machinery/contract/component.ts';
 import type { TabWriter } from './tab-writer.ts';
 
-/** What a describer can use in addition to the object itself. */
+/** What a Describer has access to besides the object that it describes. */
 export interface DescribeContext {
   readonly client: Client;
   /** The wall clock, in milliseconds since 1970. */

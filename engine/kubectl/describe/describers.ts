@@ -1,6 +1,6 @@
 // Maps each resource type to its describer.
-// Upstream: pkg/describe describerMap. Same mapping. Other types use the
-// generic describer, which prints every field.
+// Upstream: pkg/describe describerMap. The mapping matches kubectl's. Other
+// types use the generic describer, which prints every field.
 
 import * as resources from '../../machinery/api/resource.ts';
 import type { Resource } from '../../machinery/api/resource.ts';

@@ -1,7 +1,7 @@
 // Prints the Events section at the end of `kubectl describe` output.
-// Upstream: pkg/describe DescribeEvents and searchEvents. Same output. Events
-// from the same second keep the server's order, which upstream leaves
-// unspecified.
+// Upstream: pkg/describe DescribeEvents and searchEvents. The output matches
+// kubectl's. Events from the same second keep the server's order, which
+// upstream leaves unspecified.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';

@@ -1,5 +1,6 @@
 // Formats values such as labels, times and quantities for `kubectl describe`.
-// Upstream: pkg/describe/describe.go, its print… functions. Same output.
+// Upstream: pkg/describe/describe.go, its print… functions. The output matches
+// kubectl's.
 
 import { humanDuration } from '../../machinery/api/duration.ts';
 import type { ApiObject, Time } from '../../machinery/api/meta.ts';
@@ -13,7 +14,8 @@ type Texts = Readonly<Record<string, string>>;
 export const NONE = '<none>';
 export const UNSET = '<unset>';
 
-/** The value of a longer annotation moves to its own lines and is truncated. */
+/** If an annotation is longer than this, its value is printed on separate lines
+ *  and truncated. */
 const ANNOTATION_LENGTH_MAX = 140;
 
 const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];

@@ -1,5 +1,6 @@
 // The fallback describer: prints every field, with its name split into words.
-// Upstream: pkg/describe genericDescriber and smartLabelFor. Same output.
+// Upstream: pkg/describe genericDescriber and smartLabelFor. The output matches
+// kubectl's.
 
 import { apiVersionOf } from '../../machinery/api/resource.ts';
 import type { Resource } from '../../machinery/api/resource.ts';

@@ -1,5 +1,5 @@
 // `kubectl describe` output for Jobs and CronJobs.
-// Upstream: pkg/describe. Same lines in the same order.
+// Upstream: pkg/describe. The lines and their order match kubectl's.
 
 import type * as batchv1 from '../../machinery/api/batchv1.ts';
 import { humanDuration } from '../../machinery/api/duration.ts';

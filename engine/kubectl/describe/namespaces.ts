@@ -1,5 +1,5 @@
 // `kubectl describe` output for Namespaces, ResourceQuotas and LimitRanges.
-// Upstream: pkg/describe. Same lines in the same order.
+// Upstream: pkg/describe. The lines and their order match kubectl's.
 
 import { limitranges, resourcequotas } from '../../machinery/api/resource.ts';
 import type * as v1 from '../../machinery/api/v1.ts';

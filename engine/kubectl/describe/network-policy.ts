@@ -1,5 +1,5 @@
 // `kubectl describe` output for NetworkPolicies.
-// Upstream: pkg/describe describeNetworkPolicy. Same output.
+// Upstream: pkg/describe describeNetworkPolicy. The output matches kubectl's.
 
 import type * as networkingv1 from '../../machinery/api/networkingv1.ts';
 import { selectorText } from '../../machinery/api/selectors.ts';

@@ -1,5 +1,6 @@
 // `kubectl describe` output for Nodes, including their allocated resources.
-// Upstream: pkg/describe describeNode. Same lines in the same order.
+// Upstream: pkg/describe describeNode. The lines and their order match
+// kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';

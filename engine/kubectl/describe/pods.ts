@@ -1,5 +1,6 @@
 // `kubectl describe` output for Pods and Pod templates.
-// Upstream: pkg/describe describePod and DescribePodTemplate. Same output.
+// Upstream: pkg/describe describePod and DescribePodTemplate. The output
+// matches kubectl's.
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import { conditionOf } from '../../machinery/api/conditions.ts';

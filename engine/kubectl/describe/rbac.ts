@@ -1,6 +1,7 @@
 // `kubectl describe` output for roles and role bindings. Rules are split by
 // resource, and rules that differ only in their verbs are merged.
-// Upstream: pkg/describe and pkg/util/rbac. Same lines in the same order.
+// Upstream: pkg/describe and pkg/util/rbac. The lines and their order match
+// kubectl's.
 
 import type * as rbacv1 from '../../machinery/api/rbacv1.ts';
 import type { Describer } from './describer.ts';

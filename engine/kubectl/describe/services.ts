@@ -1,6 +1,6 @@
 // `kubectl describe` output for Services, Endpoints, EndpointSlices, Ingresses
 // and IngressClasses.
-// Upstream: pkg/describe. Same lines in the same order.
+// Upstream: pkg/describe. The lines and their order match kubectl's.
 
 import { isEndpointReady } from '../../machinery/api/endpoint-slice.ts';
 import type { Process } from '../../kernel/process.ts';

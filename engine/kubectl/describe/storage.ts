@@ -1,6 +1,6 @@
 // `kubectl describe` output for PersistentVolumes, PersistentVolumeClaims and
 // StorageClasses.
-// Upstream: pkg/describe. Same lines in the same order.
+// Upstream: pkg/describe. The lines and their order match kubectl's.
 
 import type * as storagev1 from '../../machinery/api/storagev1.ts';
 import { pods } from '../../machinery/api/resource.ts';

@@ -1,11 +1,13 @@
 // Aligns `kubectl describe` output in columns: names on the left, values on the
 // right.
-// Upstream: Go's text/tabwriter as pkg/describe sets it up. Same spacing.
+// Upstream: Go's text/tabwriter as pkg/describe sets it up. The spacing matches
+// kubectl's.
 
 const GAP = 2;
 
-/** Collects rows of cells. A column is aligned across consecutive rows in which
- *  another cell follows it. */
+/** Collects rows of cells and aligns them in columns. As in Go's tabwriter, a
+ *  column spans consecutive rows, and the last cell of a row is not part of any
+ *  column. */
 export class TabWriter {
   readonly #done: string[] = [];
   #rows: (readonly string[])[] = [];

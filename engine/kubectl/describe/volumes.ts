@@ -1,6 +1,7 @@
 // `kubectl describe` output for each type of volume source.
-// Upstream: pkg/describe describeVolumes. Same output, except that
-// vendor-specific volumes, which no Pod can use here, are shown by name only.
+// Upstream: pkg/describe describeVolumes. The output matches kubectl's, except
+// that vendor-specific volumes, which no Pod can use here, are shown by name
+// only.
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import { milliValue } from '../../machinery/api/quantity.ts';

@@ -1,6 +1,6 @@
 // `kubectl describe` output for Deployments, ReplicaSets,
 // ReplicationControllers, DaemonSets and StatefulSets.
-// Upstream: pkg/describe. Same lines in the same order.
+// Upstream: pkg/describe. The lines and their order match kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as appsv1 from '../../machinery/api/appsv1.ts';

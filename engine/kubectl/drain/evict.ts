@@ -1,7 +1,7 @@
 // Evicts the Pods of a drained node, retrying refused evictions, and waits
 // until the Pods are gone.
-// Upstream: kubectl/pkg/drain/drain.go. Same messages and retries, but a single
-// polling loop handles all Pods.
+// Upstream: kubectl/pkg/drain/drain.go. The messages and retries match
+// kubectl's, but a single polling loop handles all Pods.
 
 import { all } from '../../kernel/call.ts';
 import type { Call } from '../../kernel/call.ts';

@@ -1,5 +1,5 @@
 // Decides which Pods `kubectl drain` evicts and which ones block the drain.
-// Upstream: kubectl/pkg/drain/filters.go. Same messages.
+// Upstream: kubectl/pkg/drain/filters.go. The messages match kubectl's.
 
 import { keyOf } from '../../machinery/api/key.ts';
 import { controllerOf } from '../../machinery/api/owners.ts';

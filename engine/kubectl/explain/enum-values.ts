@@ -1,7 +1,8 @@
 // The allowed values of enum fields, for `kubectl explain`.
-// Upstream: the types that staging/src/k8s.io/api marks with +enum, which the
-// server publishes. Same values. Here they live in kubectl, like the
-// descriptions, so that they are loaded only when needed.
+// Upstream: the types that staging/src/k8s.io/api marks with +enum. The values
+// match upstream's. A real API server publishes them, but this simulator keeps
+// them in kubectl, with the field descriptions, so that they are loaded only
+// when needed.
 
 import type { Schema } from './schema.ts';
 
@@ -75,9 +76,10 @@ for (const line of TYPES.trim().split('\n')) {
   for (const field of fields.split(' ')) values.set(field, found.split(' '));
 }
 
-/** Returns a field's allowed values, or an empty list if it is not an enum. The
- *  empty string is shown as "". If `type` is '', as for a custom resource, the
- *  values come from the field's own schema. */
+/** Returns a field's allowed values, or an empty list if the field is not an
+ *  enum. An allowed empty string is returned as a pair of quotes. `type` is ''
+ *  for a custom resource, in which case the values come from the field's own
+ *  schema. */
 export function valuesOf(
   type: string,
   name: string,

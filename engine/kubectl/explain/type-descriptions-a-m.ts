@@ -1,7 +1,7 @@
 // Descriptions of API types and their fields for `kubectl explain` (A to M).
 // Upstream: the comments in staging/src/k8s.io/api, which are more detailed.
-// These descriptions are our own, and match engine/machinery/api where it has
-// one.
+// These descriptions were written for this project. Where engine/machinery/api
+// also describes a type or field, the two texts match.
 
 export const WORDS_TO_M = `
 Affinity: What a Pod wants to be near, and what far from.

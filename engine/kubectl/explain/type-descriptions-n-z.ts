@@ -1,7 +1,7 @@
 // Descriptions of API types and their fields for `kubectl explain` (N to Z).
 // Upstream: the comments in staging/src/k8s.io/api, which are more detailed.
-// These descriptions are our own, and match engine/machinery/api where it has
-// one.
+// These descriptions were written for this project. Where engine/machinery/api
+// also describes a type or field, the two texts match.
 
 export const WORDS_FROM_N = `
 Namespace: A room for names. Deleting it deletes all objects in it.

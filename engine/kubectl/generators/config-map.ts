@@ -1,6 +1,6 @@
 // kubectl create configmap.
-// Upstream: kubectl/pkg/cmd/create/create_configmap.go. Same behavior, except
-// that input files are always text.
+// Upstream: kubectl/pkg/cmd/create/create_configmap.go. The behavior matches
+// kubectl's, except that input files are always text.
 
 import { configMapKey } from '../../machinery/api/names.ts';
 import { configmaps } from '../../machinery/api/resource.ts';

@@ -1,9 +1,9 @@
 // Reads ConfigMap and Secret data from --from-literal, --from-file and
 // --from-env-file.
 // Upstream: kubectl/pkg/util ParseLiteralSource and ParseFileSource, and
-// pkg/cmd/util/env_file.go. Unlike upstream, files are passed in with the
-// command, and if there are none, stdin stands in for the named file. A line in
-// an env file that has no value gives an empty one.
+// pkg/cmd/util/env_file.go. Unlike upstream, there is no filesystem: the caller
+// passes files in with the command. If it passes none, stdin is used as the
+// named file. In an env file, a key without a value gets an empty value.
 
 import { listOf, repeated } from '../flag-values.ts';
 import { UsageError } from '../errors.ts';
@@ -40,7 +40,7 @@ export function pairsGiven(invocation: Invocation): readonly Pair[] {
   ];
 }
 
-/** Pairs from one file, or from all files in a folder. */
+/** Returns the key-value pairs from one file, or from all files in a folder. */
 function pairsAt(invocation: Invocation, source: string): readonly Pair[] {
   const [key, path] = fileSource(source);
   const folder = plainPath(path);

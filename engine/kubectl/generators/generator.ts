@@ -1,6 +1,6 @@
 // The shared implementation of the `kubectl create` subcommands: read the name,
 // build an object from flags, create it, and report errors.
-// Upstream: kubectl/pkg/cmd/create. Same behavior.
+// Upstream: kubectl/pkg/cmd/create. The behavior matches kubectl's.
 
 import { isProcess } from '../../kernel/process.ts';
 import type { Process } from '../../kernel/process.ts';

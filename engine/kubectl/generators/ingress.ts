@@ -1,5 +1,6 @@
 // kubectl create ingress.
-// Upstream: kubectl/pkg/cmd/create/create_ingress.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/create/create_ingress.go. The behavior matches
+// kubectl's.
 
 import type { Mutable } from '../../kernel/copy.ts';
 import { ingresses } from '../../machinery/api/resource.ts';

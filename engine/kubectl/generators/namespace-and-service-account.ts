@@ -1,6 +1,6 @@
 // kubectl create namespace and serviceaccount, which take only a name.
-// Upstream: kubectl/pkg/cmd/create/create_{namespace,serviceaccount}.go. Same
-// behavior.
+// Upstream: kubectl/pkg/cmd/create/create_{namespace,serviceaccount}.go. The
+// behavior matches kubectl's.
 
 import { namespaces, serviceaccounts } from '../../machinery/api/resource.ts';
 import { generator } from './generator.ts';

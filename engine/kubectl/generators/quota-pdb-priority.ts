@@ -1,6 +1,6 @@
 // kubectl create quota, poddisruptionbudget and priorityclass.
-// Upstream: kubectl/pkg/cmd/create/create_{quota,pdb,priorityclass}.go. Same
-// behavior.
+// Upstream: kubectl/pkg/cmd/create/create_{quota,pdb,priorityclass}.go. The
+// behavior matches kubectl's.
 
 import { poddisruptionbudgets, priorityclasses, resourcequotas }
   from '../../machinery/api/resource.ts';

@@ -1,6 +1,6 @@
 // kubectl create rolebinding and clusterrolebinding.
-// Upstream: kubectl/pkg/cmd/create/create_{role,clusterrole}binding.go. Same
-// behavior.
+// Upstream: kubectl/pkg/cmd/create/create_{role,clusterrole}binding.go. The
+// behavior matches kubectl's.
 
 import type { Subject } from '../../machinery/api/rbacv1.ts';
 import { clusterrolebindings, rolebindings }

@@ -1,5 +1,6 @@
 // kubectl create role and clusterrole.
-// Upstream: kubectl/pkg/cmd/create/create_{role,clusterrole}.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/create/create_{role,clusterrole}.go. The behavior
+// matches kubectl's.
 
 import type { PolicyRule } from '../../machinery/api/rbacv1.ts';
 import { clusterroles, resourceOfWord, roles }

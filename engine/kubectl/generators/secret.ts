@@ -1,6 +1,6 @@
 // kubectl create secret: generic, docker-registry and tls.
-// Upstream: kubectl/pkg/cmd/create/create_secret{,_docker,_tls}.go. Same
-// objects, but there is no check that a certificate matches its key.
+// Upstream: kubectl/pkg/cmd/create/create_secret{,_docker,_tls}.go. The objects
+// match kubectl's, but there is no check that a certificate matches its key.
 
 import { toBase64 } from '../../machinery/api/base64.ts';
 import { configMapKey } from '../../machinery/api/names.ts';

@@ -1,5 +1,6 @@
 // kubectl create service: clusterip, nodeport, loadbalancer and externalname.
-// Upstream: kubectl/pkg/cmd/create/create_service.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/create/create_service.go. The behavior matches
+// kubectl's.
 
 import { dnsSubdomain } from '../../machinery/api/names.ts';
 import { services } from '../../machinery/api/resource.ts';

@@ -1,5 +1,6 @@
 // kubectl create token.
-// Upstream: kubectl/pkg/cmd/create/create_token.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/create/create_token.go. The behavior matches
+// kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import type { TokenRequest } from '../../machinery/api/authenticationv1.ts';

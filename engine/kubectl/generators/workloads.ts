@@ -1,7 +1,7 @@
 // kubectl create deployment, job and cronjob.
-// Upstream: kubectl/pkg/cmd/create/create_{deployment,job,cronjob}.go. Same
-// objects, except that the suffix that keeps container names unique is a hash
-// of the image instead of random.
+// Upstream: kubectl/pkg/cmd/create/create_{deployment,job,cronjob}.go. The
+// objects match kubectl's, except for the suffix that keeps container names
+// unique. It is random in kubectl, and a hash of the image here.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as batchv1 from '../../machinery/api/batchv1.ts';

@@ -1,7 +1,7 @@
 // An object being transformed by a kustomize build, and accessors for its
 // fields.
-// Upstream: kustomize api/resource. As there, an object remembers its earlier
-// names, so that references to them still resolve.
+// Upstream: kustomize api/resource. As in upstream, an object remembers its
+// earlier names, so that references to them still resolve.
 
 import { isMap } from '../patches/json.ts';
 import type { Json } from '../patches/json.ts';

@@ -1,6 +1,6 @@
 // Builds a kustomization, for `kubectl apply -k` and `kubectl kustomize`.
-// Upstream: kustomize api/internal/target/kusttarget.go. Same steps in the same
-// order. kustomization.ts lists the supported fields.
+// Upstream: kustomize api/internal/target/kusttarget.go. The steps and their
+// order match upstream's. kustomization.ts lists the supported fields.
 
 import { resourceOfKind } from '../../machinery/api/resource.ts';
 import { UsageError } from '../errors.ts';
@@ -160,7 +160,7 @@ function withLabels(kustomization: Json, given: BuildItem): BuildItem {
 function withReplicas(kustomization: Json, item: BuildItem): BuildItem {
   const found = listAt(kustomization, 'replicas').find((each) =>
     item.names.includes(textAt(each, 'name')));
-  // Upstream has the same fixed list.
+  // Only these kinds can be scaled. Upstream hard-codes the same list.
   const isScaled = [
     'Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet',
   ].includes(kindOf(item));

@@ -1,6 +1,6 @@
 // Kustomize's configMapGenerator and secretGenerator.
-// Upstream: kustomize ConfigMapGenerator, SecretGenerator and api/hasher. Same
-// objects and hashes.
+// Upstream: kustomize ConfigMapGenerator, SecretGenerator and api/hasher. The
+// objects and hashes match upstream's.
 
 import { toBase64 } from '../../machinery/api/base64.ts';
 import { UsageError } from '../errors.ts';
@@ -122,8 +122,9 @@ const LETTERS: Readonly<Record<string, string>> = {
   0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't',
 };
 
-/** Computes the hash suffix of a generated name. New content gives a new name,
- *  so that the Pods that refer to it are replaced. */
+/** Computes the hash suffix for the name of a generated ConfigMap or Secret.
+ *  New content gives a new name, which causes the Pods that use the object to
+ *  be replaced. */
 export function hashOf({ object }: BuildItem): string {
   const { kind, data = '', type } = object;
   const whole = kind === 'Secret' ? { data, kind, name: '', type }

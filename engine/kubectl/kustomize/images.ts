@@ -1,5 +1,6 @@
 // Kustomize's `images` field: rewrites the images of an object's containers.
-// Upstream: kustomize api/filters/imagetag. Same resulting image names.
+// Upstream: kustomize api/filters/imagetag. The resulting image names match
+// upstream's.
 
 import type { Json } from '../patches/json.ts';
 import { changedMaps, textAt } from './build-item.ts';

@@ -1,6 +1,6 @@
 // Applies a kustomization's JSON patches and reports which operation failed.
-// Upstream: kustomize's PatchTransformer over evanphx/json-patch. Same messages
-// for missing paths and failed tests.
+// Upstream: kustomize's PatchTransformer over evanphx/json-patch. The messages
+// for missing paths and failed tests match upstream's.
 
 import { isApiError } from '../../machinery/api/errors.ts';
 import { UsageError } from '../errors.ts';

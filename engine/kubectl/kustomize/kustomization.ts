@@ -1,7 +1,7 @@
 // Loads and validates a folder's kustomization.yaml.
-// Upstream: kustomize api/types/kustomization.go. Fewer fields are supported.
-// The others are rejected, because ignoring them would silently drop their
-// effect.
+// Upstream: kustomize api/types/kustomization.go. Only some of its fields are
+// supported. Unsupported fields are rejected, because ignoring them would
+// silently give the wrong output.
 
 import { UsageError } from '../errors.ts';
 import { documentsIn } from '../manifests/documents.ts';

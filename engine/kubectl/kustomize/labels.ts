@@ -1,6 +1,7 @@
 // Applies a kustomization's labels and annotations to an object.
-// Upstream: kustomize LabelTransformer and AnnotationsTransformer. Same fields,
-// except that selectors in affinities and NetworkPolicies are left unchanged.
+// Upstream: kustomize LabelTransformer and AnnotationsTransformer. The fields
+// match upstream's, except that selectors in affinities and NetworkPolicies are
+// left unchanged.
 
 import { isMap } from '../patches/json.ts';
 import type { Json } from '../patches/json.ts';
@@ -11,8 +12,9 @@ type LabelTarget = 'object' | 'template' | 'selector';
 
 const POD = ['spec', 'template'];
 
-/** The paths to the templates inside each kind. As upstream, this list and the
- *  next are hard-coded: other kinds get only top-level labels. */
+/** The paths to the templates inside each kind. As in upstream, the kinds are
+ *  hard-coded, both in this table and in the next one. Other kinds get only
+ *  top-level labels. */
 const TEMPLATES: Readonly<Record<string, readonly (readonly string[])[]>> = {
   CronJob: [['spec', 'jobTemplate'], ['spec', 'jobTemplate', ...POD]],
   DaemonSet: [POD],

@@ -1,6 +1,6 @@
 // Applies a kustomization's strategic merge patches and JSON patches.
-// Upstream: kustomize PatchTransformer. Same patches, but a target's name
-// supports only `.*` and `|`, not full regular expressions.
+// Upstream: kustomize PatchTransformer. The patches match upstream's, but a
+// target's name supports only `.*` and `|`, not full regular expressions.
 
 import { resourceOfKind } from '../../machinery/api/resource.ts';
 import { matchesText } from '../../machinery/api/selectors.ts';
@@ -64,7 +64,8 @@ function withPatch(
   });
 }
 
-/** A patch without a `target` selects an object by its own kind and name. */
+/** Matches the object that has the same kind and name as the patch. This is
+ *  used for a patch without a `target`. */
 function meantBy(patch: unknown): (item: BuildItem) => boolean {
   const name = textAt(patch, 'metadata', 'name');
   return (item) => kindOf(item) === textAt(patch, 'kind')

@@ -47,7 +47,8 @@ export function withReferences(
   const known = new Map<string, BuildItem>();
   const keyOf = (item: BuildItem, name: string): string =>
     `${kindOf(item)}/${spaceOf(item)}/${name}`;
-  // An object's current name takes precedence over another's former name.
+  // If one object's current name is another object's former name, the current
+  // name wins.
   for (const item of items) {
     for (const name of item.names) {
       const key = keyOf(item, name);

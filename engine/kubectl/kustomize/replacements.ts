@@ -1,8 +1,8 @@
 // Kustomize's `replacements`: copies a field of one object, or a literal value,
 // into fields of other objects.
-// Upstream: kustomize api/filters/replacement and kyaml/yaml/match.go. Same
-// behavior, except that list elements are matched by exact value, and a path
-// cannot descend into the contents of a string.
+// Upstream: kustomize api/filters/replacement and kyaml/yaml/match.go. The
+// behavior matches upstream's, except that list elements are matched by exact
+// value, and a path cannot descend into the contents of a string.
 
 import { UsageError } from '../errors.ts';
 import { documentsIn } from '../manifests/documents.ts';

@@ -1,6 +1,6 @@
 // Sorts kustomize output into apply order, so that a Namespace, for example,
 // comes before the objects in it.
-// Upstream: kustomize kyaml/resid/gvk.go, the legacy order. Same order.
+// Upstream: the legacy sort order in kustomize kyaml/resid/gvk.go.
 
 import type { Json } from '../patches/json.ts';
 import { textAt } from './build-item.ts';

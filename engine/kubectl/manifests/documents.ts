@@ -1,6 +1,7 @@
 // Parses a YAML or JSON stream into one JSON value per document.
-// Upstream: apimachinery/pkg/util/yaml YAMLOrJSONDecoder. Same behavior, except
-// that line numbers count from the start of the stream, not of the document.
+// Upstream: apimachinery/pkg/util/yaml YAMLOrJSONDecoder. The behavior matches
+// kubectl's, except that line numbers count from the start of the stream, not
+// of the document.
 
 import { Composer, LineCounter, Parser } from 'yaml';
 import type { CST } from 'yaml';
@@ -13,8 +14,8 @@ import { YamlProblem, YamlReader } from './yaml-reader.ts';
 import { yamlSentence } from './yaml-errors.ts';
 
 const LENGTH_MAX = 1_000_000;
-/** The nesting limit. The deepest API types, schemas, need a few dozen
- *  levels. */
+/** The nesting limit. The most deeply nested API objects, CRD schemas, need a
+ *  few dozen levels. */
 const DEPTH_MAX = 200;
 
 export interface Documents {
@@ -26,8 +27,8 @@ export interface Documents {
   readonly problem?: string;
 }
 
-/** Parses a stream. Results are cached because every run of a scenario applies
- *  the same manifests. */
+/** Parses a YAML or JSON stream. Results are cached, because the same manifests
+ *  are applied every time a simulation scenario runs. */
 export const documentsIn = remembering(8, (text): Documents => {
   const values: unknown[] = [];
   const repeated: string[] = [];
@@ -74,8 +75,9 @@ function* parsed(text: string, lines: LineCounter): Generator<CST.Token> {
   lines.addNewLine(0);
   for (const token of tokensOf(text)) {
     yield* parser.next(token);
-    // The stack holds the document and every open node. Stopping here avoids
-    // building a huge tree only to reject it.
+    // The parser's stack holds the document and every open node, so its size
+    // gives the nesting depth. Stopping now avoids building a huge tree only to
+    // reject it.
     const tooDeep = parser.stack[DEPTH_MAX + 1];
     if (tooDeep !== undefined) throw depthProblem(tooDeep, lines);
   }
@@ -83,8 +85,9 @@ function* parsed(text: string, lines: LineCounter): Generator<CST.Token> {
 }
 
 /** Passes tokens through, but throws if one is nested deeply enough to overflow
- *  the call stack of a JavaScript runtime. A finished tree can be deeper than
- *  the parser's stack was, because a node may turn out to be a key. */
+ *  JavaScript's call stack. Checking the parser's stack is not enough: a
+ *  finished node can turn out to be a map key, which nests it one level
+ *  deeper. */
 function* notTooDeep(
   tokens: Iterable<CST.Token>,
   lines: LineCounter,

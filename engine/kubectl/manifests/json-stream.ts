@@ -1,10 +1,11 @@
 // Parses a stream of concatenated JSON values, such as the output of jq.
-// Upstream: encoding/json Decoder. Same values.
+// Upstream: encoding/json Decoder. The values match kubectl's.
 
 import { wellFormed } from '../../machinery/base/well-formed-string.ts';
 import { YamlProblem } from './yaml-reader.ts';
 
-/** Matches a \u escape for half of a surrogate pair, which may be unpaired. */
+/** Matches the \u escape of a UTF-16 surrogate, which may lack the other half
+ *  of its pair. */
 const HALF = /\\u[dD][89a-fA-F]/;
 
 /** Parses concatenated JSON values. Returns undefined if the input is not JSON,

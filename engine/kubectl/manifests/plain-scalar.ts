@@ -1,8 +1,8 @@
 // Resolves an unquoted YAML scalar to a boolean, null, number or string.
-// Upstream: go.yaml.in/yaml/v2 resolve.go, which kubectl uses to read files. It
-// mixes YAML 1.1 and 1.2: `yes` is true, and 0644 and 0o17 are both octal, but
-// 12:30 and dates are strings. Same behavior, except that all numbers are
-// doubles.
+// Upstream: go.yaml.in/yaml/v2 resolve.go, which kubectl uses to read files.
+// That library mixes YAML 1.1 and 1.2: `yes` is true, and 0644 and 0o17 are
+// both octal, but 12:30 and dates are strings. This file does the same, except
+// that all numbers are doubles.
 
 const MEANINGS: readonly (readonly [boolean | null, readonly string[]])[] = [
   [true, ['y', 'yes', 'on', 'true']],

@@ -1,7 +1,7 @@
 // Resolves `--filename` to its contents: standard input, files or folders.
-// Upstream: cli-runtime/pkg/resource builder.go. Same order and messages.
-// Unlike upstream, files are passed in with the command, keyed by path, and
-// URLs are never fetched.
+// Upstream: cli-runtime/pkg/resource builder.go. The order and messages match
+// kubectl's. Unlike upstream, files are passed in with the command, keyed by
+// path, and URLs are never fetched.
 
 import { flagOf, isOn } from '../arguments.ts';
 import { UsageError } from '../errors.ts';
@@ -33,8 +33,8 @@ export function sourcesOf(given: Given): readonly Source[] {
     ? [{ name: 'STDIN', text: stdin }] : atPath(given, name, isDeep)));
 }
 
-/** Returns a file's contents, or undefined if it is missing. If the command
- *  came with no files at all, stdin stands in for the file. */
+/** Returns a file's contents, or undefined if the file is missing. If the
+ *  caller passed no files with the command, stdin is used as the file. */
 export function fileNamed(
   { stdin, files }: Pick<Invocation, 'stdin' | 'files'>,
   path: string,
@@ -68,7 +68,8 @@ function atPath(
     .map(([name, text]) => [plainPath(name), text] as const));
   const text = texts.get(wanted);
   if (text !== undefined) return [{ name: path, text }];
-  // If the command came with no files, stdin stands in for the named file.
+  // If the caller passed no files with the command, use stdin as the named
+  // file.
   if (texts.size === 0 && stdin !== '') return [{ name: path, text: stdin }];
   const below = wanted === '.' ? '' : `${wanted}/`;
   const inside = [...texts.keys()].filter((name) => name.startsWith(below));

@@ -1,7 +1,7 @@
 // Translates the `yaml` package's syntax errors into kubectl's messages.
-// Upstream: go.yaml.in/yaml/v2 scannerc.go and parserc.go. Same messages and
-// line numbers for common mistakes. Other errors keep the `yaml` package's
-// message.
+// Upstream: go.yaml.in/yaml/v2 scannerc.go and parserc.go. The messages and
+// line numbers for common mistakes match kubectl's. Other errors keep the
+// `yaml` package's message.
 
 import type { YAMLError } from 'yaml';
 

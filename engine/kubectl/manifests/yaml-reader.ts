@@ -1,7 +1,8 @@
 // Converts one parsed YAML document to JSON, as kubectl does.
-// Upstream: go.yaml.in/yaml/v2 decode.go and sigs.k8s.io/yaml. Same values: if
-// a key is repeated, the last one wins, even against a merge key. Unlike
-// upstream, alias expansion is limited to a number of values, not to a ratio.
+// Upstream: go.yaml.in/yaml/v2 decode.go and sigs.k8s.io/yaml. The values match
+// kubectl's. If a key is repeated, the last value wins, even if one of them
+// comes from a merge key (`<<`). Upstream limits alias expansion by a ratio,
+// whereas this reader limits the total number of values.
 
 import { isAlias, isMap, isScalar, isSeq, Scalar } from 'yaml';
 import type { Alias, YAMLMap, YAMLSeq } from 'yaml';
@@ -18,7 +19,7 @@ const VALUES_MAX = 1_000_000;
 
 interface Anchored {
   readonly value: unknown;
-  /** How many values it holds, itself included. */
+  /** The number of values in the anchored node, counting the node itself. */
   readonly size: number;
 }
 
@@ -126,8 +127,9 @@ function scalarValue({ value, type, tag }: Scalar): unknown {
   throw new YamlProblem(`json: unsupported value: ${name}`);
 }
 
-/** Formats a value in Go syntax for the 'invalid map key' error. A template's
- *  `{{ .name }}` causes it, because that parses as a map whose key is a map. */
+/** Formats a value in Go syntax for the 'invalid map key' error. An unrendered
+ *  template such as `{{ .name }}` causes this error, because YAML reads it as a
+ *  map whose key is another map. */
 function goSyntax(value: unknown): string {
   if (value === null) return 'interface {}(nil)';
   if (typeof value !== 'object') return JSON.stringify(value);

@@ -1,5 +1,5 @@
 // The JSON value type, and comparisons used to compute patches.
-// Upstream: reflect.DeepEqual over what encoding/json reads. Same behavior.
+// Upstream: Go's reflect.DeepEqual, applied to values decoded by encoding/json.
 
 export type Json = Readonly<Record<string, unknown>>;
 

@@ -1,5 +1,6 @@
 // Merge keys, which identify list items in a strategic merge patch.
-// Upstream: apimachinery/pkg/util/strategicpatch. Same order and messages.
+// Upstream: apimachinery/pkg/util/strategicpatch. The order and messages match
+// kubectl's.
 
 import { UsageError } from '../errors.ts';
 import { isMap } from './json.ts';

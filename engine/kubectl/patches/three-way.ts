@@ -2,7 +2,8 @@
 // that differ from the live object and deletes those removed from the manifest
 // since the last apply. Fields added by other clients are kept.
 // Upstream: apimachinery/pkg/util/strategicpatch CreateThreeWayMergePatch, and
-// util/jsonmergepatch for kinds without a known schema. Same patches.
+// util/jsonmergepatch for kinds without a known schema. The patches match
+// kubectl's.
 
 import { innerOf } from '../patch-schema.ts';
 import type { Schema, Struct } from '../patch-schema.ts';
@@ -36,8 +37,9 @@ export function threeWayPatch(
 
 const ORDER = '$setElementOrder/';
 
-/** Combines the deletions and the changes. Both derive from the same manifest,
- *  so they never conflict: only lists and maps present in both need merging. */
+/** Combines the patch of deletions with the patch of changes. Both are computed
+ *  from the same manifest, so they never conflict. Only the lists and maps that
+ *  appear in both patches need merging. */
 function joined(
   deletions: Patch,
   changes: Patch,

@@ -1,8 +1,9 @@
 // Computes one half of the strategic merge patch between two objects: either
 // the additions and changes, or the deletions.
-// Upstream: apimachinery/pkg/util/strategicpatch diffMaps and diffLists. Same
-// patches, except that an unknown field is replaced instead of rejected,
-// because the server gives a better error message for it.
+// Upstream: apimachinery/pkg/util/strategicpatch diffMaps and diffLists. The
+// patches match kubectl's, with one exception. An unknown field is replaced
+// instead of rejected, because the API server gives a better error message for
+// it.
 
 import { innerOf } from '../patch-schema.ts';
 import type { Field, Schema, Struct } from '../patch-schema.ts';

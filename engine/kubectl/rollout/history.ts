@@ -1,5 +1,6 @@
 // kubectl rollout history: lists revisions and their change causes.
-// Upstream: kubectl/pkg/cmd/rollout/rollout_history.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/rollout/rollout_history.go. The behavior matches
+// kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import { flagOf } from '../arguments.ts';

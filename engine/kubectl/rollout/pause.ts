@@ -1,6 +1,6 @@
 // kubectl rollout pause, resume and restart: each changes one field.
 // Upstream: kubectl/pkg/polymorphichelpers/object{pauser,resumer,restarter}.go.
-// Same behavior.
+// The behavior matches kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';
@@ -20,7 +20,8 @@ interface Step {
   readonly doing: string;
   readonly done: string;
   readonly kinds?: readonly string[];
-  /** Returns the patch for `spec`, or an error message if there is none. */
+  /** Returns the patch for `spec`, or an error message if the action cannot be
+   *  applied. */
   readonly of: (workload: Workload, now: string) => object | string;
 }
 

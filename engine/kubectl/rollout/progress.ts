@@ -1,5 +1,6 @@
 // Computes the progress messages of `kubectl rollout status`.
-// Upstream: kubectl/pkg/polymorphichelpers/rollout_status.go. Same behavior.
+// Upstream: kubectl/pkg/polymorphichelpers/rollout_status.go. The behavior
+// matches kubectl's.
 
 import type * as appsv1 from '../../machinery/api/appsv1.ts';
 import { conditionOf } from '../../machinery/api/conditions.ts';

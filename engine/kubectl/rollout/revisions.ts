@@ -1,6 +1,7 @@
 // The revisions of a workload: a Deployment's ReplicaSets, and the
 // ControllerRevisions of a DaemonSet or a StatefulSet.
-// Upstream: kubectl/pkg/polymorphichelpers/history.go. Same behavior.
+// Upstream: kubectl/pkg/polymorphichelpers/history.go. The behavior matches
+// kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as appsv1 from '../../machinery/api/appsv1.ts';

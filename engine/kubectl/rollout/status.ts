@@ -1,5 +1,6 @@
 // kubectl rollout status: prints a rollout's progress until it finishes.
-// Upstream: kubectl/pkg/cmd/rollout/rollout_status.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/rollout/rollout_status.go. The behavior matches
+// kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import { parseDuration } from '../../machinery/api/duration.ts';
@@ -51,8 +52,8 @@ function* follow(
   const limit = parseDuration(flagOf(args, 'timeout') ?? '0s') ?? 0;
   const watches = isOn(args, 'watch', true);
   const wanted = wholeNumber(args, 'revision', 0);
-  /** Workload updates waiting to be processed. Undefined means it was
-   *  deleted. */
+  /** Updates to the workload that are waiting to be processed. An undefined
+   *  entry means that the workload was deleted. */
   const seen: (ApiObject | undefined)[] = [];
   const news = new Signal();
   let isLate = false;

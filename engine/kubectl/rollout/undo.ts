@@ -1,6 +1,6 @@
 // kubectl rollout undo: restores the Pod template of an earlier revision.
-// Upstream: kubectl/pkg/polymorphichelpers/rollback.go. Same messages and
-// patches.
+// Upstream: kubectl/pkg/polymorphichelpers/rollback.go. The messages and
+// patches match kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import { isEqual } from '../../machinery/api/equal.ts';
@@ -23,7 +23,8 @@ import type { Revision } from './revisions.ts';
 import { COMMON, eachWorkload } from './workloads.ts';
 import type { Workload } from './workloads.ts';
 
-/** Annotations that a rollback keeps instead of copying from the revision. */
+/** The annotations that keep their current values in a rollback. All others are
+ *  copied from the old revision. */
 const NOT_A_REVISIONS = new Set([
   LAST_APPLIED, REVISION, REVISION_HISTORY, DESIRED_REPLICAS, MAX_REPLICAS,
 ]);

@@ -1,7 +1,7 @@
 // Selects the workloads that a `kubectl rollout` subcommand acts on.
-// Upstream: kubectl/pkg/cmd/rollout. As there, a type without a name selects
-// all objects of that type, and an error on one object does not stop the
-// others.
+// Upstream: kubectl/pkg/cmd/rollout. As in upstream, a type without a name
+// selects all objects of that type, and an error on one object does not stop
+// the others.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as appsv1 from '../../machinery/api/appsv1.ts';

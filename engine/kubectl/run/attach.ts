@@ -1,8 +1,8 @@
 // The attach step of `kubectl run -i`: waits for the container to exit, prints
 // its output, and returns its exit code.
-// Upstream: kubectl/pkg/cmd/run handleAttachPod and waitForPod. Same messages
-// and exit codes, but not interactive: output is printed after the container
-// exits, and a shell runs stdin as its script.
+// Upstream: kubectl/pkg/cmd/run handleAttachPod and waitForPod. The messages
+// and exit codes match kubectl's, but not interactive: output is printed after
+// the container exits, and a shell runs stdin as its script.
 
 import type { Process } from '../../kernel/process.ts';
 import { parseDuration } from '../../machinery/api/duration.ts';

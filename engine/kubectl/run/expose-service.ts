@@ -1,6 +1,6 @@
 // Builds the Service for `kubectl expose`.
 // Upstream: kubectl/pkg/cmd/expose createService and pkg/polymorphichelpers.
-// Same object and error messages.
+// The object and error messages match kubectl's.
 
 import type { ApiObject, LabelSelector, Protocol }
   from '../../machinery/api/meta.ts';

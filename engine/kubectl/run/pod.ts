@@ -1,6 +1,6 @@
 // Builds the Pod for `kubectl run`, and the Service for --expose.
-// Upstream: kubectl/pkg/cmd/run createPod and createService. Same objects and
-// error messages.
+// Upstream: kubectl/pkg/cmd/run createPod and createService. The objects and
+// error messages match kubectl's.
 
 import { isOn, flagOf } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';
@@ -103,8 +103,9 @@ export function checkRun(args: Arguments): string {
   throw misuse('run', wrong[1]);
 }
 
-/** Matches a valid image reference. Only the registry host and not the path may
- *  have uppercase letters. Upstream: distribution/reference ReferenceRegexp. */
+/** Matches a valid image reference. The registry host may have uppercase
+ *  letters, but the path may not. Upstream: distribution/reference
+ *  ReferenceRegexp. */
 const REFERENCE = (() => {
   const host = '[A-Za-z\\d]([A-Za-z\\d-]*[A-Za-z\\d])?';
   const part = '[a-z\\d]+(([._]|__|-+)[a-z\\d]+)*';

@@ -1,5 +1,6 @@
 // Prints the output of `kubectl set env --list`.
-// Upstream: kubectl/pkg/cmd/set/env/env_resolve.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/set/env/env_resolve.go. The behavior matches
+// kubectl's.
 
 import type { ApiObject } from '../../machinery/api/meta.ts';
 import type * as v1 from '../../machinery/api/v1.ts';

@@ -1,5 +1,6 @@
 // Resolves `valueFrom` references for `kubectl set env --list --resolve`.
-// Upstream: kubectl/pkg/cmd/set/env/env_resolve.go. Same messages.
+// Upstream: kubectl/pkg/cmd/set/env/env_resolve.go. The messages match
+// kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import { fromBase64 } from '../../machinery/api/base64.ts';

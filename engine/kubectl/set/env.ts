@@ -1,7 +1,7 @@
 // kubectl set env: sets or lists environment variables, or imports them from a
 // ConfigMap or Secret.
-// Upstream: kubectl/pkg/cmd/set/set_env.go and set/env. Same behavior, except
-// that a ConfigMap's keys are sorted.
+// Upstream: kubectl/pkg/cmd/set/set_env.go and set/env. The behavior matches
+// kubectl's, except that a ConfigMap's keys are sorted.
 
 import type { Process } from '../../kernel/process.ts';
 import { configmaps, secrets } from '../../machinery/api/resource.ts';

@@ -1,5 +1,5 @@
 // kubectl set image.
-// Upstream: kubectl/pkg/cmd/set/set_image.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/set/set_image.go. The behavior matches kubectl's.
 
 import { UsageError } from '../errors.ts';
 import type { Verb } from '../invocation.ts';

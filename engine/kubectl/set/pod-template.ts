@@ -1,8 +1,8 @@
 // Shared code for the `kubectl set` subcommands that change a Pod spec: read
 // the objects, update the spec, and send a patch.
 // Upstream: kubectl/pkg/polymorphichelpers/updatepodspec.go and
-// pkg/cmd/set/helper.go. Same behavior, except that a changed list is sent in
-// full.
+// pkg/cmd/set/helper.go. The behavior matches kubectl's, except that a changed
+// list is sent in full.
 
 import type { Process } from '../../kernel/process.ts';
 import { isEqual } from '../../machinery/api/equal.ts';
@@ -21,7 +21,8 @@ import type { Flags, Invocation } from '../invocation.ts';
 import { RECORD, recorded } from '../record-flag.ts';
 import { changeQuery, patchObject } from '../write-objects.ts';
 
-/** Flags of all `set` subcommands. `env` and `subject` have no --record. */
+/** The flags that all `kubectl set` subcommands share. --record is not among
+ *  them, because `set env` and `set subject` lack it. */
 export const COMMON: Flags = {
   ...FILES, all: ALL, 'dry-run': DRY_RUN, 'field-manager': FIELD_MANAGER,
   local: LOCAL, output: OUTPUT, selector: SELECTOR,
@@ -67,7 +68,7 @@ export function* changePods(
   return code;
 }
 
-/** The error message, as upstream, for a command that names no object. */
+/** kubectl's error message for a command that names no object. */
 export const NAMES_NOTHING = 'one or more resources must be specified as '
   + '<resource> <name> or <resource>/<name>';
 

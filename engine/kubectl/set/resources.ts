@@ -1,5 +1,6 @@
 // kubectl set resources.
-// Upstream: kubectl/pkg/cmd/set/set_resources.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/set/set_resources.go. The behavior matches
+// kubectl's.
 
 import { quantityComplaint } from '../../machinery/api/quantity.ts';
 import { flagOf } from '../arguments.ts';

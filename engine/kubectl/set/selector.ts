@@ -1,6 +1,6 @@
 // kubectl set selector.
-// Upstream: kubectl/pkg/cmd/set/set_selector.go. As there, only Services are
-// supported.
+// Upstream: kubectl/pkg/cmd/set/set_selector.go. As in upstream, only Services
+// are supported.
 
 import type { Process } from '../../kernel/process.ts';
 import { services } from '../../machinery/api/resource.ts';

@@ -1,5 +1,6 @@
 // kubectl set serviceaccount.
-// Upstream: kubectl/pkg/cmd/set/set_serviceaccount.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/set/set_serviceaccount.go. The behavior matches
+// kubectl's.
 
 import { UsageError } from '../errors.ts';
 import type { Verb } from '../invocation.ts';

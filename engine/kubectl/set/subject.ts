@@ -1,5 +1,5 @@
 // kubectl set subject.
-// Upstream: kubectl/pkg/cmd/set/set_subject.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/set/set_subject.go. The behavior matches kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import { isEqual } from '../../machinery/api/equal.ts';

@@ -1,7 +1,7 @@
 // Implements `-o custom-columns` and `--sort-by`, whose JSONPath expressions
 // may omit the braces.
-// Upstream: kubectl/pkg/cmd/get/{customcolumn,sorter}.go. Same output, except
-// that ties keep the server's order.
+// Upstream: kubectl/pkg/cmd/get/{customcolumn,sorter}.go. The output matches
+// kubectl's, except that ties keep the server's order.
 
 import { isQuantity, milliValue } from '../../machinery/api/quantity.ts';
 import { findAll } from '../../machinery/formats/json-path-evaluator.ts';

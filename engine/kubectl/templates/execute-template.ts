@@ -1,5 +1,5 @@
 // Executes a parsed Go template on an object.
-// Upstream: text/template/exec.go. Same output.
+// Upstream: text/template/exec.go. The output matches kubectl's.
 
 import { goText } from '../go-format.ts';
 import { FUNCTIONS, isTrue, problem } from './functions.ts';

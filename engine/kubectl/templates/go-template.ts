@@ -1,7 +1,7 @@
 // Parses the commonly used subset of Go templates: paths, range, if, with,
 // variables and a few functions.
 // Upstream: text/template and cli-runtime's functions. Fewer functions are
-// supported, and the error names any that is missing.
+// supported. Using an unsupported function gives an error that names it.
 
 import { unquoted } from '../../machinery/formats/json-path.ts';
 import { FUNCTIONS, problem } from './functions.ts';
@@ -27,7 +27,8 @@ export type Node =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'output' | 'range' | 'if' | 'with';
     readonly pipeline: Pipeline;
-    /** Variables that the value is assigned to from here on. */
+    /** The variables that receive the pipeline's value, for use in the nodes
+     *  that follow. */
     readonly variables: readonly string[];
     readonly body: readonly Node[]; readonly otherwise: readonly Node[] };
 

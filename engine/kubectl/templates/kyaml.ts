@@ -1,11 +1,12 @@
 // Prints KYAML, a subset of YAML that always uses braces and quotes, so that
 // every parser reads it the same way.
-// Upstream: sigs.k8s.io/yaml/kyaml. Same output.
+// Upstream: sigs.k8s.io/yaml/kyaml. The output matches kubectl's.
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** A key may be unquoted if it matches PLAIN and not MISREAD. No YAML parser
- *  then mistakes it for a number, date or boolean. */
+/** A key may be left unquoted if it matches the PLAIN pattern and does not
+ *  match MISREAD. No YAML parser mistakes such a key for a number, date or
+ *  boolean. */
 const PLAIN = /^[\p{L}_](?:[\p{L}\p{N}_./-]*[\p{L}\p{N}_])?$/u;
 const MISREAD = /^(y|n|t|f|yes|no|on|off|true|false|null|nan|inf|infinity)$/i;
 
@@ -27,7 +28,8 @@ function write(value: unknown, indent: string): string {
   return lines.length === 0 ? '{}' : `{\n${lines.join('')}${indent}}`;
 }
 
-/** Formats a list. Nested maps and lists open on the line of its bracket. */
+/** Formats a list. If the items are maps or lists, the first one starts on the
+ *  same line as the opening bracket. */
 function list(items: readonly unknown[], indent: string): string {
   if (items.every((item) => typeof item === 'object' && item !== null)) {
     return `[${items.map((item) => write(item, indent)).join(', ')}]`;

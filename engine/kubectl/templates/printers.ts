@@ -1,7 +1,7 @@
 // The printers for the output formats of `-o`.
 // Upstream: cli-runtime/pkg/genericclioptions/print_flags.go and
-// cli-runtime/pkg/printers. Same output, except that templates cannot be read
-// from files, and template errors do not dump the whole object.
+// cli-runtime/pkg/printers. The output matches kubectl's, except that templates
+// cannot be read from files, and template errors do not dump the whole object.
 
 import { findAll } from '../../machinery/formats/json-path-evaluator.ts';
 import { parseTemplate } from '../../machinery/formats/json-path.ts';
@@ -42,11 +42,13 @@ const FORMATS: Readonly<Record<string, MakePrint>> = {
     `${goJson(values, 4)}\n`),
   'jsonpath-file': noFile,
   kyaml: (_, args) => (value) => kyaml(bare(value, args)),
-  // `get` prints names itself, because it knows the resource type.
+  // Nothing to print here: `kubectl get` handles `-o name` itself, because it
+  // knows the resource type.
   name: () => () => '',
   template: goTemplate,
   templatefile: noFile,
-  // `get` prints this as a table, which the server builds.
+  // Nothing to print here: for `-o wide`, `kubectl get` prints a table that the
+  // server builds.
   wide: () => () => '',
   yaml: (_, args) => (value) => `${yamlText(bare(value, args))}\n`,
 };

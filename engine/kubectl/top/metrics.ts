@@ -1,5 +1,6 @@
 // Fetches and formats resource metrics for `kubectl top`.
-// Upstream: kubectl/pkg/cmd/top and pkg/metricsutil. Same messages and columns.
+// Upstream: kubectl/pkg/cmd/top and pkg/metricsutil. The messages and columns
+// match kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject, ResourceList } from '../../machinery/api/meta.ts';

@@ -1,5 +1,5 @@
 // kubectl top node: each node's CPU and memory usage, absolute and in percent.
-// Upstream: kubectl/pkg/cmd/top/top_node.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/top/top_node.go. The behavior matches kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import { milliValue } from '../../machinery/api/quantity.ts';

@@ -1,5 +1,5 @@
 // kubectl top pod: the CPU and memory usage of Pods.
-// Upstream: kubectl/pkg/cmd/top/top_pod.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/top/top_pod.go. The behavior matches kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import { parseTime } from '../../machinery/api/time.ts';

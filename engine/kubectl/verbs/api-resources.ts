@@ -1,5 +1,6 @@
 // kubectl api-resources and api-versions: list what the API server serves.
-// Upstream: kubectl/pkg/cmd/apiresources. Same columns and order.
+// Upstream: kubectl/pkg/cmd/apiresources. The columns and order match
+// kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import { flagOf, isOn } from '../arguments.ts';

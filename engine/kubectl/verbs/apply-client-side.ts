@@ -1,8 +1,8 @@
 // Client-side `kubectl apply`: creates missing objects and patches those that
 // differ from their manifests.
-// Upstream: kubectl/pkg/cmd/apply/{apply,patcher}.go. Same patches and
-// messages, except that a client dry run prints the object as it would be after
-// the patch.
+// Upstream: kubectl/pkg/cmd/apply/{apply,patcher}.go. The patches and messages
+// match kubectl's. Unlike upstream, --dry-run=client prints the object as it
+// would be after the patch.
 
 import type { Process } from '../../kernel/process.ts';
 import { isConflict, isInvalid } from '../../machinery/api/errors.ts';
@@ -96,9 +96,10 @@ function* created(
 
 export const MANAGER = 'kubectl-client-side-apply';
 
-/** Computes the three-way patch. On failure, prints a warning for each method
- *  that upstream tries first, then throws a UsageError that shows the last
- *  applied, desired and live objects. */
+/** Computes the three-way patch. If that fails, prints the warnings that the
+ *  real kubectl prints as it tries its other ways to compute a patch. Then
+ *  throws a UsageError that shows the last applied, desired and live
+ *  objects. */
 export function patchFor(
   { schema, complain }: Pick<Invocation, 'schema' | 'complain'>,
   { resource, object, source }: Manifest,
@@ -168,8 +169,8 @@ export function* sendPatch(
   return yield* patchObject(invocation, target, { type, patch }, query);
 }
 
-/** Strips null fields. They mean "delete", and a new object has no fields
- *  yet. */
+/** Strips null fields. In a manifest, null means "delete this field", and a new
+ *  object has nothing to delete. */
 function withoutNulls(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutNulls);
   if (typeof value !== 'object' || value === null) return value;

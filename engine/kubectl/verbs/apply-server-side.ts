@@ -1,5 +1,5 @@
 // kubectl apply --server-side: the server merges the manifest and tracks field
-// ownership. Upstream: kubectl/pkg/cmd/apply. Same messages.
+// ownership. Upstream: kubectl/pkg/cmd/apply. The messages match kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import { isConflict } from '../../machinery/api/errors.ts';

@@ -1,5 +1,6 @@
 // kubectl autoscale: creates a HorizontalPodAutoscaler for a workload.
-// Upstream: kubectl/pkg/cmd/autoscale. Same objects and messages.
+// Upstream: kubectl/pkg/cmd/autoscale. The objects and messages match
+// kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as autoscalingv2 from '../../machinery/api/autoscalingv2.ts';
@@ -92,8 +93,9 @@ function* run(invocation: Invocation): Process<number> {
   return problems.length > 0 ? 1 : 0;
 }
 
-/** Throws if a built-in kind has no scale subresource. Custom kinds pass,
- *  because the controller reports it if they lack one. */
+/** Throws if a built-in kind has no scale subresource. Custom resources are not
+ *  checked, because the HPA controller reports a missing scale subresource
+ *  later. */
 function checkScaled({ isCustom, kind, workload, ...named }: Resource): void {
   if (isCustom || workload?.isScaled) return;
   throw new UsageError(`cannot autoscale a ${kind}: could not find scale `

@@ -1,7 +1,7 @@
 // kubectl config: selects the cluster, namespace and user for later commands.
 // Its subcommands are in config/.
-// Upstream: kubectl/pkg/cmd/config. Same messages, but the settings are kept in
-// memory for the cluster's lifetime instead of in a file.
+// Upstream: kubectl/pkg/cmd/config. The messages match kubectl's, but the
+// settings are kept in memory for the cluster's lifetime instead of in a file.
 
 import { CONTEXTS } from '../config/contexts.ts';
 import { ENTRIES } from '../config/clusters-and-users.ts';

@@ -1,6 +1,6 @@
-// kubectl cp. Upstream: kubectl/pkg/cmd/cp. Unlike upstream, it copies a single
-// text file, and there is no local filesystem: an upload is passed in with the
-// command, and a download is printed.
+// kubectl cp. Upstream: kubectl/pkg/cmd/cp. Unlike upstream, this version
+// copies only a single text file. There is no local filesystem, so a file to
+// upload is passed in with the command, and a downloaded file is printed.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as v1 from '../../machinery/api/v1.ts';

@@ -1,7 +1,7 @@
 // kubectl debug: starts a debug container in a running Pod, in a copy of the
 // Pod, or on a node.
-// Upstream: kubectl/pkg/cmd/debug. Same Pods and messages, but there is no
-// terminal to attach and no --custom flag.
+// Upstream: kubectl/pkg/cmd/debug. The Pods and messages match kubectl's, but
+// there is no terminal to attach and no --custom flag.
 
 import type { Process } from '../../kernel/process.ts';
 import type { New } from '../../machinery/api/meta.ts';
@@ -177,7 +177,8 @@ function* onNode(invocation: Invocation, node: string): Process<Session> {
 
 const LETTERS = 'bcdfghjklmnpqrstvwxz2456789';
 
-/** Derives a five-character name suffix from a seed. It is random upstream. */
+/** Derives a five-character name suffix from a seed. The real kubectl uses a
+ *  random suffix. */
 function letters(seed: number): string {
   let rest = (Math.floor(seed) + 1) * 7_919;
   let text = '';

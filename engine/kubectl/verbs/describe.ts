@@ -1,5 +1,6 @@
 // kubectl describe: prints the details of objects, with their Events.
-// Upstream: kubectl/pkg/cmd/describe. Same object selection and output.
+// Upstream: kubectl/pkg/cmd/describe. The object selection and output match
+// kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError, isNotFound } from '../../machinery/api/errors.ts';

@@ -1,5 +1,5 @@
 // Masks the values of Secrets in `kubectl diff` output.
-// Upstream: kubectl/pkg/cmd/diff Masker. Same placeholders.
+// Upstream: kubectl/pkg/cmd/diff Masker. The placeholders match kubectl's.
 
 import type { ApiObject } from '../../machinery/api/meta.ts';
 

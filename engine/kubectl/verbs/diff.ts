@@ -1,7 +1,7 @@
 // kubectl diff: shows what `kubectl apply` would change.
-// Upstream: kubectl/pkg/cmd/diff. Same output and exit codes: 0 for no
-// differences, 1 for differences, and 2 for an error. The file names and dates
-// in the diff headers are synthetic.
+// Upstream: kubectl/pkg/cmd/diff. The output and exit codes match kubectl's: 0
+// for no differences, 1 for differences, and 2 for an error. The file names and
+// dates in the diff headers are synthetic.
 
 import { formatPatch, structuredPatch } from 'diff';
 import type { Process } from '../../kernel/process.ts';

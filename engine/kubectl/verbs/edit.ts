@@ -1,6 +1,7 @@
 // kubectl edit: patches objects to match their edited manifests.
-// Upstream: kubectl/pkg/cmd/edit and util/editor. Same patch and messages, but
-// there is no editor: the edited manifest is read from standard input.
+// Upstream: kubectl/pkg/cmd/edit and util/editor. The patch and messages match
+// kubectl's, but there is no editor: the edited manifest is read from standard
+// input.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';

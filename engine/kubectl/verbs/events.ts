@@ -1,5 +1,5 @@
 // kubectl events: lists Events, oldest first.
-// Upstream: kubectl/pkg/cmd/events. Same columns and order.
+// Upstream: kubectl/pkg/cmd/events. The columns and order match kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import { apiVersionOf, events as resource }

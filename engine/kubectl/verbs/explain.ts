@@ -1,7 +1,7 @@
 // kubectl explain: describes the fields of a resource type.
-// Upstream: kubectl/pkg/cmd/explain and pkg/explain/v2. Same format, and the
-// types come from the server. Unlike upstream, the descriptions are built into
-// kubectl.
+// Upstream: kubectl/pkg/cmd/explain and pkg/explain/v2. The format matches
+// kubectl's, and the types come from the server. Unlike upstream, the
+// descriptions are built into kubectl.
 
 import type { Process } from '../../kernel/process.ts';
 import { apiVersionOf } from '../../machinery/api/resource.ts';

@@ -1,6 +1,7 @@
 // kubectl get --watch: prints the current objects, then each change.
-// Upstream: kubectl/pkg/cmd/get (watch). Same output. The watch ends on a
-// timeout, on Ctrl-C, or when the server closes it, for example by restarting.
+// Upstream: kubectl/pkg/cmd/get (watch). The output matches kubectl's. The
+// watch ends on a timeout, on Ctrl-C, or when the API server closes it, for
+// example during a restart.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';

@@ -1,5 +1,5 @@
 // kubectl kustomize: builds a kustomization and prints its objects.
-// Upstream: kustomize/v5/commands/build. Same output.
+// Upstream: kustomize/v5/commands/build. The output matches kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import { UsageError } from '../errors.ts';

@@ -1,7 +1,7 @@
 // kubectl apply view-last-applied and set-last-applied: read and write the
 // annotation from which `apply` works out which fields to delete.
-// Upstream: kubectl/pkg/cmd/apply/apply_{view,set}_last_applied.go. Same
-// messages.
+// Upstream: kubectl/pkg/cmd/apply/apply_{view,set}_last_applied.go. The
+// messages match kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';

@@ -1,6 +1,7 @@
 // kubectl logs. Upstream: kubectl/pkg/cmd/logs and
-// pkg/polymorphichelpers/logsforobject.go. Same messages, but when following
-// several logs, it polls them every second and prints them one after another.
+// pkg/polymorphichelpers/logsforobject.go. The messages match kubectl's. Unlike
+// upstream, this version follows several logs by polling them every second and
+// printing them one after another.
 
 import { all } from '../../kernel/call.ts';
 import type { Call } from '../../kernel/call.ts';
@@ -95,8 +96,8 @@ function print({ say }: Invocation, { prefix }: Source, text: string): void {
 
 /** The long-poll timeout when following a single log. */
 const WAIT_MS = 30_000;
-/** The timeout for several logs. It is short because each round of polling
- *  waits for the slowest log. */
+/** The long-poll timeout when following several logs. It is short because each
+ *  round of polling waits for the slowest log. */
 const WAIT_FOR_ALL_MS = 1_000;
 
 function* follow(

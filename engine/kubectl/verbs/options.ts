@@ -1,5 +1,6 @@
 // kubectl options: lists the global flags.
-// Upstream: kubectl/pkg/cmd/options. Same format, with fewer flags.
+// Upstream: kubectl/pkg/cmd/options. The format matches kubectl's, but there
+// are fewer flags.
 
 import { atOnce } from '../synchronous-command.ts';
 import { GLOBAL } from '../flags.ts';

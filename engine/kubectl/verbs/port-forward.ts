@@ -1,8 +1,9 @@
 // kubectl port-forward: forwards local ports to one Pod through the API server
 // and the kubelet. A Service is used only to pick that Pod.
-// Upstream: kubectl/pkg/cmd/portforward and client-go/tools/portforward. Same
-// messages, and it likewise exits at the first failed connection. Unlike
-// upstream, all local addresses share one set of ports.
+// Upstream: kubectl/pkg/cmd/portforward and client-go/tools/portforward. The
+// messages match kubectl's. As in kubectl, the command exits at the first
+// failed connection. Unlike upstream, all local addresses share one set of
+// ports.
 
 import type { Call } from '../../kernel/call.ts';
 import type { Process } from '../../kernel/process.ts';

@@ -1,5 +1,5 @@
-// The kubectl commands that a page loads up front: those that exercises and
-// lessons use to change a cluster.
+// The kubectl commands that the course website loads up front instead of on
+// demand. Exercises and lessons use these commands to change a cluster.
 
 import { GENERATORS } from '../generators/index.ts';
 import type { Verbs } from '../invocation.ts';

@@ -1,7 +1,7 @@
 // kubectl apply --prune: deletes objects that were applied earlier but are no
 // longer in any manifest.
-// Upstream: kubectl/pkg/cmd/apply/prune.go. Same kinds, order and messages, but
-// `--applyset` is not supported.
+// Upstream: kubectl/pkg/cmd/apply/prune.go. The kinds, order and messages match
+// kubectl's, but `--applyset` is not supported.
 
 import type { Process } from '../../kernel/process.ts';
 import { keyOf } from '../../machinery/api/key.ts';

@@ -1,6 +1,7 @@
 // Deletes and recreates an object, for `apply --force` and `replace --force`.
-// Upstream: kubectl/pkg/cmd/apply/patcher.go and kubectl/pkg/cmd/replace. Same
-// steps, except that it waits for the deletion as `kubectl delete` does.
+// Upstream: kubectl/pkg/cmd/apply/patcher.go and kubectl/pkg/cmd/replace. The
+// steps match kubectl's, except that this version waits for the deletion in the
+// same way as `kubectl delete`.
 
 import type { Process } from '../../kernel/process.ts';
 import { isNotFound } from '../../machinery/api/errors.ts';

@@ -1,5 +1,5 @@
 // kubectl replace: overwrites existing objects with their manifests.
-// Upstream: kubectl/pkg/cmd/replace. Same messages and steps.
+// Upstream: kubectl/pkg/cmd/replace. The messages and steps match kubectl's.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ApiObject } from '../../machinery/api/meta.ts';

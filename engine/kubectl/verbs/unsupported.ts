@@ -1,5 +1,6 @@
 // Stubs for real kubectl commands that make no sense in a simulated cluster.
-// Each prints why, and an alternative if there is one.
+// Each stub explains why the command is unavailable, and suggests an
+// alternative if there is one.
 
 import { atOnce } from '../synchronous-command.ts';
 import { UsageError } from '../errors.ts';

@@ -1,6 +1,6 @@
 // kubectl version and kubectl cluster-info.
-// Upstream: kubectl/pkg/cmd/{version,clusterinfo}. Same output. The client
-// always reports the server's version as its own.
+// Upstream: kubectl/pkg/cmd/{version,clusterinfo}. The output matches
+// kubectl's. The client always reports the server's version as its own.
 
 import type { Process } from '../../kernel/process.ts';
 import { flagOf, isOn } from '../arguments.ts';

@@ -1,5 +1,6 @@
 // Parses the conditions of `kubectl wait --for`.
-// Upstream: kubectl/pkg/cmd/wait/{condition,json}.go. Same behavior.
+// Upstream: kubectl/pkg/cmd/wait/{condition,json}.go. The behavior matches
+// kubectl's.
 
 import type { ApiObject } from '../../machinery/api/meta.ts';
 import { UsageError } from '../errors.ts';

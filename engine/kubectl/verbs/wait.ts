@@ -1,6 +1,6 @@
 // kubectl wait: blocks until objects meet a condition.
-// Upstream: kubectl/pkg/cmd/wait. Same messages and order, but `--for=create`
-// uses a watch, whereas upstream polls twice a second.
+// Upstream: kubectl/pkg/cmd/wait. The messages and order match kubectl's, but
+// `--for=create` uses a watch, whereas upstream polls twice a second.
 
 import type { Process } from '../../kernel/process.ts';
 import { parseDuration } from '../../machinery/api/duration.ts';
@@ -115,7 +115,8 @@ function wantedIn(invocation: Invocation): readonly ObjectQuery[] {
   throw new UsageError('resource(s) were provided, but no name was specified');
 }
 
-/** Watches until `isEnough` is true (returns true) or the deadline passes. */
+/** Watches until `isEnough` accepts an event, and returns true. Returns false
+ *  if the deadline passes first. */
 function* watchOne(
   invocation: Invocation,
   { resource, namespace, name }: ObjectQuery,
@@ -149,8 +150,9 @@ function* isCreated(
   return yield* watchOne(invocation, wanted, end, (type) => type === 'ADDED');
 }
 
-/** Waits until the name is unused or belongs to an object with another UID.
- *  Lists first to catch an earlier deletion, then watches from that point. */
+/** Waits until the object is gone, meaning that its name is unused or belongs
+ *  to an object with another UID. Lists first, in case the object is already
+ *  deleted, and then watches for changes. */
 function* isGone(
   invocation: Invocation,
   { resource, namespace, name }: ObjectQuery,
