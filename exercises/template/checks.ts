@@ -1,4 +1,5 @@
-// Each check reads the journal of one run. This runs outside the sandbox.
+// The checks that grade the exercise. Each check reads the journal (the
+// simulation's event log) of one run. This code runs outside the sandbox.
 
 import { deadlineFor, fail, pass, seconds, storedIn, writesIn } from '#kit';
 import type { Check } from '#kit';
@@ -8,7 +9,8 @@ const createsWhenMissing: Check = {
   id: 'creates-when-missing',
   sentence: 'A Pod that is missing is asked for within a second.',
   run(run) {
-    // Journal entries are stamped in microseconds, everything else in ms.
+    // Timestamps in the event log are in microseconds. All other times are in
+    // milliseconds.
     const deletions = storedIn(run, 'pods')
       .filter(({ key, after }) => key === KEY && after === undefined)
       .map(({ at }) => at / 1000);

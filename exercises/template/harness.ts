@@ -1,4 +1,5 @@
-// Turns the learner's function into a component. This runs in the sandbox.
+// Turns the learner's function into a cluster component. This code runs in the
+// sandbox.
 
 import { pods } from '#engine';
 import type { Component, v1 } from '#engine';

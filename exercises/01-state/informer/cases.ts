@@ -1,6 +1,6 @@
-// Test cases for `runInformer`: each script is played to it, and the transcript
-// of its calls is compared with the model. Each check reports the shortest
-// script that fails it.
+// Test cases for `runInformer`. Each case feeds the informer a script of server
+// responses, and compares the informer's calls with the model (model.ts). Each
+// check reports the shortest script that fails it.
 
 import { cases, runInLockstep, withinCase } from '#kit';
 import type { CaseFault, FailedCase } from '#kit';
@@ -29,7 +29,7 @@ export const suite = cases<Learner, Script, CaseFault<RuleId>>({
   check: (script, output, { proven }) =>
     faultsIn(script, transcriptIn(output), proven),
   review(failed, { proven }) {
-    // Correct requests earn nothing if the informer caches nothing.
+    // An informer that caches nothing gets no credit for correct requests.
     if (!proven.has('cache-equals-store')) proven.clear();
     return inReportingOrder(failed);
   },
@@ -40,8 +40,9 @@ type Failed = FailedCase<Script, CaseFault<RuleId>>;
 const SHARED = 'what your calls of runInformer share: the same story went well '
   + 'while it was the first and only one';
 
-/** Cases 0 and 1 are the same long script, so they are reported last. If only
- *  the repeat fails, shared state explains every other failure too. */
+/** Moves cases 0 and 1, which are the same long script, to the end. If only
+ *  case 1 fails, the informer shares state between calls, which also explains
+ *  every other failure. */
 function inReportingOrder(failed: readonly Failed[]): Failed[] {
   const repeated = failed.filter(({ index }) => index < 2);
   if (repeated[0]?.index === 1) {

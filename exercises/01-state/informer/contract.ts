@@ -12,7 +12,8 @@ export interface Listed<T> {
   readonly resourceVersion: ResourceVersion;
 }
 
-/** A change to one object. The object's `resourceVersion` is the change's. */
+/** A change to one object. The object's `resourceVersion` is the version at
+ *  which the change happened. */
 export interface Change<T> {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED';
   /** The object after the change. For DELETED, its last state. */
@@ -53,8 +54,8 @@ export interface Handlers<T> {
   /** `before` is the object that was in the cache before the change. */
   readonly onUpdate: (before: T, after: T) => void;
   readonly onDelete: (object: T) => void;
-  /** Lets the controller start working, which it must not do while the cache is
-   *  still empty or half filled. */
+  /** Lets the controller start working. The controller must not start while the
+   *  cache is still empty or half filled. */
   readonly onSynced: () => void;
 }
 
@@ -62,7 +63,7 @@ export interface InformerContext {
   /** Waits as client-go does after a failure: about 1 s at first, and up to a
    *  minute if failures continue. */
   readonly backOff: () => Promise<void>;
-  /** Writes a line to the timeline. */
+  /** Writes a line to the timeline (the simulation's event log). */
   readonly log: (message: string) => void;
 }
 

@@ -9,10 +9,10 @@ import type { Event, Handlers, InformerContext, Learner, Listed, ListWatch }
 import { errorOf, objectOf, statesIn } from './inputs.ts';
 import type { Script, State, Step } from './inputs.ts';
 
-/** One thing that the informer did: its name, followed by its arguments.
- *  Objects are identified by their versions. A handler call includes the cache
- *  as the handler saw it, and `holds` records the cache once the informer is
- *  idle. */
+/** One thing that the informer did: the action's name, followed by its
+ *  arguments. Objects are identified by their versions. A handler call includes
+ *  the cache as the handler saw it. A `holds` action records the cache once the
+ *  informer is idle. */
 export type Action = readonly [what: string, ...about: string[]];
 
 export interface Transcript {

@@ -1,7 +1,7 @@
-// Runs the engine's ReplicaSet controller on your informer. The controller
+// Runs the built-in ReplicaSet controller on your informer. The controller
 // reads your caches of Pods and ReplicaSets, and reacts when you call its
-// handlers. In the slot deployment-controller, the Deployment controller runs
-// instead.
+// handlers. When this code replaces the deployment-controller component, it
+// runs the Deployment controller instead.
 // Real thing: the shared informer factory of kube-controller-manager.
 
 import { isExpired } from '#engine';
@@ -17,15 +17,16 @@ import type { CustomInformerSpec } from '#kit';
 import { suite } from './cases.ts';
 import type { Event, Learner, ListWatch } from './contract.ts';
 
-/** Prefixes of log messages that the checks look for. Each follows the
- *  informer's name. */
+/** The beginnings of log messages that the checks look for. In the log, each
+ *  comes after the informer's name. */
 export const WATCH_FAILS = 'the watch fails with ';
 export const HAS_ENDED = 'runInformer has ended: ';
 
 /** The watch timeout. client-go asks for 5 to 10 minutes. */
 const WATCH_SECONDS = 300;
 /** The minimum time from the start of a failed watch to the start of the next.
- *  It keeps an informer that never backs off from using up the run's budget. */
+ *  Without this pause, an informer that never backs off would use up the
+ *  simulation's budget. */
 const PAUSE_MS = 500;
 
 export function harness(learner: Learner): Component {
@@ -80,8 +81,8 @@ function sourceOver<T extends ApiObject>(
     if (error === undefined) return;
     allowedAt = begunAt + PAUSE_MS;
     say(`${WATCH_FAILS}${error.code} ${error.reason}: ${error.message}`);
-    // A real server reports expiry as an ERROR event. The engine's client
-    // turned that into an error, so turn it back.
+    // A real server reports an expired version as an ERROR event. The engine's
+    // client throws an error instead, so convert the error back to an event.
     if (!isExpired(error)) throw error;
     yield Object.freeze({ type: 'ERROR', error });
   }

@@ -1,7 +1,8 @@
-// The scripts that are played to an informer. A script lists the server's
-// responses step by step. It is built from moves on a small store, so it
-// contains only what a real server could send. The scripts cover every move,
-// pairs of common moves, long runs of one move, and seeded random mixtures.
+// The test inputs for an informer. Each is a script that lists the server's
+// responses step by step. Scripts are built by applying operations ("moves") to
+// a small store, so they contain only what a real server could send. They cover
+// every move, pairs of common moves, long runs of one move, and seeded random
+// mixtures.
 
 import { ApiError, keyParts } from '#engine';
 import type { ApiObject, Key, ResourceVersion } from '#engine';
@@ -149,7 +150,8 @@ export function objectOf(state: State): ApiObject {
   } as ApiObject;
 }
 
-/** The error message in the recording watch-expired. */
+/** The error message that a real API server sent in the `watch-expired`
+ *  recording. */
 const TOO_OLD = 'too old resource version: 2 (5014)';
 
 export function errorOf(reason: Reason): ApiError {
@@ -291,7 +293,8 @@ const TWICE = scriptOf(create, create, list, create, edit('spec'), end,
 
 let made: readonly Script[] | undefined;
 
-/** Returns `TWICE` twice, followed by the other scripts, smallest first. */
+/** Returns all scripts: two copies of `TWICE`, and then the others, smallest
+ *  first. */
 export function scripts(): readonly Script[] {
   made ??= [TWICE, TWICE, ...[
     scriptOf(list, create, end), scriptOf(create, list),

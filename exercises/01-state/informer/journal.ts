@@ -1,4 +1,5 @@
-// Evaluates runs in which the engine's controller uses the learner's informer.
+// Evaluates simulation runs in which a built-in controller uses the learner's
+// informer.
 
 import { controllerOf, isActive, isTerminating, keyOf } from '#engine';
 import type { appsv1, v1 } from '#engine';
@@ -50,9 +51,9 @@ export function checkReplicaSets(run: Run): Outcome {
   return pass(hasReconciled(run));
 }
 
-/** Checks that a list comes before the next watch after each ERROR event with
- *  code 410. The recording watch-expired shows that event for a version that
- *  the server has compacted. */
+/** Checks that after each ERROR event with code 410, the informer lists before
+ *  it watches again. A real server sends that event for a version that it has
+ *  compacted, as the `watch-expired` recording shows. */
 export function checkExpiries(run: Run): Outcome {
   const expiries = logged(run, `${WATCH_FAILS}410 `);
   for (const expiry of expiries) {
@@ -81,7 +82,8 @@ export function checkExpiries(run: Run): Outcome {
   return pass(expiries.length > 0);
 }
 
-/** Whether the component stayed up from `at` for the longest back-off. */
+/** Whether the controller kept running from the time `at` until the longest
+ *  possible back-off had passed. */
 function isUp(run: Run, at: number): boolean {
   const until = Math.min(run.endedAt, at + BACKOFF_MS_MAX);
   return run.upBetween.some(({ from, to }) => from <= at && to >= until);

@@ -107,8 +107,8 @@ function differences(before: Cache, after: Cache): HandlerCall[] {
 }
 
 /** Follows client-go's reflector, which resumes the watch if the connection
- *  failed or the server is busy. It relists after other errors, but resuming is
- *  correct there too. */
+ *  failed or the server is busy. After other errors the reflector lists again,
+ *  but resuming is correct too. */
 function requestAfter(step: Step): Expectation['request'] {
   if (step.is === 'list' || step.is === 'end') return 'watch';
   if (step.is === 'failed list') return 'list';

@@ -1,6 +1,6 @@
-// Test cases for `createStore`: each sequence of calls runs on the learner's
-// store and on the engine's. If their answers differ, the sequence is shrunk
-// for as long as they still do, and the result is reported.
+// Test cases for `createStore`. Each sequence of calls runs on the learner's
+// store and on the built-in store. If their answers differ, the sequence is
+// shortened as far as possible while it still fails, and then reported.
 
 import { cases, createOwnStore, deepFreeze } from '#kit';
 import type { CaseFault } from '#kit';
@@ -25,10 +25,11 @@ const SEARCHES_MAX = 16;
 const SHOWN_MAX = 8;
 export const ANSWER_MAX = 1_200;
 const NONE = Object.freeze([]);
-/** The number of cases to run per turn, because each turn has a deadline. */
+/** The number of cases to run before yielding to the simulator, which limits
+ *  how long code may run without a break. */
 const TURN = 20;
-/** The number of passed cases that prove a check. A store may pass the few
- *  shortest ones by chance. */
+/** The number of cases that must pass before a check counts as passed. A wrong
+ *  store may pass the few shortest cases by chance. */
 const PROOFS_MIN = 15;
 
 const createModel: Create = () => createOwnStore();
@@ -113,7 +114,8 @@ export class CaseRunner {
     }
     this.#searches += 1;
     if (this.#searches === 1 && isShared(this.#yours)) {
-      // State from earlier cases would affect every later answer.
+      // Stop shrinking cases, because state left over from earlier cases would
+      // affect every later answer.
       this.#searches = SEARCHES_MAX;
       return faultLine(SHARED);
     }
@@ -207,8 +209,8 @@ function answersOf(create: Create, { calls, hasCounters }: TestCase): Answers {
   return { answers };
 }
 
-/** Blames compaction or compares if the shrunk case still needs them to
- *  fail. */
+/** Returns the rule to blame for a failure. If the shrunk case still needs
+ *  compaction or compares in order to fail, their rule is blamed. */
 function ruleIn({ fault: { rule }, calls }: Found): Fault['rule'] {
   const needed = calls.some(({ call }) => call === 'compact') ? 'edges-refused'
     : calls.some(isConditional) ? 'compare-decides' : rule;
@@ -220,7 +222,8 @@ function describeHistory(
 ): string {
   const texts = calls.map((call, i) =>
     callText(call) + (wanted[i]!.refuses === undefined ? '' : ' (refused)'));
-  // An answer is mutated by later calls, so include the last call then.
+  // Under this rule, later calls mutated an earlier answer, so the history
+  // includes the last call too.
   const past = fault.rule === 'answers-stay' ? texts : texts.slice(0, -1);
   if (past.length === 0) return 'in a new store';
   const more = past.length - SHOWN_MAX;

@@ -1,6 +1,6 @@
-// The checks of a store, in the order in which they are reported. Each applies
-// to the test cases in cases.ts, and to every answer that a cluster's etcd
-// gets.
+// The checks that grade the learner's store, in the order in which they are
+// reported. Each applies to the test cases in cases.ts, and to every answer
+// that the store gives to etcd in a simulated cluster.
 
 import { ruleChecks, UNLIKE_TWIN } from '#kit';
 import type { RuleResults, Run } from '#kit';
@@ -27,8 +27,9 @@ export const checks = ruleChecks({
   'answers-stay': 'What the store has handed out stays as it was.',
 }, (run) => (suite.ranIn(run) ? suite.results(run) : evaluateCluster(run)));
 
-/** Finds the wrong answer that made etcd exit. A cluster run never proves a
- *  check, because it exercises only part of each rule. */
+/** Finds the store's wrong answer that made etcd exit. A cluster run can fail a
+ *  check but is never enough to pass one, because it exercises only part of
+ *  each rule. */
 function evaluateCluster(run: Run): RuleResults<RuleId> {
   const says = run.of('says').filter(({ actor }) => actor === run.actor);
   const stop = says.find(({ text }) => text === UNLIKE_TWIN);

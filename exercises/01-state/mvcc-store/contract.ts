@@ -13,8 +13,8 @@ export interface KeyValue {
   readonly key: EtcdKey;
   /** Any JSON value, including `null`, `0` and `''`, but never `undefined`. */
   readonly value: unknown;
-  /** The revision of the put that created the key. It is reset when the key is
-   *  deleted and created again. */
+  /** The revision of the put that created the key. This field is reset when the
+   *  key is deleted and created again. */
   readonly createRevision: Revision;
   /** Revision of the put that wrote this version. */
   readonly modRevision: Revision;
@@ -22,7 +22,8 @@ export interface KeyValue {
   readonly version: number;
 }
 
-/** A condition on a key, read as `target is value`, such as `version > 0`. */
+/** A condition on a key. Read the fields `target`, `is` and `value` in that
+ *  order, as in `version > 0`. */
 export interface Compare {
   readonly key: EtcdKey;
   readonly target: 'createRevision' | 'modRevision' | 'version';
@@ -86,8 +87,9 @@ export class StoreError extends Error {
 export interface MvccStore {
   /** Latest revision; 1 in a new store. */
   readonly revision: Revision;
-  /** Runs all of `then` if all compares hold, and else all of `otherwise`. No
-   *  list of operations puts a key twice, or puts a key that it deletes. */
+  /** Runs the operations in `then` if all compares hold, and those in
+   *  `otherwise` if not. You can assume that neither list puts a key twice, or
+   *  both puts and deletes the same key. */
   txn(
     compares: readonly Compare[], then: readonly Op[], otherwise: readonly Op[],
   ): TxnResult;

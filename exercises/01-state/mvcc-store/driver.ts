@@ -1,5 +1,6 @@
-// Runs calls, described as data, on a store. Answers are copied with only the
-// contract's fields, so that two stores can be compared.
+// Executes method calls, given as plain data, on a store. Each answer is copied
+// with only the fields that contract.ts declares, so that the answers of two
+// stores can be compared.
 
 import { describeThrown } from '#kit';
 import type {
@@ -41,7 +42,7 @@ export interface Answer {
 
 /** Runs calls on one store, and remembers the last result. */
 export class StoreDriver {
-  /** The last return value itself, which the store may still mutate. */
+  /** The last return value, not copied. The store may still mutate it. */
   handedOut: unknown;
   /** Error of the last call that threw. */
   error: unknown;
@@ -49,7 +50,8 @@ export class StoreDriver {
   readonly #hasCounters: boolean;
   #store: MvccStore | undefined;
 
-  /** Copies include `createRevision` and `version` only if `hasCounters`. */
+  /** `hasCounters` says whether copied answers include `createRevision` and
+   *  `version`. */
   constructor(create: () => MvccStore, hasCounters = true) {
     this.#create = create;
     this.#hasCounters = hasCounters;
@@ -116,8 +118,8 @@ const CHANGE: readonly Field[] = ['revision', 'key', 'now', 'before'];
 /** Depth of the deepest field: `results[0].found[0].key`. */
 const DEPTH_MAX = 5;
 
-/** Replaces a value that the contract does not allow. `is` describes it, such
- *  as 'a promise'. */
+/** A placeholder for a value that contract.ts does not allow. `is` describes
+ *  the value, such as 'a promise'. */
 export class NonJson {
   readonly is: string;
 
@@ -151,8 +153,9 @@ function copyOf(
   return copy;
 }
 
-/** The contract's fields at this position. Fields that a store adds for its own
- *  use, such as a `deleted` flag, are ignored. */
+/** Returns the fields that contract.ts declares for this part of an answer.
+ *  Fields that a store adds for its own use, such as a `deleted` flag, are
+ *  ignored. */
 function fieldsWithin(
   within: Field | 'changes' | undefined, given: object,
 ): readonly Field[] {

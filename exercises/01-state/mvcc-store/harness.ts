@@ -1,8 +1,9 @@
-// Runs your store inside the engine's etcd, which keeps the log on disk,
+// Runs your store inside the simulated etcd. etcd keeps the log on disk,
 // manages leases and watchers, rejects a transaction that writes a key twice,
-// and applies range limits. On each start it replays its log into a new store
-// of yours. It exits at your first answer that differs from the built-in
-// store's, because the whole cluster would trust that answer.
+// and applies range limits. On each start, etcd creates a new instance of your
+// store and replays the log into it. etcd exits as soon as your store answers
+// differently from the built-in store, because the whole cluster would trust
+// the wrong answer.
 // Real thing: etcd's server/etcdserver.
 
 import type { Component, ComponentContext } from '#engine';
@@ -39,7 +40,8 @@ function checkedStore(
   let hasCompacted = false;
   const ask = <T>(call: Call): T => {
     const wanted = model.answer(call);
-    // The model rejects a key that is written twice, so the learner need not.
+    // The built-in store rejects a transaction that writes a key twice, so the
+    // learner's store does not have to.
     if (wanted.throws !== undefined) throw model.error;
     const given = yours.answer(call);
     const fault = faultIn(call, wanted, given);
@@ -48,7 +50,8 @@ function checkedStore(
       log(faultLine({ ...fault, rule }));
       throw new Error('the store has given a wrong answer');
     }
-    // Throws the model's error, which says how far the store is compacted.
+    // Throw the built-in store's error, which says up to which revision the
+    // store is compacted.
     if (given.refuses !== undefined) throw model.error;
     hasCompacted ||= call.call === 'compact';
     return deepFreeze(given.gives) as T;

@@ -1,6 +1,7 @@
 // The test cases for a store: seeded sequences of calls, each run on a new
-// store. They follow the order of the checks, and each uses only the features
-// of its own and earlier checks, so that a partial store earns points.
+// store. Cases are in the same order as the checks. A case uses only the
+// features of its own check and earlier checks, so that an unfinished store
+// earns points.
 
 import { deepFreeze } from '#kit';
 import type { Call, Txn } from './driver.ts';
@@ -16,8 +17,8 @@ export interface TestCase {
   readonly calls: readonly Call[];
 }
 
-/** The number of cases per check. The total must stay below 500, the most
- *  distinct outputs that the kit can store. */
+/** The number of cases per check. The total must stay below 500, because the
+ *  shared test runner can store at most 500 distinct outputs. */
 const EACH = 56;
 
 const PLAIN: readonly EtcdKey[] = ['a', 'b', 'c', 'd'];

@@ -32,17 +32,18 @@ const LOOKS: Readonly<Record<RuleId, string>> = {
   'answers-stay': 'an object or a list that you hand out and keep, too',
 };
 
-/** Reported when an output is wrong but the harness named no fault. That means
- *  that the learner's file has tampered with something that the harness
- *  uses. */
+/** The fault to report when an output is wrong but the harness found no fault.
+ *  This happens only if the learner's file has tampered with something that the
+ *  harness uses. */
 export const UNEXPLAINED: Fault = {
   rule: 'answers-stay',
   expected: 'the answers of etcd\'s own store',
   happened: 'others have left your store, although it gave these',
 };
 
-/** Names no test case, so that the verdict marks no line. A store's mistake is
- *  seldom in the call that reveals it. */
+/** Converts a fault to a failure. The failure names no test case, so that no
+ *  line of the learner's code is highlighted: a store's mistake is seldom in
+ *  the call that reveals it. */
 export function failureOf(
   { rule, expected, happened }: Fault,
 ): Omit<Failure, 'at'> {
@@ -131,8 +132,9 @@ interface Difference {
   readonly theirs: string;
 }
 
-/** Finds the first difference. Lists with different items are reported whole.
- *  Otherwise, the single field that differs is reported. */
+/** Finds the first difference between two answers. If two lists have different
+ *  items, the whole lists are reported. Otherwise, only the field that differs
+ *  is reported. */
 function differenceIn(
   ours: unknown, theirs: unknown, path: Path,
 ): Difference | undefined {

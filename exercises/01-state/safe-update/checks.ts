@@ -1,5 +1,5 @@
-// The checks of concurrent calls that increment one shared count, in the order
-// in which they are reported.
+// The checks that grade concurrent calls of `addPassenger`, which all increment
+// one shared count. Checks are reported in this order.
 
 import type { v1 } from '#engine';
 import { fail, FOLLOWS_RECORDING, pass, seconds, storedIn } from '#kit';
@@ -18,8 +18,8 @@ function outcome(failure: Failure | undefined, isWitness: boolean): Outcome {
   return failure === undefined ? pass(isWitness) : fail(failure);
 }
 
-/** Fails at the earliest request that breaks the rule. The rule is proven by a
- *  finished call for which `shows` is true. */
+/** Fails at the earliest request that breaks the rule. The run counts as
+ *  evidence for the rule only if `shows` is true for some finished call. */
 function checkRetries(
   run: Run, rule: RuleId, shows: (call: Invocation) => boolean,
 ): Outcome {
@@ -67,7 +67,7 @@ export const checks: readonly Check[] = [
     id: 'hands-on-errors',
     sentence: 'Any other error is thrown at once, and nothing is tried again.',
     // Code that never retries rethrows every error anyway, so only a call that
-    // also had a Conflict proves this rule.
+    // also had a Conflict counts as evidence for this rule.
     run: (run) => checkRetries(run, 'hands-on-errors', (call) =>
       conflictsOf(call) > 0 && call.steps.some((step) =>
         step.failure !== undefined && !isConflicting(step))),
@@ -108,8 +108,9 @@ function lostUpdate(run: Run): Failure | undefined {
   return undefined;
 }
 
-/** Describes a call's read and write, and between them the rival's write that
- *  produced `over`, the state that this call overwrote. */
+/** Describes a lost update: this call's read, another client's write, and then
+ *  this call's write. `over` is the state that the other client wrote and this
+ *  call overwrote. */
 function describeRace(
   run: Run, steps: readonly Step[], write: Step, over: Stored | undefined,
 ): Pick<Failure, 'happened' | 'look'> {

@@ -1,4 +1,4 @@
-// The types for turnstile.ts.
+// The types for turnstile.ts, which counts ferry passengers in a ConfigMap.
 
 import type {
   Call, ComponentContext, Key, New, Patch, PatchOptions, v1,
@@ -20,8 +20,9 @@ export interface ConfigMaps {
   patch(key: Key, patch: Patch, options?: PatchOptions): Call<v1.ConfigMap>;
 }
 
-/** What a turnstile can use. Wait with `await ctx.clock.sleep(ms)`.
- *  `ctx.random.next()` returns a number between 0 and 1. */
+/** The context that `addPassenger` receives. Wait with `await
+ *  ctx.clock.sleep(ms)`. `ctx.random.next()` returns a number between 0 and
+ *  1. */
 export interface Context
   extends Pick<ComponentContext, 'clock' | 'random' | 'log'> {
   readonly client: { readonly configMaps: ConfigMaps };
@@ -29,7 +30,8 @@ export interface Context
 
 /** What your file must export. */
 export interface Learner {
-  /** Counts one passenger, and returns the count that it stored. It is called
-   *  once for each passenger, often while other calls are still running. */
+  /** Counts one passenger, and returns the count that it stored. This function
+   *  is called once for each passenger, often while other calls are still
+   *  running. */
   addPassenger(ctx: Context): Promise<number>;
 }

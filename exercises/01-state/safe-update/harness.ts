@@ -1,5 +1,6 @@
 // Calls your function once for each arriving passenger. Every call gets its own
-// client, which logs its reads and writes to the timeline.
+// client, which logs its reads and writes to the timeline (the simulation's
+// event log).
 // Real thing: several replicas of one program, which share nothing but the
 // API server.
 
@@ -13,8 +14,9 @@ import { LINES, NAMESPACE, versionIn } from './messages.ts';
  *  cluster. */
 const GROUP_MAX = 20;
 
-/** A new ConfigMap in the namespace with `arriving: '3'` makes three passengers
- *  arrive. They arrive at once, or one after the other with `apart: 1ms`. */
+/** To make three passengers arrive, create a ConfigMap with `arriving: '3'` in
+ *  the namespace. They arrive all at once, unless the ConfigMap also sets an
+ *  interval such as `apart: 1ms`. */
 export function harness(learner: Learner): Component {
   return (ctx) => {
     let calls = 0;
@@ -59,8 +61,8 @@ async function runTurnstile(
 }
 
 /** Wraps the client to log each response as soon as it arrives, so that the
- *  journal records the request as the line's cause. Failures are added to
- *  `errors`. */
+ *  simulation's event log records the request as the cause of the log line.
+ *  Failures are added to `errors`. */
 function withLogging(
   real: ComponentContext['client']['configMaps'],
   say: (words: string) => void,

@@ -1,6 +1,6 @@
-// Reconstructs the calls of the learner's function from a run. The harness's
-// log lines show which call sent each request, and the journal shows what was
-// sent, answered and stored.
+// Reconstructs the calls of the learner's function from a simulation run. The
+// harness's log lines show which call sent each request. The journal (the
+// simulation's event log) shows what was sent, answered and stored.
 
 import type { Millis, v1 } from '#engine';
 import { perRun, requestsIn } from '#kit';
@@ -10,7 +10,7 @@ import { LINES, versionIn } from './messages.ts';
 type Line = EntryOf<'says'>;
 export type Stored = EntryOf<'stored'>;
 
-/** One request of a call, with its response. */
+/** One API request that a call of `addPassenger` sent, with its response. */
 export interface Step {
   /** The name of the call that sent the request, such as '#2'. */
   readonly by: string;

@@ -1,5 +1,6 @@
-// The log lines in which the harness reports what each call does. Learners read
-// them in the timeline, and journal.ts parses them.
+// The log lines in which the harness reports what each call of `addPassenger`
+// does. Learners read these lines in the simulation's event log, and journal.ts
+// parses them.
 
 import type { v1 } from '#engine';
 

@@ -18,7 +18,8 @@ const FIRST_WAIT_MS = 10;
 /** The tolerance for "at once", and for rounding errors in waits. */
 const INSTANT_MS = 0.01;
 /** A call that has sent nothing for this long is considered stuck. An
- *  unanswered request is not in the journal until it times out, after 30 s. */
+ *  unanswered request appears in the event log only when it times out, after 30
+ *  s. */
 const SILENCE_MS = 31_000;
 
 /** What a call did after its last response. */
@@ -82,7 +83,8 @@ function afterEnd({ by, entry, at }: Step): Fault {
   };
 }
 
-/** `gap` is the time from the response to `last` until `next`. */
+/** Checks the action `next`. `gap` is the time between the response to the
+ *  request `last` and that action. */
 function violationIn(
   last: Step | undefined, next: Next, gap: Millis, conflicts: number,
 ): Violation | undefined {

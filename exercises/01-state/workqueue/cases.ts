@@ -1,6 +1,6 @@
-// Test cases for `createQueue`: each script of calls is played to a new queue,
-// and the result is compared with the model. Each check reports the shortest
-// script that fails it.
+// Test cases for `createQueue`. Each case runs a script of calls on a new
+// queue, and compares the result with the model (model.ts). Each check reports
+// the shortest script that fails it.
 
 import type { ComponentContext } from '#engine';
 import { cases } from '#kit';
@@ -14,10 +14,11 @@ import type { RuleId } from './messages.ts';
 import { divergenceIn } from './model.ts';
 import type { Divergence, Result } from './model.ts';
 
-/** The number of cases whose results travel as one output, a JSON array. The
- *  kit can store only 500 distinct outputs. */
+/** The number of cases whose results are combined into one output, a JSON
+ *  array. The shared test runner can store only 500 distinct outputs. */
 const BATCH = 10;
-/** The number of cases to run per turn, because each turn has a deadline. */
+/** The number of cases to run before yielding to the simulator, which limits
+ *  how long code may run without a break. */
 const TURN = 100;
 
 const BASIC_RULES: readonly RuleId[] =
@@ -73,7 +74,8 @@ async function runAll(
     if (count % BATCH === 0) results.push([]);
     const result = await runCase(learner, testCase);
     results.at(-1)!.push(result);
-    // Later cases would hit the same limit, which takes a long time.
+    // Stop here, because each later case would take a long time to hit the same
+    // timer limit.
     if (result.trouble?.[1] === ENDLESS_TIMERS) break;
     count += 1;
     if (count % TURN === 0) await ctx.clock.sleep(0);
@@ -97,8 +99,9 @@ function faultIn(
 }
 
 /** Picks the smallest failure of each rule, and adds the rules that never
- *  failed to `proven`. A queue that fails the very first case, or that shares
- *  its keys with other queues, gets only that failure and proves nothing. */
+ *  failed to `proven`. If the queue fails the very first case, or shares its
+ *  keys with other queues, only that failure is reported and no rule is
+ *  proven. */
 function reported(failed: readonly Failed[], proven: Set<RuleId>): Failed[] {
   const found = new Map<RuleId, Failed>();
   let isComplete = true;
@@ -126,9 +129,9 @@ function reported(failed: readonly Failed[], proven: Set<RuleId>): Failed[] {
 }
 
 /** Whether a failure may just be a consequence of another, and should be
- *  hidden. The timer rules depend on all earlier rules. A mistake in one basic
- *  rule breaks the others too in a long enough script, so the shortest one
- *  counts. */
+ *  hidden. The timer rules depend on all earlier rules. Among the basic rules,
+ *  only the shortest failure counts, because one mistake breaks them all in a
+ *  long enough script. */
 function isExplained(
   { rule, size }: Found, found: ReadonlyMap<RuleId, Failed>,
 ): boolean {
@@ -137,8 +140,8 @@ function isExplained(
     : RULES.slice(0, RULES.indexOf(rule)).some((other) => found.has(other));
 }
 
-/** Blames the most advanced method that the case called. Returns undefined if
- *  it used only the basic ones. */
+/** Returns the rule for the most advanced method that the case called, or
+ *  undefined if the case called only basic methods. */
 function ruleOf(
   { about }: TestCase, { played }: Divergence,
 ): RuleId | undefined {

@@ -1,6 +1,7 @@
-// Runs the engine's ReplicaSet controller on your queue, or the Deployment
-// controller in the slot deployment-controller. Its informers add keys, and
-// five workers take them. This file also starts the test cases for your queue.
+// Runs the built-in ReplicaSet controller on your queue. The controller's
+// informers add keys, and five workers take them. When this code replaces the
+// deployment-controller component, it runs the Deployment controller instead.
+// This file also starts the test cases for your queue.
 // Real thing: pkg/controller/replicaset and pkg/controller/deployment.
 
 import type { Component, ComponentContext, Key } from '#engine';
@@ -11,7 +12,8 @@ import { VIOLATIONS } from './messages.ts';
 
 export function harness(learner: Learner): Component {
   return (ctx) => {
-    // Only the grader runs test cases, so `attach` need not read nodes.
+    // Only the grader runs test cases, so `clusterwright attach` needs no
+    // permission to read nodes.
     if (ctx.flags['exercise'] !== undefined) suite.serve(learner, ctx);
     controllerOnQueues((clock) =>
       guarded(learner.createQueue(clock), ctx))(ctx);

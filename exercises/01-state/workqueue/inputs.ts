@@ -30,7 +30,8 @@ function times<T>(count: number, make: (i: number) => T): T[] {
   return Array.from({ length: count }, (_, i) => make(i));
 }
 
-/** Steps that drain the queue, and then show that it still accepts keys. */
+/** Returns steps that drain the queue, and then verify that it still accepts
+ *  keys. */
 function emptying(keys: readonly Key[]): Step[] {
   const round = [...keys.map(() => GET), ...keys.map(done)];
   return script(...round, ...round, ...keys.map(add), GET, GET);
@@ -49,8 +50,9 @@ export function* testCases(): Generator<TestCase> {
   yield* randomCases();
 }
 
-/** The simplest use of each feature, and then the same next to a second queue.
- *  These cases come first, because shared state would break all the others. */
+/** Yields the simplest use of each feature, and then repeats those cases while
+ *  a second queue is in use. These cases come first, because state shared
+ *  between queues would break all other cases. */
 function* firstCases(): Generator<TestCase> {
   const beside = (before: Step[], elsewhere: Call[], rest: Step[]): TestCase =>
     ({ about: 'sharing', steps: [...before, { elsewhere }, ...rest] });
@@ -67,7 +69,7 @@ function* firstCases(): Generator<TestCase> {
 
 const MOVES = [add('A'), GET, done('A'), add('B'), done('B')];
 
-/** Yields every useful way to extend `made` by `more` moves. */
+/** Yields every useful way to append `more` calls to the sequence `made`. */
 function* sequences(made: readonly Move[], more: number): Generator<Move[]> {
   if (more === 0) {
     yield [...made];
@@ -132,7 +134,8 @@ function* longScripts(): Generator<Step[]> {
   ];
 }
 
-/** A script in which one worker finishes 'A' after each part, if it has it. */
+/** Builds a script with a single worker. After each of `parts`, the worker
+ *  finishes the key 'A' if it holds that key. */
 function served(...parts: readonly (Call | Millis)[]): Step[] {
   const next = { calls: [done('A'), GET], ifHeld: 'A' };
   return [...script(GET), ...script(...parts).flatMap((step) => [step, next])];

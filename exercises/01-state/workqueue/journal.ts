@@ -1,4 +1,5 @@
-// Evaluates runs in which the ReplicaSet controller uses the learner's queue.
+// Evaluates simulation runs in which the ReplicaSet controller uses the
+// learner's queue.
 
 import { isActive, isOwnedBy, keyOf } from '#engine';
 import type { appsv1, Key, Millis, v1 } from '#engine';
@@ -33,12 +34,13 @@ export function evaluateRun(run: Run): RuleResults<RuleId> {
   }
   const rapid = rapidRetries(run);
   if (rapid !== undefined) failures.set('failures-slow-down', rapid);
-  // Once the harness has withheld a key, work is left undone in any case.
+  // If the harness withheld a key, work is left undone anyway, so do not report
+  // that as a second failure.
   const [rule, undone] = failures.size > 0 ? [] : workUndone(run) ?? [];
   if (rule !== undefined) failures.set(rule, undone!);
   const hasWorked = storedIn(run, 'pods').some(({ by }) => by === run.actor);
-  // Only the test cases prove the other checks, because a run covers too
-  // little.
+  // A cluster run covers too little to count as evidence for the other checks.
+  // Only the test cases do.
   return { failures, proven: new Set(hasWorked ? ['no-wish-lost'] : []) };
 }
 

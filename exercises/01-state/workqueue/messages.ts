@@ -1,5 +1,5 @@
-// Describes a divergence from the model for a failure message, and names the
-// basic queue rule that it breaks.
+// Writes the failure message for a difference between the learner's queue and
+// the model, and names the basic queue rule that was broken.
 
 import type { Key, Millis } from '#engine';
 import type { Failure } from '#kit';
@@ -10,8 +10,8 @@ type BasicRule =
 
 export type RuleId = BasicRule | 'comes-when-due' | 'failures-slow-down';
 
-/** Prefixes of the lines that the harness logs when it withholds a key, by the
- *  check that fails. */
+/** The beginnings of the lines that the harness logs when it withholds a key
+ *  from a worker, keyed by the ID of the check that fails. */
 export const VIOLATIONS = {
   'no-wish-lost': 'a worker got what is no key',
   'one-hand-per-key': 'a second worker got',
@@ -87,8 +87,8 @@ function waitText({ ms, failures }: Due): string {
     : `the wait of ${msText(ms)} for its failure ${failures}`;
 }
 
-/** Joins the calls of one instant with '+'. The keys that workers got follow
- *  '→'. */
+/** Formats steps for a failure message. Calls made at the same instant are
+ *  joined with '+', and the keys that workers got appear after '→'. */
 function describeSteps(played: readonly Played[]): string {
   const parts: string[] = [];
   let waited = 0;

@@ -1,8 +1,8 @@
-// A model of client-go's queue (util/workqueue/queue.go). There, a waiting
-// worker takes its key some time after the add that woke it. The calls of one
-// instant can therefore end in several states, all of them correct. `Replay`
-// adds the timers, and finds the first instant at which the learner's queue
-// matches none of these states.
+// A model of client-go's queue (util/workqueue/queue.go). In client-go, a
+// waiting worker takes its key some time after the add that woke the worker.
+// Calls made at the same instant can therefore lead to several states, all of
+// them correct. `Replay` also models the timers, and finds the first instant at
+// which the learner's queue matches none of these states.
 
 import type { Key, Millis } from '#engine';
 
@@ -11,7 +11,7 @@ export interface State {
   readonly line: readonly Key[];
   /** Keys that workers are processing. */
   readonly held: readonly Key[];
-  /** Keys of `held` that were added since they were taken. */
+  /** The keys in `held` that were added again after a worker took them. */
   readonly again: readonly Key[];
   /** Number of workers that wait in `get`. */
   readonly waiting: number;
@@ -32,9 +32,9 @@ export type Call =
   | readonly ['addRateLimited' | 'forget', Key]
   | readonly ['addAfter', Key, Millis];
 
-/** Calls made without awaiting in between, a wait, or calls to a second queue.
- *  A `done` is skipped if no worker holds its key, and all calls of a step are
- *  skipped if no worker holds `ifHeld`. */
+/** One step of a test script: calls made without awaiting in between, a wait,
+ *  or calls to a second queue. A `done` call is skipped if no worker holds its
+ *  key. The whole step is skipped if no worker holds the key `ifHeld`. */
 export type Step =
   | { readonly calls: readonly Call[]; readonly ifHeld?: Key }
   | { readonly wait: Millis }
@@ -71,8 +71,8 @@ function moved(state: State, [name, key]: Move): State {
     ? { ...state, again: [...again, key] } : { ...state, line: [...line, key] };
 }
 
-/** The states in which all, some and none of the waiting workers have taken a
- *  ready key, in that order. */
+/** Returns the possible states after waiting workers take ready keys, ordered
+ *  from the most keys taken to none. */
 function handOuts(state: State): State[] {
   const { line, held, waiting, handed } = state;
   const [key] = line;
@@ -83,8 +83,9 @@ function handOuts(state: State): State[] {
   }), state];
 }
 
-/** The states in which these moves of one instant can end. In the first, each
- *  worker took its key as soon as it could. */
+/** Returns the states that can result from making these calls at the same
+ *  instant. In the first state, each worker took its key as soon as it
+ *  could. */
 export function afterMoves(
   states: readonly State[], moves: readonly Move[],
 ): readonly State[] {
@@ -112,16 +113,18 @@ export interface Due {
   readonly failures?: number;
 }
 
-/** Step as it was played, with the keys that workers got in it. */
+/** A step that has been executed, with the keys that workers got during it. */
 export interface Played {
   readonly step: Step;
   readonly got: (Key | null)[];
 }
 
 export interface Divergence {
-  /** The steps up to the divergence. The last wait is cut off there. */
+  /** The steps up to the point where the queue and the model diverged. A final
+   *  wait is cut off at that point. */
   readonly played: readonly Played[];
-  /** The model's state after that instant, including the keys it handed out. */
+  /** The model's state after the instant of the divergence, including the keys
+   *  that the model handed out. */
   readonly wanted: State;
   readonly got: readonly (Key | null)[];
   /** Keys that the learner's workers still held from earlier instants. */

@@ -1,5 +1,6 @@
 // Test cases for `filter`. Each output is compared with the reason that
-// kube-scheduler would give, and a wrong one fails the check that it violates.
+// kube-scheduler would give. A wrong output fails the check whose rule it
+// breaks.
 
 import { cases } from '#kit';
 import type { CaseFault, FailedCase } from '#kit';
@@ -32,7 +33,7 @@ export const suite = cases<Learner, Input>({
     };
   },
   review(failed, { outputs, proven }) {
-    // A filter that accepts every node, or rejects every node, proves nothing.
+    // A filter that accepts every node, or rejects every node, gets no credit.
     const hasAccepted = proven.has('binds-when-possible');
     if (hasAccepted && proven.size > 1) proven.add('says-why');
     else proven.clear();
@@ -47,9 +48,9 @@ function correctOutputs({ pod, on }: Input): readonly string[] {
 
 type Failed = FailedCase<Input, CaseFault>;
 
-/** The first failure of each rule. A filter that overlooks one reason returns
- *  a later one, even if it tests them in the right order. That is the same
- *  mistake, so it does not also fail 'says-why'. */
+/** Returns the first failure of each rule. A filter that overlooks one reason
+ *  returns a later reason instead, even if its order is right. That is a single
+ *  mistake, so it does not also fail the 'says-why' check. */
 function firstFailures(
   failed: readonly Failed[], outputs: readonly string[],
 ): Failed[] {
@@ -110,9 +111,10 @@ function lookFor(
 
 const INSUFFICIENT = REASON.insufficient('');
 
-/** The index of a case in which the filter did return the expected reason,
- *  which lets the verdict point at that code. For a missing resource, any
- *  "Insufficient" reason will do, because the same code reports them all. */
+/** Returns the index of a case in which the filter did return the expected
+ *  reason, so that the failure message can point at the code that returned it.
+ *  For a missing resource, any "Insufficient" reason will do, because the same
+ *  code reports them all. */
 function similarCaseIn(
   outputs: readonly string[], right: readonly string[],
 ): number | undefined {

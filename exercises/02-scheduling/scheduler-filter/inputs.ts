@@ -1,6 +1,7 @@
-// The inputs for testing `filter` without a cluster. The baseline Pod fits the
-// baseline node, and each input changes up to three fields of the two. For each
-// field, a list holds the values that a filter could get wrong.
+// The inputs for testing `filter` without a cluster. They start from a baseline
+// Pod that fits a baseline node, and each input changes up to three fields of
+// the Pod or node. For each field, a list holds the values that a filter could
+// get wrong.
 
 import type { v1 } from '#engine';
 import { combinations, deepFreeze } from '#kit';

@@ -1,5 +1,6 @@
-// The oracle for the filter: the reasons for which kube-scheduler would reject
-// a node. Later stages use it to decide where a Pod fits.
+// The reference implementation of the filter, which gives the reasons why
+// kube-scheduler would reject a node. Later scheduler exercises use it to
+// decide where a Pod fits.
 
 import {
   allocatable, findUntolerated, fitsNode, hostPorts, isFinished, podRequests,
@@ -9,8 +10,8 @@ import type { Amounts, v1 } from '#engine';
 import { REASON } from './contract.ts';
 import type { NodeInfo } from './contract.ts';
 
-/** The Pods' total requests per resource, in thousandths. Their number is
- *  included as the resource 'pods'. */
+/** The Pods' total requests per resource, in thousandths of a unit. The number
+ *  of Pods is included as the resource 'pods'. */
 export function bookedBy(pods: readonly v1.Pod[]): Amounts {
   const sums: Record<string, number> = { pods: pods.length * 1000 };
   for (const pod of pods) {

@@ -1,5 +1,5 @@
 // Test cases for `choose`. Each output is checked against the rules in
-// model.ts, and a wrong one fails the check that it violates.
+// model.ts. A wrong output fails the check whose rule it breaks.
 
 import type { v1 } from '#engine';
 import { cases } from '#kit';
@@ -25,12 +25,13 @@ export const suite = cases<Learner, Input, CaseFault<RuleId>>({
     }
     return broken.has(fault.rule) ? undefined : {
       ...fault, expected: `${fault.expected} for ${describeInput(input)}`,
-      // The mistake is to examine nodes at all, so blame the line that did.
+      // For a Pod that must never preempt, examining nodes at all is the
+      // mistake, so point at the line that examined them.
       isOrder: fault.rule === 'never-means-never',
     };
   },
   review(failed, { proven }) {
-    // Code that never preempts a Pod proves nothing.
+    // Code that never preempts a Pod gets no credit.
     if (!proven.has('boards-after-them')) proven.clear();
     return failed;
   },

@@ -1,5 +1,6 @@
-// The checks of stage four, in the order in which they are reported. Each
-// applies both to the test cases and to the decisions made in a cluster.
+// The checks that grade preemption, in the order in which they are reported.
+// Each applies both to the test cases and to the decisions made in a simulated
+// cluster.
 
 import { fail, pass } from '#kit';
 import type { Check, Run } from '#kit';

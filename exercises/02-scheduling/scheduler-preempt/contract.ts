@@ -1,6 +1,7 @@
-// The exports of scheduler.ts in this stage: the earlier stages, and the choice
-// of Pods to preempt. The scheduling loop of stage three is at the end of this
-// file, but this stage's harness uses its own.
+// The exports of scheduler.ts in the preemption stage: those of the earlier
+// stages, plus `choose`, which picks the Pods to preempt. The scheduling loop
+// from stage three is at the end of this file, but this stage's harness uses
+// its own loop.
 
 import { isFinished, keyOf, matches, nodes, parseTime, pods } from '#engine';
 import type {
@@ -71,8 +72,8 @@ export interface Learner {
 const NO_NODE = '';
 const SYNC = 'look';
 
-/** Runs the scheduling loop of stage three, for a file that has none of its
- *  own. */
+/** Runs the scheduling loop from stage three. Use it if your file has no loop
+ *  of its own. */
 export async function runLoop(
   ctx: ComponentContext, { filter, scores }: Pick<Learner, 'filter' | 'scores'>,
 ): Promise<void> {
@@ -161,7 +162,8 @@ function byUrgency(one: v1.Pod, other: v1.Pod): number {
 interface Wait {
   readonly until: Millis;
   readonly nextMs: Millis;
-  /** The Pod also waits until the count of cluster changes reaches this. */
+  /** The Pod also waits until the number of cluster changes so far reaches this
+   *  value. */
   readonly change: number;
 }
 

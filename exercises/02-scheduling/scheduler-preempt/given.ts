@@ -1,5 +1,6 @@
-// The earlier stages as this stage hands them out. The scheduling loop comes
-// from the contract, which keeps the learner's file short.
+// The ready-made code for the earlier scheduler stages, which the learner gets
+// with this stage. The scheduling loop is imported from contract.ts to keep the
+// learner's file short.
 
 import type { ComponentContext } from '#engine';
 import { filter, scores } from '../scheduler-score/solution.ts';

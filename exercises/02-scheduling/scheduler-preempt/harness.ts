@@ -1,7 +1,8 @@
-// Plugs your `filter`, `scores` and `choose` into the engine's scheduler. When
+// Plugs your `filter`, `scores` and `choose` into the built-in scheduler. When
 // a Pod fits on no node, the scheduler calls `choose`, records the nominated
-// node on the Pod, and deletes the victims with their grace period. It retries
-// the Pod when the cluster changes. Your decisions are logged to the timeline.
+// node on the Pod, and deletes the victims with their grace period. The
+// scheduler retries the Pod when the cluster changes. Your decisions appear in
+// the timeline (the simulation's event log).
 // Real thing: pkg/scheduler/framework/preemption.
 
 import { keyOf } from '#engine';

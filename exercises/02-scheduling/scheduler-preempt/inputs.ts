@@ -9,7 +9,8 @@ import type { NodeInfo } from './contract.ts';
 export interface ExistingPod {
   readonly priority: number;
   readonly cpu: number;
-  /** How many hours it has run. The default is 3, and 0 means not started. */
+  /** How many hours the Pod has been running. The default is 3, and 0 means
+   *  that it has not started. */
   readonly hours?: number;
   readonly phase?: 'Succeeded';
   /** Whether the test case's PodDisruptionBudget covers the Pod. */
@@ -121,15 +122,17 @@ interface PendingPod {
   readonly cpu: number;
   readonly neverPreempts?: true;
   readonly hostPort?: number;
-  /** The budget's `disruptionsAllowed`. Without it, there is no budget. */
+  /** The `disruptionsAllowed` of the test case's PodDisruptionBudget. If this
+   *  field is absent, there is no budget. */
   readonly allowed?: number;
 }
 
 const PRIORITY = 100;
 const HOURS = 3;
 
-/** All inputs in a fixed order, those with fewer nodes first. As in a cluster,
- *  each gets fresh arrays, so the learner may sort them in place. */
+/** Yields all inputs in a fixed order, those with fewer nodes first. As in a
+ *  cluster, each input has fresh arrays, so the learner's code may sort them in
+ *  place. */
 export function* inputs(): Generator<Input> {
   let number = 0;
   for (const [waits, nodes] of setups()) {

@@ -1,6 +1,6 @@
-// The log line in which the harness records each result of `choose`, and the
-// journal queries that recover those decisions and the cluster state behind
-// them.
+// Defines the log line in which the harness records each result of `choose`.
+// Also reads those decisions, and the cluster state behind them, back from the
+// journal (the simulation's event log).
 
 import { isFinished, isTerminating, keyOf } from '#engine';
 import type { Key, Millis, NodeName, policyv1, v1 } from '#engine';
@@ -47,9 +47,9 @@ export const decisionsIn = perRun((run): readonly Decision[] =>
     return [{ at: entry.at / 1000, entry, pod, loss }];
   }));
 
-/** The cluster states that the scheduler may have seen when it decided, newest
- *  first, each with the decision in terms of that state's objects. States that
- *  lack one of the victims are skipped. */
+/** Yields the cluster states that the scheduler may have seen when it decided,
+ *  newest first. Each state is paired with the decision, expressed with that
+ *  state's objects. States that lack one of the victims are skipped. */
 export function* possibleStates(
   run: Run, { at, pod: key, loss }: Decision,
 ): Generator<readonly [ClusterState, Preemption | undefined]> {
@@ -68,8 +68,9 @@ export function* possibleStates(
   }
 }
 
-/** Returns `at`, and the instant before each change that may not have reached
- *  the scheduler by then. */
+/** Returns the times whose cluster state the scheduler may be seeing at `at`.
+ *  These are `at` itself, and the instant before each change that may not have
+ *  reached the scheduler yet. */
 function timesBefore(run: Run, at: Millis): readonly Millis[] {
   const changes = storedIn(run, 'pods', 'nodes', BUDGETS)
     .map((entry) => entry.at / 1000)

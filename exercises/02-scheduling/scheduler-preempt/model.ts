@@ -1,6 +1,6 @@
-// The oracle for `choose`: decides whether a result is correct, and if not,
-// which check it fails. A result may differ from kube-scheduler's as long as it
-// causes no more disruption.
+// Decides whether a result of `choose` is correct, and if not, which check it
+// fails. A result may differ from kube-scheduler's as long as it causes no more
+// disruption.
 
 import { isFinished, parseTime } from '#engine';
 import type { v1 } from '#engine';
@@ -134,8 +134,9 @@ function harmOf({ victims }: Preemption, violations: number): number[] {
   return [violations, top, victims.length, sum, -first];
 }
 
-/** Counts budget violations as upstream does: it marks the protected Pods among
- *  all of lower priority, and then counts the marked victims. */
+/** Counts budget violations as upstream does. It first marks which of the
+ *  node's lower-priority Pods a budget protects, and then counts the victims
+ *  that are marked. */
 function violationsIn(
   pod: v1.Pod, on: readonly NodeInfo[], budgets: Budgets, one: Preemption,
 ): number {

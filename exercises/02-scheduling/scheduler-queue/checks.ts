@@ -1,4 +1,5 @@
-// The checks of stage three, in the order in which they are reported.
+// The checks that grade the scheduling loop (stage three of the scheduler), in
+// the order in which they are reported.
 
 import { allocatable, isTerminating, keyOf } from '#engine';
 import type { Millis, v1 } from '#engine';
@@ -45,8 +46,8 @@ function writeText({ request: { verb, subresource } }: RequestEntry): string {
   return subresource === undefined ? verb : `${verb} of its ${subresource}`;
 }
 
-/** Why the scheduler should have left this Pod alone, provided that it could
- *  have known by `at`. */
+/** Returns the reason why the scheduler should have ignored this Pod, but only
+ *  if the scheduler could have known the reason by the time `at`. */
 function knownReasonToIgnore(
   run: Run, key: string, at: Millis,
 ): string | undefined {
@@ -97,7 +98,8 @@ function rivalsOf(run: Run, { pod, nodeName, from }: Bind): readonly v1.Pod[] {
   const before = snapshotsIn(run).findLast(({ at }) => at < from);
   return (before?.waiting ?? []).filter((each) => {
     const since = freeSince(run, each.pod, from);
-    // A Pod that has waited longer is reported as late, not as out of order.
+    // A Pod that has waited `PATIENCE_MS` or longer is reported as late, not as
+    // out of order.
     return !isSame(each.pod, pod) && each.feasible.includes(nodeName)
       && from - since < PATIENCE_MS
       && isKnown(run, createdAt(run, each.pod), from)
@@ -105,14 +107,15 @@ function rivalsOf(run: Run, { pod, nodeName, from }: Bind): readonly v1.Pod[] {
   }).map((each) => each.pod);
 }
 
-/** Since when a Pod that is pending at `at` has fit on some node. */
+/** For a Pod that is pending at `at`, returns the time since which it has fit
+ *  on some node. */
 function freeSince(run: Run, pod: v1.Pod, at: Millis): Millis {
   return periodsIn(run).findLast((each) =>
     isSame(each.pod, pod) && each.from <= at)?.from ?? at;
 }
 
-/** Whether `other` should have been bound first and was not bound soon
- *  after. */
+/** Whether `other` should have been bound before this bind's Pod, and was not
+ *  bound soon afterward either. */
 function isPassedOver(run: Run, { pod, from }: Bind, other: v1.Pod): boolean {
   const [mine = 0, theirs = 0] = [pod!.spec.priority, other.spec.priority];
   const created = createdAt(run, pod!);
@@ -170,7 +173,8 @@ function overcommitted(
 }
 
 /** Whether a Pod's in-flight bind is certain to fail. The API server does not
- *  bind a terminating Pod, so the scheduler may reuse its capacity. */
+ *  bind a terminating Pod, so the scheduler may reuse the capacity that it
+ *  reserved for the Pod. */
 function isUnbindable(pod: v1.Pod): boolean {
   return pod.spec.nodeName === undefined && isTerminating(pod);
 }
@@ -238,8 +242,8 @@ function latestFor(run: Run, { pod, from }: Period): Millis {
   const attempt = nextAttempt(run, pod, from);
   const { latest } = postponed(run, dueBy(run, attempt, PATIENCE_MS),
     { since: from, ms: PATIENCE_MS, requests: podWritesIn(run) });
-  // The scheduler may first wait for a status write, or for the bind of a
-  // deleted Pod. Either extends the deadline.
+  // The scheduler may first wait for a status write to finish, or for the bind
+  // of a deleted Pod. Either wait extends the deadline.
   const ends = [
     ...podWritesIn(run).map(({ sentAt, at }) =>
       ({ begun: sentAt / 1000, to: at / 1000 })),
@@ -285,7 +289,8 @@ function whyLate(run: Run, period: Period): string {
 }
 
 const WINDOW_MS: Millis = 30_000;
-/** Upstream makes 6 attempts in that window. */
+/** The limit on attempts for one Pod within 30 s. Upstream makes 6 attempts in
+ *  that time. */
 const ATTEMPTS_MAX = 9;
 /** Upstream rounds the end of a back-off down to a whole second. */
 const ROUNDING_MS: Millis = 1_000;
@@ -336,9 +341,9 @@ function firstEarly(run: Run): Failure | undefined {
   return undefined;
 }
 
-/** The Pod's consecutive failed binds before this one. The scheduler may reset
- *  the count when it restarts, when the Pod's spec changes, and when the Pod
- *  was unschedulable in between. */
+/** Returns the Pod's consecutive failed binds before this one. The count may
+ *  start over if the scheduler restarts, if the Pod's spec changes, or if the
+ *  Pod was unschedulable in between. */
 function failedInARow(run: Run, { pod, key, from }: Bind): readonly Bind[] {
   if (pod === undefined) return [];
   const since = Math.max(0, ...[

@@ -9,7 +9,8 @@ import type { Filter, Score, Scores } from '../scheduler-score/contract.ts';
 
 export * from '../scheduler-score/contract.ts';
 
-/** Returns a copy of the Pod with UNSAID in place of missing requests. */
+/** Returns a copy of the Pod in which missing requests are filled in with the
+ *  defaults in `UNSAID`. */
 export function withUnsaid(pod: v1.Pod): v1.Pod {
   const asking = (container: v1.Container): v1.Container => {
     const { resources } = container;

@@ -1,5 +1,6 @@
 // Starts your scheduling loop. When the earlier stages are graded again, your
-// `filter` and `scores` run in those stages' harnesses instead.
+// `filter` and `scores` run in the harnesses of those stages instead of in your
+// loop.
 // Real thing: cmd/kube-scheduler.
 
 import type { Component } from '#engine';

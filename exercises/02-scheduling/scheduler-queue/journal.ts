@@ -1,5 +1,6 @@
-// Journal queries for the checks: which binds the scheduler sent and when,
-// which Pods were pending meanwhile, and which nodes they would have fit.
+// Queries on the journal (the simulation's event log) for the checks: which
+// binds the scheduler sent and when, which Pods were pending meanwhile, and
+// which nodes those Pods would have fit.
 
 import { isFinished, isTerminating, keyOf } from '#engine';
 import type { Key, Millis, NodeName, v1 } from '#engine';
@@ -15,7 +16,7 @@ const SCHEDULER = 'default-scheduler';
 /** A bind request from the learner's scheduler. */
 export interface Bind {
   readonly key: Key;
-  /** The Pod that had this name when the request was sent, if any. */
+  /** The Pod that existed under `key` when the request was sent, if any. */
   readonly pod: v1.Pod | undefined;
   readonly nodeName: NodeName;
   readonly from: Millis;
@@ -177,8 +178,9 @@ export const periodsIn = perRun((run): readonly Period[] => {
     .sort((one, other) => one.from - other.from);
 });
 
-/** Splits a period at each bind request. This matters when a bind is rejected
- *  instantly, so that the Pod never appears as being in flight. */
+/** Splits a Pod's pending period at each bind request. Without this split, a
+ *  bind that is rejected instantly would not interrupt the period, because the
+ *  bind is never seen in flight. */
 function cut(run: Run, period: Period): readonly Period[] {
   const { pod, from, to } = period;
   const first = bindsIn(run).find((sent) => sent.from > from && sent.from < to
@@ -197,9 +199,10 @@ export function backoffAfter(failures: number): Millis {
   return Math.min(wait, BACKOFF.mostMs);
 }
 
-/** The latest time for the next attempt at a Pod that is schedulable from `at`
- *  on. A scheduler may retry on every change to a Pod or node, and back off
- *  after each attempt that fails. */
+/** Returns the deadline for the next attempt to schedule a Pod that is
+ *  schedulable from `at` on. The deadline allows for a scheduler that retries
+ *  on every change to a Pod or node, and backs off after each failed
+ *  attempt. */
 export function nextAttempt(run: Run, pod: v1.Pod, at: Millis): Millis {
   const { uid } = pod.metadata;
   let attempt = -Infinity;

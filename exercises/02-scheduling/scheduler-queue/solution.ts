@@ -104,7 +104,8 @@ function byUrgency(one: v1.Pod, other: v1.Pod): number {
 interface Wait {
   readonly until: Millis;
   readonly nextMs: Millis;
-  /** The Pod also waits until the count of cluster changes reaches this. */
+  /** The Pod also waits until the number of cluster changes so far reaches this
+   *  value. */
   readonly change: number;
 }
 

@@ -1,5 +1,5 @@
 // Test cases for `scores`. Each output is compared with kube-scheduler's
-// scores, and a wrong one fails the checks that it violates.
+// scores. A wrong output fails the checks whose rules it breaks.
 
 import type { NodeName } from '#engine';
 import { cases, describeMissing } from '#kit';
@@ -41,7 +41,7 @@ export const suite = cases<Learner, Input>({
     }));
   },
   review(failed, { outputs, proven }) {
-    // Code that never prefers one node to another proves nothing.
+    // Code that never prefers one node to another gets no credit.
     if (outputs.some((output) => new Set(output.split(' ')).size > 1)) {
       for (const rule of RULES) proven.add(rule);
     }
@@ -77,7 +77,8 @@ function brokenBy(
   if (given.every((each, i) => isNear(Number(each), scores[i]!, plugin))) {
     return [];
   }
-  // If all nodes are equally good, any score will do that all of them share.
+  // If all nodes are equally good, accept any score, as long as every node gets
+  // the same one.
   const isLevel = plugin !== 'NodeResourcesFit'
     && new Set(scores.map(({ right }) => right)).size === 1;
   return isLevel && new Set(given).size === 1 ? [] : [CHECK[plugin]];
@@ -90,9 +91,9 @@ function isNear(output: number, { exact, right }: Score, plugin: Plugin) {
     ? output === Math.floor(exact) : Math.abs(output - exact) < 1);
 }
 
-/** The first wrong NodeResourcesFit score, so that the verdict can point at the
- *  function that returned it. The other scores are computed by comparing all
- *  nodes, so they have no such function. */
+/** Returns the first wrong NodeResourcesFit score, so that the failure message
+ *  can point at the function that returned it. The other plugins' scores come
+ *  from comparing all nodes, so no single function call can be blamed. */
 function wrongPart(
   { plugin }: Input, output: string, scores: readonly Score[],
 ): string {
@@ -101,7 +102,7 @@ function wrongPart(
     each !== String(scores[i]?.right)) ?? '';
 }
 
-/** '62 50 37' -> '62, 50, 37' */
+/** Formats an output for a message, turning '62 50 37' into '62, 50, 37'. */
 function describeOutput(answer: string): string {
   return /^[-\d. ]+$/.test(answer) ? answer.replaceAll(' ', ', ') : answer;
 }

@@ -1,4 +1,5 @@
-// The checks of stage two, in the order in which they are reported.
+// The checks that grade node scoring (stage two of the scheduler), in the order
+// in which they are reported.
 
 import { keyOf } from '#engine';
 import type { NodeName } from '#engine';

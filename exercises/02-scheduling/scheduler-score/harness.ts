@@ -1,6 +1,7 @@
-// Plugs your `filter` and `scores` into the engine's scheduler. It weights your
-// scores, adds them up and picks the node with the highest total, breaking ties
-// at random. If only one node passes the filter, `scores` is not called.
+// Plugs your `filter` and `scores` into the built-in scheduler. The scheduler
+// weights your scores, adds them up and picks the node with the highest total,
+// breaking ties at random. If only one node passes the filter, `scores` is not
+// called.
 // Real thing: RunScorePlugins in pkg/scheduler/framework/runtime. There, a
 // score outside 0 to 100 fails the scheduling attempt. Here it counts as 0.
 

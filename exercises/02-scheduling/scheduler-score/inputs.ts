@@ -15,7 +15,8 @@ export interface Input {
   readonly feasible: readonly NodeInfo[];
   readonly podVariant: PodVariant;
   readonly nodeVariants: readonly NodeVariant[];
-  /** True for the repetition of the first input. */
+  /** True if this is the first input, repeated at the end to check that the
+   *  result stays the same. */
   readonly isAgain: boolean;
 }
 

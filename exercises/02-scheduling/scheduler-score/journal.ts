@@ -1,5 +1,5 @@
-// Journal queries for the checks: for each Pod that was bound, the nodes that
-// it would have fit and their scores.
+// Queries on the journal (the simulation's event log) for the checks: for each
+// Pod that was bound, the nodes that it would have fit, and their scores.
 
 import { keyOf } from '#engine';
 import type { Millis, NodeName, v1 } from '#engine';
@@ -17,9 +17,9 @@ export interface Choice extends Bind {
   readonly views: readonly (readonly NodeInfo[])[];
 }
 
-/** The binds of the learner's scheduler. Those made while one of its requests
- *  was lost are left out, because the journal does not show what it had
- *  reserved then. */
+/** Returns the binds of the learner's scheduler. Binds made while one of the
+ *  scheduler's requests was lost are left out, because the event log does not
+ *  show what capacity the scheduler had reserved at that time. */
 export function choices(run: Run): readonly Choice[] {
   const lost = requestsIn(run).filter(({ code }) => code === 0);
   const isSure = ({ at }: Bind): boolean => !lost.some((each) =>
@@ -30,9 +30,9 @@ export function choices(run: Run): readonly Choice[] {
       feasibleAt(run, bind, bind.at - NEWS_MS)] }));
 }
 
-/** The nodes that the Pod fit at the time `then`. Pods bound between then and
- *  this bind count as placed, because the scheduler had already assigned
- *  them. */
+/** The nodes that the Pod fit at the time `then`. Pods that were bound after
+ *  `then` but before this bind count as placed, because the scheduler had
+ *  already assigned them. */
 function feasibleAt(
   run: Run, { at, pod }: Bind, then: Millis,
 ): readonly NodeInfo[] {

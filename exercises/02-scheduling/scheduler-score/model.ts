@@ -1,6 +1,6 @@
-// The oracle for `scores`: the four scores and their weights, as in
-// kube-scheduler 1.36 for nodes without zones. A unit test compares them with
-// the engine's scheduler.
+// The reference implementation of `scores`: the four scores and their weights,
+// as in kube-scheduler 1.36 for nodes without zones. A unit test compares them
+// with the built-in scheduler's.
 
 import {
   allocatable, controllerOf, isActive, isFinished, podRequests, preferredWeight,
@@ -97,7 +97,7 @@ export function siblingsOn({ pods }: NodeInfo, pod: v1.Pod): number {
 }
 
 /** The average percentage of cpu and memory left after adding the Pod. The real
- *  scheduler also rounds each of the two before averaging. */
+ *  scheduler also rounds both percentages before averaging them. */
 function leastAllocated({ node, pods }: NodeInfo, pod: v1.Pod): Score {
   const has = allocatable(node);
   const asked = pods.filter((other) => !isFinished(other)).map(requestsOf);

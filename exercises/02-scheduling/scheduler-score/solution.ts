@@ -33,7 +33,8 @@ export function scores(
 }
 // #endregion scores
 
-/** Rounds down, like upstream's integer division. */
+/** Returns `part` as a percentage of `whole`, rounded down like upstream's
+ *  integer division. */
 function percent(part: number, whole: number): number {
   return whole === 0 ? 0 : Math.floor(part * 100 / whole);
 }
@@ -43,7 +44,8 @@ function softTaints(pod: v1.Pod, { spec }: v1.Node): number {
     taint.effect === 'PreferNoSchedule' && !isTolerated(pod, taint)).length;
 }
 
-/** Counts the Pods with the same controller, unless finished or terminating. */
+/** Counts the Pods that have the same controller as `pod`, skipping finished
+ *  and terminating ones. */
 function siblings(pod: v1.Pod, pods: readonly v1.Pod[]): number {
   const controller = controllerOf(pod)?.uid;
   if (controller === undefined) return 0;
@@ -66,7 +68,8 @@ function free(pod: v1.Pod, { node, pods }: NodeInfo): number {
 }
 // #endregion free
 
-/** Returns a copy of the Pod with UNSAID in place of missing requests. */
+/** Returns a copy of the Pod in which missing requests are filled in with the
+ *  defaults in `UNSAID`. */
 function defaulted(pod: v1.Pod): v1.Pod {
   const filled = (container: v1.Container): v1.Container => {
     const { resources } = container;

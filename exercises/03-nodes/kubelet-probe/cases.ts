@@ -1,5 +1,5 @@
-// Test cases for `probeLoop`: it runs against each script in inputs.ts, and
-// what it did is checked against the rules in model.ts.
+// Test cases for `probeLoop`. The loop runs against each script in inputs.ts,
+// and its behavior is checked against the rules in model.ts.
 
 import { cases, THREW } from '#kit';
 import type { CaseFault, RuleResults, Run } from '#kit';
@@ -22,7 +22,8 @@ export const suite = cases<Learner, Script, CaseFault<RuleId>>({
       ...fault,
       expected: `${fault.expected}, for ${script.description}`,
       happened: trace.error ?? `the container has noted: ${fault.happened}`,
-      // Relative to the end of the scripts, when the outputs are stored.
+      // This time is relative to the end of the scripts, which is when the
+      // outputs are stored. `resultsIn` makes it absolute.
       step: {
         call, at: (script.bornAt + when + SLACK / 2 - RUN_SECONDS) * 1_000,
       },
@@ -30,7 +31,8 @@ export const suite = cases<Learner, Script, CaseFault<RuleId>>({
   },
 });
 
-/** The suite's results, with the time of each wrong call made absolute. */
+/** Returns the results of the test cases, with the time of each wrong call
+ *  converted from relative to absolute. */
 export function resultsIn(run: Run): RuleResults<RuleId> {
   const { failures, proven } = suite.results(run);
   return {

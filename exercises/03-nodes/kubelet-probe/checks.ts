@@ -1,4 +1,5 @@
-// The checks of stage three, in the order in which they are reported.
+// The checks that grade probing (stage three of the kubelet), in the order in
+// which they are reported.
 
 import { ruleChecks } from '#kit';
 import { resultsIn, suite } from './cases.ts';

@@ -17,8 +17,8 @@ export interface Target {
   /** Runs the probe once. */
   ask(): Call<ProbeResult>;
   /** Reports the probe's result to the kubelet. Readiness decides whether the
-   *  container gets traffic. A liveness or startup 'failure' kills it, and the
-   *  restart policy decides whether it starts again. */
+   *  container gets traffic. A liveness or startup 'failure' kills the
+   *  container, and the restart policy decides whether it starts again. */
   tell(result: ProbeResult): void;
   /** Whether the container's startup probe has passed. True if it has none. */
   readonly hasStarted: boolean;

@@ -30,11 +30,13 @@ export function* runScripts(
   return containers;
 }
 
-/** Reads of `isOver` per second. A loop that sleeps never gets near this. */
+/** The limit on reads of `isOver` per second. A loop that sleeps never gets
+ *  near this limit. */
 const READS_MAX = 100;
 
-/** Wraps a target so that it throws in a loop that never pauses, usually for
- *  lack of an `await`. Such a loop would otherwise silently fill the memory. */
+/** Wraps a target so that it throws if the probe loop never pauses, which
+ *  usually means that an `await` is missing. Such a loop would otherwise
+ *  silently use up all memory. */
 export function guarded(target: Target, { clock }: ComponentContext): Target {
   let reads = 0;
   let since: Millis = 0;
@@ -53,9 +55,11 @@ export function guarded(target: Target, { clock }: ComponentContext): Target {
   };
 }
 
-/** Its string form is the case's output, such as '0 10 20|s10 f40|25': the
- *  times of the probes, the reported results, and the last time that the loop
- *  read `isOver` as true. If the loop threw, the output is the error. */
+/** A container that follows a script and records what the probe loop does. Its
+ *  string form is the test case's output, such as '0 10 20|s10 f40|25'. The
+ *  three parts are the times of the probes, the reported results, and the last
+ *  time that the loop read `isOver` as true. If the loop threw, the output is
+ *  the error. */
 class FakeContainer implements Target {
   readonly #ctx: ComponentContext;
   readonly #script: Script;

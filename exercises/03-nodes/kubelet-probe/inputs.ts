@@ -1,6 +1,6 @@
 // Scripts for the fake containers that test a probe loop without a cluster.
-// Each says when its container's probe succeeds or fails. All times are whole
-// seconds.
+// Each script says when its container's probe succeeds or fails. All times are
+// whole seconds.
 
 import type { v1 } from '#engine';
 import type { ProbeKind, ProbeResult } from './contract.ts';
@@ -8,7 +8,8 @@ import type { ProbeKind, ProbeResult } from './contract.ts';
 export interface Script {
   readonly kind: ProbeKind;
   readonly probe: v1.Probe;
-  /** The times at which the probe's result flips. It succeeds at first. */
+  /** The times at which the probe's result flips. The probe succeeds at
+   *  first. */
   readonly turns: readonly number[];
   /** When the container's startup probe passes. */
   readonly startedAt: number;
@@ -68,8 +69,8 @@ export function scripts(): readonly Script[] {
   ];
 }
 
-/** A restarted container. It shares its predecessor's probe object, because
- *  both belong to the same Pod. */
+/** Returns the script for a restarted container. It shares the previous
+ *  container's probe object, because both containers belong to the same Pod. */
 function successorOf({ probe }: Script): Script {
   const next = script('liveness', { turns: [0, 8], overAt: 40, bornAt: 36 });
   const description = `${next.description}, in the place of one that has `

@@ -38,13 +38,14 @@ interface Deviation {
   readonly look: string;
 }
 
-/** The evidence that a loop implements each rule, which is more than not
- *  breaking it. */
+/** For each rule, tests whether a trace shows that the loop really implements
+ *  the rule. Merely not breaking the rule is not enough. */
 const PROOFS: Readonly<Record<RuleId,
   (script: Script, trace: Trace) => boolean>> = {
   'startup-holds-back': ({ kind, startedAt }, { asked }) =>
     kind !== 'startup' && startedAt > 0 && asked.length > 0,
-  // Without the exit, the loop would have probed once more.
+  // Require that the loop would have probed once more if the container had not
+  // exited.
   'stops-in-time': ({ overAt, probe }, { asked }) => asked.length > 1
     && overAt <= RUN_SECONDS
     && asked.at(-1)! >= overAt - (probe.periodSeconds ?? 10) - LATE,
@@ -58,7 +59,8 @@ const PROOFS: Readonly<Record<RuleId,
     && told.some(({ result }) => result === 'failure'),
 };
 
-/** Finds a loop that threw. Its trace holds nothing but the error. */
+/** Reports a probe loop that threw an error. In that case, the trace holds
+ *  nothing but the error. */
 function threw(
   _script: Script, { error }: Trace,
 ): Deviation | undefined {
@@ -102,7 +104,8 @@ function tooLong(
 function leftBehind(
   { overAt, probe }: Script, { asked, seenOver }: Trace,
 ): Deviation | undefined {
-  // Use the loop's own period, because another rule tests its length.
+  // Use the period that the loop actually kept, because another rule tests
+  // whether that period is right.
   const gaps = asked.slice(1).map((at, i) => at - asked[i]!);
   const latest = overAt + Math.max(probe.periodSeconds ?? 10, ...gaps) + LATE;
   if (seenOver <= latest) return undefined;

@@ -1,5 +1,5 @@
 // Test cases for `afterExit` and `phaseOf`. Each output is compared with
-// model.ts, and a wrong one fails the check whose rule it breaks.
+// model.ts. A wrong output fails the check whose rule it breaks.
 
 import type { Millis } from '#engine';
 import { cases, catchAsOutput, describeMissing, THREW } from '#kit';
@@ -18,9 +18,10 @@ export const suite = cases<Learner, Input, CaseFault<RuleId>>({
     let isRight = accepts(output);
     let isProof = true;
     if (rule === 'calm-resets' && input.about === 'restart') {
-      // Other checks test the length of the backoff, so it is enough here to
-      // match the learner's own backoff for that many exits. The reset is
-      // proven only if the learner would have waited differently without it.
+      // Other checks test the length of the backoff. Here it is enough that the
+      // wait matches the learner's own backoff for the same number of exits.
+      // The case counts as evidence of a reset only if the learner's code would
+      // have waited differently without the reset.
       const wait = waitIn(input, output);
       const isMissing = output in MISSING_LOOKS || output.startsWith(THREW);
       isRight ||= !isMissing
@@ -32,7 +33,8 @@ export const suite = cases<Learner, Input, CaseFault<RuleId>>({
       if (isProof) proven.add(rule);
       return undefined;
     }
-    // Giving up on a container that should restart misreads the policy.
+    // Code that gives up on a container that should restart has misread the
+    // restart policy.
     const broken = output === 'leave' ? 'honours-policy' : rule;
     const name = input.about === 'phase' ? 'phaseOf' : 'afterExit';
     return {
@@ -43,7 +45,8 @@ export const suite = cases<Learner, Input, CaseFault<RuleId>>({
     };
   },
   review(failed, { outputs, proven }) {
-    // An immediate first restart proves nothing if the code never waits.
+    // An immediate first restart gets no credit if the code never waits before
+    // any restart.
     const everWaits = inputs().some((input, i) =>
       input.about === 'restart' && Number(outputs[i]) > input.now);
     if (!everWaits) proven.delete('first-at-once');
@@ -61,8 +64,9 @@ function outputOf(learner: Learner, input: Input): string {
     ?? (decision.do === 'wait' ? String(decision.until) : decision.do);
 }
 
-/** The learner's wait for a container that crashed quickly `count` times, with
- *  the same policy and time since the last exit as `like`. */
+/** Returns how long the learner's code waited for a container that crashed
+ *  quickly `count` times. It looks up the test case that has the same restart
+ *  policy and the same time since the last exit as the input `like`. */
 function waitAfter(
   count: number, like: RestartInput, outputs: readonly string[],
 ): string | Millis | undefined {
@@ -92,7 +96,8 @@ const LOOKS: Readonly<Record<RuleId, string>> = {
   'calm-resets': 'how long the last run was',
   'phase-tells': 'which of its containers will run again',
 };
-/** Where to look when the function returned no usable value. */
+/** Hints on where to look for the bug when the learner's function returned no
+ *  usable value. */
 const MISSING_LOOKS: Readonly<Record<string, string>> = {
   nothing: 'which way through it ends without a return',
   'a promise': 'the word async, which makes a promise of every answer',

@@ -1,5 +1,6 @@
-// The checks of stage two, in the order in which they are reported. They all
-// read the test cases. The run in a cluster is compared with a recording.
+// The checks that grade restarts (stage two of the kubelet), in the order in
+// which they are reported. They all use the results of the test cases. The
+// simulated cluster run is compared with a recording of a real cluster.
 
 import { ruleChecks } from '#kit';
 import { suite } from './cases.ts';

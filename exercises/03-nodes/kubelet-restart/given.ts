@@ -1,5 +1,5 @@
-// Stage one's lookup helper, declared again because a Container has a
-// restartCount from this stage on.
+// Redeclares the lookup function from stage one, because the `Container` type
+// has a `restartCount` from this stage on.
 
 import type { v1 } from '#engine';
 import type { Container, PodNow } from './contract.ts';

@@ -49,7 +49,7 @@ export function expectationFor(input: Input): Expectation {
     description: due <= now ? "'start'"
       : `a wait until ${waitMs / 1000}s after its end`,
     accepts: (output) => (due <= now
-      // A slightly longer backoff, which has not expired yet, is correct too.
+      // Also accept a slightly longer backoff that has not expired yet.
       ? isNow(output) || (waitMs > 0 && Number(output) <= latest)
       : Number(output) >= due && Number(output) <= latest),
   };
@@ -64,7 +64,8 @@ function ruleFor(exits: readonly Exit[], waitMs: Millis): RuleId {
   return waitMs === 0 ? 'first-at-once' : 'waits-double';
 }
 
-/** Counts the exits from the last run that reset the backoff, inclusive. */
+/** Counts the exits since the backoff was last reset, including the exit of the
+ *  long run that reset it. */
 export function exitsSinceReset(exits: readonly Exit[]): number {
   const reset = exits.findLastIndex(({ startedAt, finishedAt }) =>
     finishedAt - startedAt > RESET_MS);

@@ -1,5 +1,5 @@
-// The checks of stage one. `checks` lists them in the order in which they are
-// reported.
+// The checks that grade starting a Pod (stage one of the kubelet). `checks`
+// lists them in the order in which they are reported.
 
 import { conditionOf, isFinished } from '#engine';
 import type { Millis, v1 } from '#engine';
@@ -96,8 +96,8 @@ function outOfOrder(run: Run, bound: BoundPod): Failure | undefined {
   return undefined;
 }
 
-/** Finds a container that started before one above it in the spec, although
- *  that one had no error. */
+/** Finds a container that started out of order: before a container that comes
+ *  earlier in the spec and had no error. */
 function overtaking(run: Run, bound: BoundPod): Failure | undefined {
   const processes = processesOf(run, bound);
   const names = bound.pod.spec.containers.map(({ name }) => name);
@@ -163,8 +163,8 @@ function needlessPull(run: Run, bound: BoundPod): Failure | undefined {
     const { image = '', imagePullPolicy: policy }
       = containerNamed(bound, container) ?? {};
     if (op !== 'pullImage' || policy === 'Always') continue;
-    // The kubelet cannot know of an image that was pulled for another container
-    // while this pull was queued.
+    // Use the time of the previous step. If the image was pulled for another
+    // container while this pull was queued, the kubelet could not have known.
     const known = steps.findLast((each) => each.at < sentAt)?.at
       ?? bound.at * 1000;
     if (policy !== 'Never' && !isPresent(run, image, known)) continue;
@@ -272,8 +272,9 @@ function falseReport(run: Run, bound: BoundPod): Failure | undefined {
 }
 
 /** Whether the kubelet may have just seen a container that was created but not
- *  yet started. It cannot tell that from a first start, and after a crash it
- *  may find such a container much later. */
+ *  yet started. The kubelet cannot tell such a container from one that is
+ *  starting for the first time. After a crash, it may find such a container
+ *  much later. */
 function mayBeRecreated(run: Run, bound: BoundPod, at: Millis): boolean {
   const processes = processesOf(run, bound);
   if (describeCrash(run, at) !== undefined) return true;

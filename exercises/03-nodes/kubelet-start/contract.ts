@@ -14,8 +14,8 @@ export interface Container {
   /** Set once the container has exited. 0 means success. */
   readonly exitCode?: number;
   /** Set once the container has exited: whether and when to replace it. The
-   *  harness decides this from the restart policy, and calls you when it is
-   *  time. */
+   *  harness decides this from the restart policy, and calls your syncPod when
+   *  the restart is due. */
   readonly restart?: 'now' | 'later' | 'never';
   /** Whether the container is running and can serve requests. */
   readonly isReady: boolean;
@@ -28,9 +28,10 @@ export interface PodNow {
   readonly containers: readonly Container[];
 }
 
-/** Your node's container runtime, limited to the Pod that you were called for.
- *  Its state survives a restart of your kubelet. A failed call throws, and you
- *  are called again 10 to 15 s later, even if you catch the error. */
+/** Your node's container runtime, limited to the Pod that syncPod was called
+ *  for. The runtime's state survives a restart of your kubelet. A failed call
+ *  throws, and syncPod is called again 10 to 15 s later, even if you catch the
+ *  error. */
 export interface Cri {
   /** Returns the Pod's current sandbox and containers. */
   list(): Call<PodNow>;

@@ -1,7 +1,7 @@
-// The kubelet that runs your syncPod. It registers the node, renews its Lease,
-// watches the Pods bound to it, polls the runtime every second, and calls you.
-// It also decides when exited containers restart, which is the next stage's
-// task.
+// The kubelet that runs your syncPod. It registers the node, renews the node's
+// Lease, watches the Pods bound to the node, polls the runtime every second,
+// and calls syncPod. It also decides when exited containers restart. You will
+// write that part in the next stage.
 // Upstream: pkg/kubelet. You write the equivalent of SyncPod.
 
 import type { Component } from '#engine';
@@ -22,7 +22,8 @@ interface KubeletExtras {
   readonly report: KubeletContext['report'];
 }
 
-/** What a kubelet's context adds to that of other components. */
+/** Builds the fields that a kubelet's context has in addition to those of other
+ *  components. */
 export function stepsFor(steps: PodSteps): KubeletExtras {
   return {
     cri: {

@@ -1,5 +1,6 @@
-// Journal queries for the checks: the Pods on the learner's node, the calls to
-// the container runtime, and the processes that ran.
+// Queries on the journal (the simulation's event log) for the checks: the Pods
+// on the learner's node, the calls to the container runtime, and the processes
+// that ran.
 
 import { conditionOf, isFinished } from '#engine';
 import type { Key, Millis, v1 } from '#engine';
@@ -76,9 +77,9 @@ export function lastOf(
     each.container === container && each.at / 1000 <= at);
 }
 
-/** When the Pod was first reported as Running and Ready, or as finished. A Pod
- *  with a readiness probe only has to be Running, because probes are a later
- *  stage's task and its starter does not run them yet. */
+/** Returns when the Pod was first reported as Running and Ready, or as
+ *  finished. A Pod with a readiness probe only has to be Running. Probes belong
+ *  to a later stage, whose starter code does not run them yet. */
 export function readyAt(run: Run, bound: BoundPod): Millis | undefined {
   const isProbed = bound.pod.spec.containers.some(({ readinessProbe }) =>
     readinessProbe !== undefined);
@@ -109,8 +110,8 @@ const STEP_DESCRIPTIONS: Readonly<Record<string, string>> = {
   createContainer: 'a container was made', startContainer: 'a container ran',
 };
 
-/** Describes that crash and the step that it interrupted, for a failure
- *  message. */
+/** Describes the kubelet's last crash up to `at`, and the step that the crash
+ *  interrupted, for a failure message. */
 export function describeCrash(run: Run, at: Millis): string | undefined {
   const crash = crashBefore(run, at);
   if (crash === undefined) return undefined;

@@ -1,5 +1,5 @@
-// The checks of stage four. `PROPERTIES` lists them in the order in which they
-// are reported.
+// The checks that grade Pod termination (stage four of the kubelet).
+// `PROPERTIES` lists them in the order in which they are reported.
 
 import type { Millis, v1 } from '#engine';
 import { dueBy, fail, pass, seconds } from '#kit';
@@ -45,7 +45,8 @@ function sigkillOf(
     && each.signal === 'SIGKILL');
 }
 
-/** The journal entry of the write that removed the Pod object, if any. */
+/** Returns the event log entry for the write that removed the Pod object, if
+ *  any. */
 function endOf({ end }: Termination): NonNullable<Failure['entries']> {
   return end === undefined ? [] : [end];
 }
@@ -250,8 +251,9 @@ function leavesNothing(run: Run, ending: Termination): Failure | undefined {
   };
 }
 
-/** Finds a sandbox that outlived its Pod object. Skipped after a crash, because
- *  the journal does not record a response that the kubelet never received. */
+/** Finds a sandbox that outlived its Pod object. The search is skipped after a
+ *  kubelet crash, because the event log does not record a response that the
+ *  kubelet never received. */
 function sandboxLeft(
   run: Run, ending: Termination, goneAt: Millis,
 ): Failure | undefined {

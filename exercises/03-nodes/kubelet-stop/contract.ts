@@ -47,7 +47,7 @@ export interface Learner {
   probeLoop(
     kind: ProbeKind, probe: v1.Probe, target: Target, ctx: ComponentContext,
   ): Promise<void>;
-  /** Called when the Pod has a deletionTimestamp, and again until the Pod
-   *  object is gone. */
+  /** Called when the Pod has a deletionTimestamp, and then repeatedly until the
+   *  Pod object is gone. */
   terminatePod(pod: v1.Pod, ctx: LastContext): Promise<void>;
 }

@@ -1,4 +1,5 @@
-// Stage one as this stage hands it out: syncPod also starts sidecars.
+// The ready-made code for stage one, which the learner gets with this stage.
+// This version of syncPod also starts sidecars.
 
 import { isSidecar } from '#engine';
 import type { v1 } from '#engine';

@@ -1,5 +1,6 @@
 // The kubelet that runs your code, as in the earlier stages. When a Pod is
-// deleted, it calls your terminatePod and does none of that work itself.
+// deleted, the kubelet calls your terminatePod and does not stop anything
+// itself.
 // Upstream: SyncTerminatingPod in pkg/kubelet.
 
 import type { Component } from '#engine';

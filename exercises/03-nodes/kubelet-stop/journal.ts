@@ -1,5 +1,6 @@
-// Journal queries for the checks: the deleted Pods on the learner's node, their
-// processes, and the final writes to them.
+// Queries on the journal (the simulation's event log) for the checks: the
+// deleted Pods on the learner's node, their processes, and the final writes to
+// those Pods.
 
 import { isFinished } from '#engine';
 import type { Key, Millis, v1 } from '#engine';
@@ -50,8 +51,8 @@ export function processesOf(run: Run, { key, at, goneAt }: Termination) {
     && entry.at / 1000 >= at && entry.at / 1000 <= (goneAt ?? run.endedAt) + 1);
 }
 
-/** The first SIGTERM, or other stop signal of its image, that a container
- *  got. */
+/** The first stop signal that a container got: SIGTERM, or the signal that its
+ *  image specifies. */
 export function stopSignalOf(
   processes: readonly Process[], name: string,
 ): Process | undefined {
@@ -88,7 +89,7 @@ export function finalStatus(run: Run, { key, at }: Termination) {
 export function deletesOf(run: Run, { key, at, goneAt }: Termination) {
   return requestsIn(run, 'pods').filter(({ request, key: about, sentAt }) =>
     request.verb === 'delete' && about === key && sentAt / 1000 >= at
-    // After that, the name may belong to another Pod.
+    // Once the Pod object is gone, its name may belong to another Pod.
     && sentAt / 1000 <= (goneAt ?? run.endedAt));
 }
 
@@ -139,9 +140,9 @@ const STARTUP_MS: Millis = 4_000;
 /** The longest delay before terminatePod is called again after an error. */
 const RETRY_MS: Millis = 15_000;
 
-/** The latest acceptable deadline. After a restart or a failed runtime call
- *  before `until`, a kubelet may grant the whole grace period again, as the
- *  real one does. */
+/** Returns the latest acceptable end of the grace period. If the kubelet
+ *  restarted or a runtime call failed before `until`, the kubelet may start the
+ *  whole grace period over, as the real one does. */
 export function lastDeadline(
   run: Run, ending: Termination, until: Millis,
 ): Millis {
@@ -167,8 +168,8 @@ export function goneBy(run: Run, ending: Termination): Millis {
   const last = Math.max(at,
     ...processesOf(run, ending).map((each) => each.at / 1000),
     ...failuresOf(run, ending).map((each) => each + RETRY_MS));
-  // Statuses are written one at a time, so a lost write also delays those of
-  // other Pods.
+  // Pod statuses are written one at a time, so a lost write also delays the
+  // status writes for other Pods.
   const requests = requestsIn(run, 'pods');
   return postponed(run, dueBy(run, last, 2 * STEP_MS), {
     since: at, ms: RETRY_MS + 2 * STEP_MS, requests,

@@ -27,8 +27,8 @@ export async function terminatePod(
   const ends: Promise<unknown>[] = [
     Promise.all(others.map((each) => stop(each, before, until, ctx))),
   ];
-  // Sidecars stop last, because the others need them. Their hooks run right
-  // away.
+  // Sidecars stop last, because other containers need them. Their preStop hooks
+  // still run right away.
   for (const sidecar of sidecars.toReversed()) {
     ends.push(stop(sidecar, before, until, ctx, ends.at(-1)));
   }
@@ -44,8 +44,8 @@ export async function terminatePod(
   });
 }
 
-/** Runs a container's preStop hook, waits for `turn`, and stops the
- *  container. */
+/** Runs a container's preStop hook, waits for the promise `turn` if there is
+ *  one, and stops the container. */
 async function stop(
   container: v1.Container,
   now: PodNow,

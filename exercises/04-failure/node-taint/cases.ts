@@ -1,5 +1,5 @@
-// Test cases for `zoneRate` and the limiter. Each output is compared with
-// model.ts, and a wrong one fails the check for that kind of zone.
+// Test cases for `zoneRate` and the rate limiter. Each output is compared with
+// model.ts. A wrong output fails the check for that kind of zone.
 
 import type { Millis } from '#engine';
 import { cases, seconds } from '#kit';
@@ -28,7 +28,8 @@ export const suite = cases<Learner, Input>({
     const { mode, value, tolerance } = expectationFor(input);
     const rule = RULE[mode];
     if (Math.abs(Number(output) - value) <= tolerance) {
-      // The other rules are proven in a cluster.
+      // The evidence for the other rules comes from runs in a simulated
+      // cluster.
       if (rule === 'holds-back') proven.add(rule);
       return undefined;
     }

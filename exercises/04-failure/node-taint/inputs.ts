@@ -10,7 +10,8 @@ export interface ZoneInput {
 
 export type Input = ZoneInput | { readonly rate: PerSecond };
 
-/** More than 50, above which a zone counts as large. */
+/** The largest zone to test. It exceeds 50 nodes, the size above which a zone
+ *  counts as large. */
 const NODES_MAX = 60;
 
 /** The smallest zones come first. Zones in which every node is ready are left

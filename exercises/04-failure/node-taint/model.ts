@@ -3,16 +3,16 @@
 import type { PerSecond, ZoneCount } from './contract.ts';
 import type { Input } from './inputs.ts';
 
-/** How a zone's nodes get NoExecute taints: one in 10 s (usual), one in 100 s
- *  (slow) or not at all (hold). If no node anywhere is ready (dark), existing
- *  taints are removed too. */
+/** How fast a zone's nodes get NoExecute taints: one every 10 s ('usual'), one
+ *  every 100 s ('slow') or not at all ('hold'). 'dark' means that no node in
+ *  any zone is ready, and then existing taints are removed too. */
 export type Mode = 'usual' | 'slow' | 'hold' | 'dark';
 
 export const RATE: Readonly<Record<Mode, PerSecond>> =
   { usual: 0.1, slow: 0.01, hold: 0, dark: 0 };
 
-/** A zone is partially disrupted if more than `MANY` nodes, and at least
- *  `SHARE` of them, are not ready. */
+/** A zone is partially disrupted if the nodes that are not ready number more
+ *  than `MANY`, and make up at least `SHARE` of the zone. */
 export const MANY = 2;
 const SHARE = 0.55;
 /** A zone with more nodes than this is large. */

@@ -17,8 +17,9 @@ import type { Change, History, Snapshot } from './journal.ts';
 
 /** How long a ReplicaSet may take to reach its replica count after a change. */
 const CONVERGE_MS: Millis = 5_000;
-/** With exponential backoff from 5 ms, a controller is refused about 12 times
- *  while a scenario rejects all creates. */
+/** The limit on refused creates. With exponential backoff from 5 ms, a
+ *  controller is refused only about 12 times while a scenario rejects all
+ *  creates. */
 const REFUSALS_MAX = 30;
 
 const reachesN: Check = {
@@ -82,8 +83,8 @@ function isIn(pods: readonly v1.Pod[], { metadata: { uid } }: v1.Pod): boolean {
   return pods.some((pod) => pod.metadata.uid === uid);
 }
 
-/** Describes the age of the oldest created Pod that is still missing from the
- *  learner's cache. Returns '' if none is missing. */
+/** Finds the oldest Pod that the learner's controller created but does not have
+ *  in its cache yet, and describes its age. Returns '' if no Pod is missing. */
 function cacheAge(run: Run, history: History, at: Millis): string {
   const unseen = createdIn(run).find((made) => made.history === history
     && made.at < at && !run.of('saw').some((saw) =>

@@ -11,11 +11,13 @@ export const FAILURE = {
 
 /** The exports that the harness expects in your file. */
 export interface Learner {
-  /** Called once, when the controller starts. The function that it returns is
-   *  called with the key of a ReplicaSet, such as 'default/web': at startup,
-   *  and after every change to that ReplicaSet, to one of its Pods, or to a Pod
-   *  without an owner that matches its selector. It never runs concurrently for
-   *  the same key. If it throws, it is retried after 5 ms, and the delay
-   *  doubles with each consecutive failure. */
+  /** Called once, when the controller starts. Returns your reconcile function.
+   *
+   *  The reconcile function gets the key of a ReplicaSet, such as
+   *  'default/web'. It is called at startup, and after every change to that
+   *  ReplicaSet, to one of its Pods, or to an unowned Pod that matches its
+   *  selector. It never runs concurrently for the same key. If it throws, it is
+   *  retried after 5 ms, and the delay doubles with each consecutive
+   *  failure. */
   keepReplicas(ctx: ComponentContext): Reconcile;
 }

@@ -1,6 +1,6 @@
-// Runs your function inside the ReplicaSet controller, which watches
+// Runs your function inside the ReplicaSet controller. The controller watches
 // ReplicaSets and Pods, works out which ReplicaSet a change affects, and calls
-// you with its key.
+// your function with that ReplicaSet's key.
 // Real thing: pkg/controller/replicaset. You write its syncReplicaSet.
 
 import type { Component } from '#engine';

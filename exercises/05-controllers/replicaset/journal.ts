@@ -1,5 +1,6 @@
-// Journal queries for the checks: the history of each ReplicaSet and its Pods,
-// and the writes of the learner's controller.
+// Queries on the journal (the simulation's event log) for the checks: the
+// history of each ReplicaSet and its Pods, and the writes of the learner's
+// controller.
 
 import { controllerOf, isActive, isTerminating, matches, parseTime }
   from '#engine';
@@ -7,7 +8,7 @@ import type { appsv1, Key, Millis, v1 } from '#engine';
 import { deadlineFor, perRun, requestsIn, storedIn } from '#kit';
 import type { Run, StoredEntry } from '#kit';
 
-/** A ReplicaSet and the Pods that concern it, from `at` until the next
+/** The state of a ReplicaSet and its related Pods, from `at` until the next
  *  snapshot. */
 export interface Snapshot {
   readonly at: Millis;
@@ -111,8 +112,8 @@ export interface Overdue<T> {
 }
 
 /** Finds the first problem that outlasts the controller's deadline. `problemIn`
- *  must return the same value for as long as it is the same problem. With
- *  `isRetried`, the deadline is extended by the backoff after refused
+ *  must return the same value for as long as the same problem persists. If
+ *  `isRetried` is true, the deadline is extended by the backoff after refused
  *  creates. */
 export function overdueIn<T extends string | number>(
   run: Run,

@@ -1,9 +1,10 @@
 // Keeps exactly as many Pods as a ReplicaSet asks for, even though the
 // controller's cache is always slightly stale.
-// Real thing: pkg/controller/replicaset. It also honors minReadySeconds, checks
-// with the API server before it adopts a Pod, and waits at most 5 minutes for
-// its writes to reach the cache. It counts Pods on the same node only if a
-// Deployment owns the ReplicaSet, and then counts all of the Deployment's Pods.
+// Real thing: pkg/controller/replicaset. The real controller also honors
+// minReadySeconds, checks with the API server before it adopts a Pod, and waits
+// at most 5 minutes for its writes to reach the cache. When it picks Pods to
+// delete, it counts the Pods on each node only if a Deployment owns the
+// ReplicaSet, and then it counts all of that Deployment's Pods.
 
 import type {
   appsv1, ComponentContext, New, Reconcile, v1,

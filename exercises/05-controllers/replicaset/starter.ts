@@ -12,8 +12,8 @@ import {
 export function keepReplicas(ctx: ComponentContext): Reconcile {
   const sets = ctx.informer(replicasets);
   const allPods = ctx.informer(pods);
-  // TODO 2: remember what you have done until allPods shows it. It calls you
-  // with each Pod that it shows for the first time: allPods.onAdd((pod) => …)
+  // TODO 2: track your creates and deletes until they appear in allPods. To be
+  // notified of each new Pod, use allPods.onAdd((pod) => …).
 
   return async (key) => {
     const set = sets.get(key);
@@ -21,29 +21,29 @@ export function keepReplicas(ctx: ComponentContext): Reconcile {
     const { namespace = '' } = set.metadata;
     const own = allPods.list({ namespace }).filter((pod) =>
       controllerOf(pod)?.uid === set.metadata.uid);
-    // TODO 5: adopt Pods that match and are nobody's, release those that no
-    // longer match.
+    // TODO 5: adopt matching Pods that have no owner, and release owned Pods
+    // that no longer match.
     void [adopt, release];
 
     const active = own; // TODO 1: who of them counts?
     const surplus = active.length - (set.spec.replicas ?? 1);
     if (surplus < 0) await create(ctx, set, -surplus);
     if (surplus > 0) await remove(ctx, active, surplus);
-    // TODO 6: write the set's status, if it says something else.
+    // TODO 6: write the ReplicaSet's status if it has changed.
   };
 }
 
 async function create(
   { client }: ComponentContext, set: appsv1.ReplicaSet, count: number,
 ): Promise<void> {
-  // TODO 3: create that many, by client.pods.create(podOf(set)).
+  // TODO 3: create `count` Pods with client.pods.create(podOf(set)).
   void [client, count, podOf(set)];
 }
 
 async function remove(
   { client }: ComponentContext, active: readonly v1.Pod[], count: number,
 ): Promise<void> {
-  // TODO 4: which of them go? client.pods.delete(keyOf(pod)) asks for it.
+  // TODO 4: choose Pods and delete them with client.pods.delete(keyOf(pod)).
   void [client, active, count];
 }
 

@@ -1,5 +1,5 @@
-// Test cases for `nextSizes`: every small rollout is passed to it, and each
-// result is checked against the rules in model.ts.
+// Test cases for `nextSizes`. The function is called with every state of a
+// small rollout, and each result is checked against the rules in model.ts.
 
 import { cases, describeMissing } from '#kit';
 import type { CaseFault, FailedCase } from '#kit';
@@ -34,8 +34,9 @@ export const suite = cases<Learner, Rollout, CaseFault<RuleId>>({
 
 type Failed = FailedCase<Rollout, CaseFault<RuleId>>;
 
-/** Code that computes a bound wrongly also removes old Pods too early. That is
- *  the same mistake, so it should not fail a second check. */
+/** Drops failures that only follow from another failure. Code that computes a
+ *  bound wrongly also removes old Pods too early. That is the same mistake, so
+ *  it should not fail a second check. */
 function withoutConsequences(failed: readonly Failed[]): Failed[] {
   const boundsOf = ({ input }: Failed): string =>
     `${input.replicas} ${input.maxSurge} ${input.maxUnavailable}`;
@@ -58,8 +59,9 @@ function describe(output: string): string {
   return `new ${newSet}, old ${old.length === 0 ? 'none' : old.join(' and ')}`;
 }
 
-/** The rules that limited this correct result. A function that never scales, or
- *  scales all at once, proves no bound. */
+/** Returns the rules that this correct result is evidence for: those that
+ *  actually limited it. A function that never scales, or scales all at once,
+ *  gets no credit for respecting a bound. */
 function rulesProvenBy(now: Rollout, { newSet, oldSets }: Sizes): RuleId[] {
   const { replicas, newSet: before, oldSets: old } = now;
   const { least } = limitsOf(now);

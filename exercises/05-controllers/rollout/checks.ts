@@ -38,9 +38,9 @@ export const checks = SENTENCES.map(([id, sentence]): Check => suite.extend({
   },
 }));
 
-/** Finds the first resize that breaks this rule, allowing for a stale cache. A
- *  single resize does not show which Pods are removed first, so that rule is
- *  skipped. */
+/** Finds the first resize that breaks this rule, allowing for a stale cache.
+ *  The 'unavailable-first' rule is skipped, because a single resize does not
+ *  show which Pods are removed first. */
 function wrongStep(run: Run, rule: RuleId): Failure | undefined {
   if (rule === 'unavailable-first') return undefined;
   for (const step of stepsIn(run)) {

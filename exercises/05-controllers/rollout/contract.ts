@@ -1,5 +1,6 @@
-// Types for one step of a rolling update, which deployment.ts exports. The step
-// works only with numbers; the Deployment controller does the reads and writes.
+// The types for `nextSizes` in deployment.ts, which computes one step of a
+// rolling update. The function works only with numbers. The Deployment
+// controller does the reads and writes.
 
 /** The Pod counts of one version's ReplicaSet. */
 export interface SetNow {
@@ -18,8 +19,8 @@ export interface Rollout {
    *  percentage of `replicas` such as '25%', which is rounded up. */
   readonly maxSurge: number | string;
   /** How many Pods may be unavailable: a number, or a percentage, which is
-   *  rounded down. If both bounds come to 0, this one counts as 1, because the
-   *  rollout could not proceed otherwise. */
+   *  rounded down. If this and `maxSurge` both come to 0, treat this as 1,
+   *  because the rollout could not proceed otherwise. */
   readonly maxUnavailable: number | string;
   /** The version that is being rolled out. It starts with no Pods. */
   readonly newSet: SetNow;
@@ -37,7 +38,7 @@ export interface Sizes {
 
 /** The exports that the harness expects in your file. */
 export interface Learner {
-  /** Returns the next sizes. It is called whenever a number in `now` changes,
-   *  which includes the changes that its own result causes. */
+  /** Returns the next sizes. This function is called whenever a number in `now`
+   *  changes, even if its own previous result caused the change. */
   nextSizes(now: Rollout): Sizes;
 }

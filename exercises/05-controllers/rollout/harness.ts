@@ -1,7 +1,8 @@
-// Runs your step inside the engine's Deployment controller, which finds or
-// creates each version's ReplicaSet, writes your sizes, keeps the revision
-// history and reports progress. If a user scales the Deployment during a
-// rollout, it scales all versions proportionally before calling you again.
+// Runs your `nextSizes` inside the built-in Deployment controller. The
+// controller finds or creates each version's ReplicaSet, writes your sizes,
+// keeps the revision history and reports progress. If a user scales the
+// Deployment during a rollout, the controller scales all versions
+// proportionally before calling your function again.
 // Real thing: pkg/controller/deployment.
 
 import type { appsv1, Component } from '#engine';

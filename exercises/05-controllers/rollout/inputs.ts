@@ -25,8 +25,8 @@ const SIZE_MAX_OF_TWO = 3;
 const LARGE: Bounds = { replicas: 10, maxSurge: '25%', maxUnavailable: '25%' };
 
 /** Yields the inputs in a fixed order. For the same bounds, rollouts with fewer
- *  old versions and fewer Pods come first. Those whose new version exceeds
- *  `replicas` come last, because they are rare. */
+ *  old versions and fewer Pods come first. Rollouts whose new version has more
+ *  Pods than `replicas` come last, because they are rare. */
 export function* rollouts(): Generator<Rollout> {
   for (const bounds of BOUNDS) yield* withOneOld(bounds, 0, bounds.replicas);
   for (const bounds of WITH_TWO) yield* withTwoOld(bounds);
@@ -40,8 +40,8 @@ export function* rollouts(): Generator<Rollout> {
   }
 }
 
-/** Yields rollouts whose new version has `from` to `to` Pods, both alone and
- *  with one old version. */
+/** Yields rollouts whose new version has between `from` and `to` Pods, both
+ *  without an old version and with one. */
 function* withOneOld(
   bounds: Bounds, from: number, to: number,
 ): Generator<Rollout> {

@@ -1,5 +1,6 @@
-// Journal queries for the checks: each resize that the learner's step caused,
-// and the state of the rollout at that time.
+// Queries on the journal (the simulation's event log) for the checks: each
+// resize that the learner's `nextSizes` caused, and the state of the rollout at
+// that time.
 
 import { conditionOf, controllerOf, isTerminating, matches } from '#engine';
 import type { appsv1, Key, Millis, v1 } from '#engine';
@@ -13,7 +14,7 @@ const REVISION = 'deployment.kubernetes.io/revision';
 const DESIRED = 'deployment.kubernetes.io/desired-replicas';
 const DEFAULT_BOUND = '25%';
 
-/** One resize of a ReplicaSet that the learner's step caused. */
+/** One resize of a ReplicaSet that the learner's `nextSizes` caused. */
 export interface Step {
   readonly at: Millis;
   readonly entry: StoredEntry;
@@ -74,8 +75,8 @@ interface RolloutState {
   readonly sets: readonly (appsv1.ReplicaSet | undefined)[];
 }
 
-/** Returns the state of a rollout at that time, or undefined if the controller
- *  would not call the learner's step. */
+/** Returns the state of a rollout at the time `at`, or undefined if the
+ *  controller would not call the learner's `nextSizes` then. */
 export function stateAt(
   run: Run, key: Key, at: Millis,
 ): RolloutState | undefined {

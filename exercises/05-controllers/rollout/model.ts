@@ -117,9 +117,9 @@ function tooManyIn(now: Rollout, sizes: Sizes): Fault | undefined {
   };
 }
 
-/** Reports a step that leaves too few Pods. Unavailable old Pods count, because
- *  their node may recover. Unavailable new Pods do not, because they may never
- *  work. */
+/** Reports a step that leaves too few Pods. Unavailable old Pods count toward
+ *  the minimum, because their node may recover. Unavailable new Pods do not
+ *  count, because they may never work. */
 function tooFewIn(now: Rollout, sizes: Sizes): Fault | undefined {
   const { newSet, oldSets } = now;
   const { least } = limitsOf(now);

@@ -1,6 +1,6 @@
 // One step of a rolling update: decides how many Pods each version should have
-// next. The Deployment controller finds the versions, calls you and writes your
-// numbers. It repeats that until nothing changes.
+// next. The Deployment controller finds each version's ReplicaSet, calls
+// `nextSizes` and applies the result. It repeats that until nothing changes.
 // Real thing: pkg/controller/deployment/rolling.go.
 
 import type { Rollout, Sizes } from './contract.ts';
@@ -14,18 +14,19 @@ export function nextSizes(now: Rollout): Sizes {
   const size = newSet.replicas;
   void [replicas, most];
 
-  // TODO 3: how many old Pods may go, if no further new one ever gets ready?
+  // TODO 3: how many old Pods can you remove, assuming that no more new Pods
+  // ever become ready?
   const spare = 0;
   void [least, spare];
 
-  // TODO 4: which of them go first?
+  // TODO 4: which old Pods should be removed first?
   return { newSet: size, oldSets: old };
 }
 
 /** Returns the maximum number of Pods, and the minimum that must be
  *  available. */
 function boundsOf({ replicas, maxSurge, maxUnavailable }: Rollout) {
-  // TODO 1: a bound is a number or a share, such as '25%'.
+  // TODO 1: each bound is a number or a percentage, such as '25%'.
   void [maxSurge, maxUnavailable];
   return { most: replicas, least: replicas };
 }

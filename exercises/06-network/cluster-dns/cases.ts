@@ -1,5 +1,5 @@
-// Test cases for `answer`. Each result is compared with the zone in model.ts,
-// and a wrong one is attributed to the rule that it breaks.
+// Test cases for `answer`. Each result is compared with the DNS zone in
+// model.ts. A wrong result is attributed to the rule that it breaks.
 
 import { cases } from '#kit';
 import type { CaseFault } from '#kit';
@@ -18,13 +18,15 @@ export const suite = cases<Learner, Case, CaseFault<RuleId>>({
   check(input, output, { index, outputs, broken, proven }) {
     const { question, role, first, offset, description } = input;
     const zone = zoneOf(input);
-    // If the first query for a name went wrong, the others show nothing new.
+    // If the first query for a name got a wrong answer, skip the other queries
+    // for that name, because they would show nothing new.
     if (offset > 0 && outputs[index - offset] !== textOf(zone.answer(first))) {
       return undefined;
     }
     const right = textOf(zone.answer(question));
     const rule = ruleOf(role, zone.ruleFor(question.name), right, output);
-    // Code that denies every name must not prove any rule.
+    // Code that returns NXDOMAIN for every name must not get credit for any
+    // rule.
     if (output === right && right !== NO_NAME) proven.add(rule);
     if (output === right || broken.has(rule)) return undefined;
     return {
@@ -39,7 +41,8 @@ export const suite = cases<Learner, Case, CaseFault<RuleId>>({
   },
 });
 
-/** All queries about one cluster share its `services` array, and so a zone. */
+/** Caches one DNS zone per cluster. The `services` array works as the key,
+ *  because all queries about one cluster share that array. */
 const zones = new Map<Objects['services'], Zone>();
 
 function zoneOf(cluster: Objects): Zone {

@@ -1,5 +1,6 @@
-// Types for the DNS lookup that dns.ts exports. The server around it watches
-// the cluster, listens for queries, adds TTLs, and answers for all other names.
+// The types for the DNS lookup function that dns.ts exports. The DNS server
+// that calls the function watches the cluster, listens for queries, adds TTLs,
+// and answers for all other names.
 
 import type { discoveryv1, v1 } from '#engine';
 
@@ -21,7 +22,8 @@ export type DnsRecord =
   | { readonly type: 'CNAME'; readonly target: string };
 
 /** The records in any order, without duplicates. 'NXDOMAIN' means that the name
- *  does not exist. An empty list means that it has no record of this type. */
+ *  does not exist. An empty list means that the name exists but has no record
+ *  of the requested type. */
 export type Answer = readonly DnsRecord[] | 'NXDOMAIN';
 
 /** The exports that the harness expects in your file. */

@@ -1,6 +1,6 @@
-// Runs your function inside the engine's DNS server, which watches the cluster,
-// reads the Corefile, follows aliases and caches answers. It also handles
-// reverse lookups, Pod names and external names.
+// Runs your function inside the built-in DNS server. The server watches the
+// cluster, reads the Corefile, follows aliases and caches answers. It also
+// handles reverse lookups, Pod names and external names.
 // Real thing: CoreDNS.
 
 import type { Component, ComponentContext } from '#engine';
@@ -41,8 +41,8 @@ function finderBy(
       }
       ctx.log(`your answer for ${type} of ${name} is ${problem}`);
     } catch (error) {
-      // Rethrow in a separate process so that the error appears in the journal.
-      // Otherwise only the client would notice.
+      // Rethrow in a separate simulated process, so that the error appears in
+      // the simulation's event log. Otherwise only the DNS client would notice.
       ctx.spawn('a question', () => { throw error; });
     }
     return 'SERVFAIL';

@@ -1,5 +1,6 @@
-// Test case inputs for `answer`. Each small cluster has one Service, db, with a
-// few variations, and is queried for names that exist and names that almost do.
+// Test case inputs for `answer`. Each input is a small cluster with one
+// Service, `db`, in one of several variations. It is queried for names that
+// exist and for names that are slightly wrong.
 
 import type { discoveryv1, v1 } from '#engine';
 import { combinations, deepFreeze } from '#kit';
@@ -10,8 +11,8 @@ type Endpoint = discoveryv1.Endpoint;
 type Port = discoveryv1.EndpointPort;
 
 interface SliceDraft {
-  /** The Service that the slice's label names. Without it, the slice has no
-   *  labels. */
+  /** The Service that the slice's label names. If this field is absent, the
+   *  slice has no labels. */
   readonly of?: string | undefined;
   readonly namespace?: string;
   readonly addressType?: string;
@@ -220,8 +221,9 @@ export interface Arguments extends Objects {
 export interface Case extends Arguments {
   /** Describes the cluster for a message. */
   readonly description: string;
-  /** 'first' queries the natural record type for a name. It is followed by
-   *  queries for the same name with another type, or in uppercase. */
+  /** The query's role among the queries for one name. 'first' asks for the
+   *  record type that the name normally has. 'type' repeats the query with
+   *  another record type, and 'case' repeats it in uppercase. */
   readonly role: 'first' | 'type' | 'case';
   /** The first query for this name, which came `offset` cases earlier. */
   readonly first: Question;
@@ -243,7 +245,7 @@ const UNUSUAL = [
   '_sql.xtcp.', '_sq._tcp.', '_sql._tcpx.',
 ];
 const TYPES = ['A', 'AAAA', 'SRV', 'CNAME', 'TXT'];
-/** The first this many entries of KINDS are tested with two variations at
+/** How many entries at the start of `KINDS` are tested with two variations at
  *  once. */
 const MAIN_KINDS = 2;
 

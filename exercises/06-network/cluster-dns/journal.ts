@@ -1,6 +1,6 @@
-// Compares the DNS answers that Pods received in a run with the objects that
-// were stored at the time. The answers come from the hops of each routed
-// request.
+// Compares the DNS answers that Pods received in a simulation run with the
+// objects that were stored at the time. The answers are read from the network
+// hops recorded for each request.
 
 import type { discoveryv1, Millis, v1 } from '#engine';
 import { storedIn } from '#kit';

@@ -7,7 +7,8 @@ import type { Answer, DnsRecord } from './contract.ts';
 export const SUFFIX = '.svc.cluster.local';
 export const NO_NAME = 'NXDOMAIN';
 export const NO_RECORD = 'an empty list';
-/** Abbreviates the suffix, so that a correct answer fits the output limit. */
+/** Stands for `SUFFIX` in formatted answers, so that a correct answer fits
+ *  within the output limit. */
 const SHORT = '~';
 const NAME = /^[\w.-]{1,253}$/;
 const ADDRESS = /^[\w.:]{1,45}$/;

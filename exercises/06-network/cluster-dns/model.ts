@@ -17,7 +17,8 @@ export const LOOKS = {
 export type RuleId = keyof typeof LOOKS;
 
 export class Zone {
-  /** Records by name, and then by their JSON, which removes duplicates. */
+  /** DNS records, keyed by name and then by the record's JSON. The second key
+   *  removes duplicates. */
   readonly #records = new Map<string, Map<string, DnsRecord>>();
   readonly #specs = new Map<string, v1.Service['spec']>();
 

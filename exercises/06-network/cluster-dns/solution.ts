@@ -6,8 +6,8 @@ import type { Answer, DnsRecord, Question } from './contract.ts';
 
 type Slice = discoveryv1.EndpointSlice;
 
-/** An address with its ports. An endpoint also has a label, which goes before
- *  the Service's name. */
+/** An address with its ports. An endpoint also has a DNS label, which goes
+ *  before the Service's name. */
 interface Host {
   readonly label?: string;
   readonly address: string;

@@ -12,14 +12,16 @@ export function answer(
   services: readonly v1.Service[],
   slices: readonly Slice[],
 ): Answer {
-  // TODO 1: which Service is meant, and which labels stand before its name?
+  // TODO 1: which Service does the query name, and which DNS labels come before
+  // the Service's name?
   const service: v1.Service | undefined = undefined;
   const before: string[] = [];
   void [question, services];
   if (service === undefined) return 'NXDOMAIN';
 
   const records = recordsOf(before, service, slices);
-  // TODO 5: is there no such name, or only no record of the type asked for?
+  // TODO 5: does the name not exist, or does it only lack a record of the
+  // requested type?
   return records;
 }
 
@@ -29,11 +31,12 @@ function recordsOf(
   service: v1.Service,
   slices: readonly Slice[],
 ): DnsRecord[] {
-  // TODO 2: the Service's own name: an alias, its address, or its endpoints'.
+  // TODO 2: with no label, return a CNAME, the cluster IP or the endpoints'
+  // IPs.
 
-  // TODO 3: one label before it names an endpoint.
+  // TODO 3: one label before the Service's name identifies an endpoint.
 
-  // TODO 4: two labels before it name a port.
+  // TODO 4: two labels before the Service's name identify a port.
   void [before, service, slices];
   return [];
 }

@@ -39,14 +39,16 @@ export const suite = cases<Learner, Case, CaseFault<RuleId>>({
       return {
         rule, expected: `${fault.expected} (${describeCase(input)})`,
         happened: fault.happened, look: look ?? LOOKS[rule],
-        // An exception names its own line, so no other line is marked.
+        // An exception already points at the line that threw it, so do not
+        // highlight another line.
         ...output.startsWith('throws ') && { asked: undefined },
       };
     });
   },
   review(failed, { outputs, proven }) {
     // Code that rejects everything is right by accident when there are no
-    // endpoints, so it must forward correctly at least once to prove anything.
+    // endpoints. To get any credit, the code must forward correctly at least
+    // once.
     if (!hasForwarded(outputs)) proven.clear();
     return failed;
   },
@@ -60,15 +62,17 @@ function hasForwarded(outputs: readonly string[]): boolean {
   });
 }
 
-/** Whether connections go to an address that is in none of this case's slices,
- *  so that nothing else in the message would explain it. */
+/** Whether connections go to an address that is in none of this test case's
+ *  slices. If so, nothing else in the failure message would explain where the
+ *  address came from. */
 function isLeftOver({ foreign }: Fault, { slices }: Case): boolean {
   return foreign !== undefined && !slices.some(({ endpoints }) =>
     endpoints?.some(({ addresses }) => addresses.includes(foreign)));
 }
 
-/** Chooses the rule to fail. An ambiguous fault is attributed to a rule that a
- *  smaller case already broke, or else to the rule that this case tests. */
+/** Chooses the rule to blame for a fault. If several rules could explain the
+ *  fault, prefers one that a smaller test case already broke, and otherwise
+ *  picks the rule that this case tests. */
 function blamed(
   { suspects, isSure }: Fault, { about }: Case,
   failed: ReadonlySet<RuleId>,

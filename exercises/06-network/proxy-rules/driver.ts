@@ -1,6 +1,7 @@
-// Calls the learner's `compile` and validates the result. Like the Linux
-// kernel, it accepts all rules or none. It also computes each target's share of
-// the connections, so that the order of targets does not matter.
+// Calls the learner's `compile` and validates the result. As in the Linux
+// kernel, either all rules are accepted or none. This file also computes each
+// target's share of the connections, so that the order of targets does not
+// matter.
 
 import type { discoveryv1, NodeName, v1 } from '#engine';
 import { describeMissing, describeThrown } from '#kit';
@@ -150,8 +151,8 @@ export function routingOf(to: Rule['to']): Routing {
     [address, Number(shares.get(address)!.toFixed(5))]));
 }
 
-/** Serializes a table as JSON for the checks. A problem is returned
- *  unchanged. */
+/** Serializes a table of rules as JSON for the checks. If given a string that
+ *  describes a problem, returns the string unchanged. */
 export function textOf(table: Table | string): string {
   if (typeof table === 'string') return table;
   return JSON.stringify(Object.fromEntries([...table.keys()].sort()

@@ -1,7 +1,7 @@
-// Runs your function inside the engine's kube-proxy, which watches Services and
-// EndpointSlices, calls you at most once a second, and writes the changes into
-// its node's kernel. It handles node ports, external IPs and session affinity
-// itself.
+// Runs your function inside the built-in kube-proxy. kube-proxy watches
+// Services and EndpointSlices, calls your function at most once a second, and
+// writes the changes into its node's kernel. It handles node ports, external
+// IPs and session affinity itself.
 // Real thing: pkg/proxy.
 
 import type { Component, ComponentContext, v1 } from '#engine';

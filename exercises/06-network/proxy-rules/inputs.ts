@@ -12,8 +12,9 @@ type Slice = discoveryv1.EndpointSlice;
 type Conditions = discoveryv1.EndpointConditions;
 
 export interface Case extends Arguments {
-  /** The rule that this case tests. A correct result proves it, and a wrong one
-   *  breaks it unless it points to a different mistake. */
+  /** The rule that this case tests. A correct result counts as evidence for the
+   *  rule. A wrong result fails the rule, unless the result points to a
+   *  different mistake. */
   readonly about: RuleId;
   /** Where to tell the learner to look if the result breaks that rule. */
   readonly look?: string;
@@ -100,8 +101,8 @@ function* conditions(): Generator<Case> {
     yield caseOf(about, [WEB],
       [slice('web', list.map((each, i) => endpoint(i, each)))]);
   }
-  // The EndpointSlice controller applies this field when it writes a slice.
-  // kube-proxy ignores it and trusts the slice.
+  // The EndpointSlice controller applies `publishNotReadyAddresses` when it
+  // writes a slice. kube-proxy ignores the field and trusts the slice.
   const all = service('web', { publishNotReadyAddresses: true });
   for (const ready of [true, false]) {
     yield caseOf('ready-only', [all],
@@ -201,7 +202,7 @@ function* severalSlices(): Generator<Case> {
 
 /** Tests which entries count as the same endpoint. Pods with hostNetwork share
  *  an address, and a Pod that is recreated under the same name gets a new
- *  one. */
+ *  address. */
 function* duplicates(): Generator<Case> {
   const look = 'what makes two entries the same: address and port alone';
   const pod = (name: string, at: discoveryv1.Endpoint): discoveryv1.Endpoint =>

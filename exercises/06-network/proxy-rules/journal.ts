@@ -1,5 +1,6 @@
-// Finds each new connection through the learner's node, and checks the rule
-// that it hit against the Service and its slices at that time.
+// Finds each new connection through the node that uses the learner's rules.
+// Checks the rule that the connection hit against the Service and its
+// EndpointSlices at that time.
 
 import type { discoveryv1, Key, Millis, v1 } from '#engine';
 import { dueBy, storedIn } from '#kit';
@@ -15,8 +16,8 @@ const SLICES = 'endpointslices.discovery.k8s.io';
  *  between syncs, and one sync. */
 const LAG_MS: Millis = 1_200;
 
-/** Finds wrongly routed connections. They never prove a rule; only the
- *  exhaustive test cases do. */
+/** Finds wrongly routed connections. Correctly routed ones never count as
+ *  evidence for a check. Only the exhaustive test cases do. */
 export function evaluatePackets(run: Run): RuleResults<RuleId> {
   const failures = new Map<RuleId, Failure>();
   const note = (
@@ -37,8 +38,8 @@ export function evaluatePackets(run: Run): RuleResults<RuleId> {
   }
   const changes = changesIn(run);
   for (const entry of run.of('routed')) {
-    // The rules go stale after an invalid result, which is not a second
-    // mistake.
+    // After `compile` returns an invalid result, the node's rules go stale. Do
+    // not count that as a second mistake.
     if (invalid !== undefined && entry.at >= invalid.at) break;
     const at = entry.sentAt / 1000;
     const met = ruleHitBy(entry, nodeOf(run));

@@ -1,5 +1,5 @@
 // The reference model. It computes where connections to each Service port must
-// go, and which rule a different routing breaks.
+// go, and which check fails if they are routed differently.
 
 import type { discoveryv1, v1 } from '#engine';
 import { addressOf, BAD_CHANCE, BAD_PORT, clusterIPOf } from './driver.ts';
@@ -97,11 +97,10 @@ export const LOOKS = {
 export type RuleId = keyof typeof LOOKS;
 
 export interface Fault {
-  /** The rules whose violation could cause this fault, the most likely
-   *  first. */
+  /** The checks whose rules could explain this fault, the most likely first. */
   readonly suspects: readonly [RuleId, ...RuleId[]];
-  /** True if the fault alone identifies the broken rule, whatever the case
-   *  tests. */
+  /** True if the fault alone identifies the broken rule, regardless of which
+   *  rule the test case is meant to test. */
   readonly isSure: boolean;
   readonly expected: string;
   readonly happened: string;
@@ -169,7 +168,8 @@ function noTargetAt(frontend: Frontend, routing: Routing): Found | undefined {
     : sure('refuses-at-once', happened);
 }
 
-/** Returns the rules that decide which endpoints this port uses. */
+/** Returns the IDs of the checks that cover the choice of endpoints for this
+ *  port. */
 function causesAt({ wanted, backends, isLocal }: Frontend): Fault['suspects'] {
   const rule = backends.get(wanted[0]!)?.readiness === 'leaving'
     ? 'last-resort' : 'ready-only';

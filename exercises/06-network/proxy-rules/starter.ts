@@ -1,6 +1,6 @@
-// Computes one node's rules for all Services, which tell the kernel where to
-// send a new connection. So far, every connection goes to the first endpoint,
-// even if it belongs to another Service.
+// Computes one node's rules for all Services. The rules tell the kernel where
+// to send a new connection. So far, every connection goes to the first
+// endpoint, even if that endpoint belongs to another Service.
 // Real thing: pkg/proxy/topology.go and pkg/proxy/iptables/proxier.go.
 
 import type { discoveryv1, NodeName, v1 } from '#engine';
@@ -30,7 +30,7 @@ export function compile(
 
 function backendsOf(slices: readonly Slice[], of: v1.ServicePort): Backend[] {
   return slices.flatMap((slice) => {
-    // TODO 2: which of this slice's ports is the one for `of`?
+    // TODO 2: which of this slice's ports matches the Service port `of`?
     const port = slice.ports?.[0]?.port ?? of.port;
     return (slice.endpoints ?? []).map((endpoint) =>
       ({ ...endpoint, ip: endpoint.addresses[0]!, port }));
@@ -40,19 +40,19 @@ function backendsOf(slices: readonly Slice[], of: v1.ServicePort): Backend[] {
 function actionFor(
   service: v1.Service, all: readonly Backend[], on: NodeName,
 ): Rule['to'] {
-  // TODO 5: what if nobody is ready?
+  // TODO 5: what if no endpoint is ready?
 
-  // TODO 6: what if the Service keeps connections on their node?
+  // TODO 6: what if the Service's internalTrafficPolicy is Local?
   void [service, on];
   return targetsOf(usable(all));
 }
 
 function usable(all: readonly Backend[]): readonly Backend[] {
-  // TODO 3: who may receive?
+  // TODO 3: which endpoints may receive connections?
   return all;
 }
 
 function targetsOf(chosen: readonly Backend[]): readonly Target[] {
-  // TODO 4: which chances give each an equal share?
+  // TODO 4: which chances give each endpoint an equal share?
   return chosen.map(({ ip, port }) => ({ ip, port, chance: 1 }));
 }

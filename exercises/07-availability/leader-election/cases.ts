@@ -1,6 +1,6 @@
-// Test cases for `lead`. Each runs the candidate through a script and checks
-// its transcript. A broken rule is reported with the shortest script that shows
-// it.
+// Test cases for `lead`. Each case runs the learner's candidate through a
+// script of events and checks the transcript of its calls. A broken rule is
+// reported with the shortest script that shows it.
 
 import type { Millis } from '#engine';
 import { cases } from '#kit';
@@ -14,7 +14,7 @@ import { Monitor } from './model.ts';
 import type { RuleId, Violation } from './model.ts';
 
 interface TimedFault extends CaseFault<RuleId> {
-  /** The script's time at which the rule was broken. */
+  /** When the rule was broken, by the script's clock. */
   readonly when: Millis;
 }
 
@@ -22,7 +22,7 @@ type Failed = FailedCase<Script, TimedFault>;
 
 interface Found {
   readonly violation: Violation;
-  /** The script's time at which the rule was broken. */
+  /** When the rule was broken, by the script's clock. */
   readonly when: Millis;
   /** The candidate's call that broke the rule. Absent if it failed to act. */
   readonly call?: Call;
@@ -54,11 +54,13 @@ export const suite = cases<Learner, Script, TimedFault>({
     };
   },
   review(failed, { proven }) {
-    // Rules count only for a candidate that has replaced a silent holder.
+    // A candidate gets credit for rules only if it has taken over from a Lease
+    // holder that stopped renewing.
     if (!proven.has('one-at-the-helm')) proven.clear();
     const all = blamingDates(failed);
     const [first] = all;
-    // Case 1 repeats case 0, so it can only fail first through shared state.
+    // Case 1 repeats case 0. If case 1 is the first to fail, the learner's code
+    // must be sharing state between calls.
     return first?.index === 1
       ? [{ ...first, fault: { ...first.fault, look: SHARED } }]
       : all.toSorted((a, b) =>
@@ -67,7 +69,8 @@ export const suite = cases<Learner, Script, TimedFault>({
 });
 
 /** If a rule breaks only in scripts with clock skew, the real mistake is that
- *  the candidate trusts dates, so `own-clock` fails instead. */
+ *  the candidate trusts wall-clock timestamps, so the `own-clock` check fails
+ *  instead. */
 function blamingDates(failed: readonly Failed[]): Failed[] {
   const withoutSkew = new Set(failed
     .filter(({ input, fault }) => !isSkewed(input, fault.when))

@@ -10,7 +10,7 @@ export type Lease = coordinationv1.Lease;
 
 export interface Patience {
   /** The time after which the request fails with Timeout, 10 s by default. The
-   *  server may still have carried it out. */
+   *  server may still have carried out the request. */
   readonly timeoutMs?: Millis;
 }
 
@@ -46,7 +46,7 @@ export interface Context {
   readonly clock: Clock;
   /** `next()` returns a random number from 0 to 1. */
   readonly random: { next(): number };
-  /** Writes a line to the timeline. */
+  /** Writes a line to the timeline (the simulation's event log). */
   readonly log: (message: string) => void;
 }
 
@@ -59,8 +59,9 @@ export interface Work {
 
 /** The exports that the harness expects in your file. */
 export interface Learner {
-  /** Waits until it holds the Lease `key`, works while it holds it, and returns
-   *  once it has lost it. No other candidate has this `identity`. Several calls
-   *  run concurrently, and must not share state. */
+  /** Waits until this candidate holds the Lease `key`, runs `work` while it
+   *  holds the Lease, and returns after losing the Lease. No other candidate
+   *  has this `identity`. Several calls run concurrently, and must not share
+   *  state. */
   lead(key: Key, identity: string, work: Work, ctx: Context): Promise<void>;
 }

@@ -1,6 +1,7 @@
 // Runs the learner's candidate through a script without a cluster, and records
-// its calls in a transcript. Each script has its own clock, which jumps to the
-// next timer or response once per millisecond of cluster time.
+// its calls in a transcript. Each script has its own clock. For every
+// millisecond of simulated cluster time, that clock jumps ahead to the next
+// timer or response.
 
 import { ApiError } from '#engine';
 import type { ComponentContext, Millis } from '#engine';
@@ -21,8 +22,8 @@ export type Call = readonly [
   error?: string,
 ];
 
-/** These limits are far above what a correct candidate needs. One that polls
- *  its clock every 50 ms still reaches the end of every script. */
+/** These limits are far above what a correct candidate needs. Even a candidate
+ *  that polls its clock every 50 ms reaches the end of every script. */
 export const TRANSCRIPT_MAX = 14_000;
 const STEPS_MAX = 5_000;
 const TEXT_MAX = 100;
@@ -187,8 +188,8 @@ class Driver implements TimedCase {
   }
 }
 
-/** Names the first field that a write changes, other than the five in
- *  FIELDS. */
+/** Names the first field that a write changes, other than the five Lease spec
+ *  fields listed in `FIELDS`. */
 function otherChange(basis: Lease, lease: Partial<Lease>): string | undefined {
   for (const part of ['metadata', 'spec'] as const) {
     const [ours, theirs] = [basis[part], Object(lease[part]) as object];

@@ -1,6 +1,6 @@
-// Runs one of the engine's controller managers with your election. It starts
-// its controllers at `work.start()` and exits at `work.stop()`. Its rival on
-// the other machine uses the same algorithm as client-go.
+// Runs a built-in controller manager with your leader election. The manager
+// starts its controllers at `work.start()` and exits at `work.stop()`. A rival
+// manager on the other control plane node uses the same algorithm as client-go.
 // Real thing: the Run function of cmd/kube-controller-manager.
 
 import type { Component, ComponentContext } from '#engine';
@@ -22,12 +22,12 @@ export function harness(learner: Learner): Component {
   };
 }
 
-/** Wraps the engine's calls in promises, to match the context in the test
- *  cases. */
+/** Builds the candidate's context. It wraps the engine's calls in promises, so
+ *  that it behaves like the context in the test cases. */
 function contextOf(ctx: ComponentContext): Context {
   const { client: { leases }, clock, random, log } = ctx;
-  // A candidate's timers never end, so they must not keep the cluster from
-  // counting as idle.
+  // A candidate always has a timer pending, so its timers must not keep the
+  // cluster from counting as idle.
   const idle = { idle: true };
   return {
     client: {

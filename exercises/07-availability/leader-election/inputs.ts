@@ -1,6 +1,7 @@
-// Test case inputs, called scripts. Each gives the initial Lease and what the
-// rival, the network and the candidate's machine do afterward. Every event is
-// tested alone, on a leader and on a standby, and then in random mixtures.
+// Test case inputs, called scripts. Each script gives the initial Lease, and
+// what the rival candidate, the network and the candidate's machine do
+// afterward. Every event is tested alone, both on a leader and on a standby,
+// and then in random mixtures.
 
 import type { Millis } from '#engine';
 
@@ -39,21 +40,21 @@ export type Target = 'read' | 'write' | 'request';
 
 export type ScriptEvent = { readonly at: Millis } & (
   | { readonly is: 'edit'; readonly edit: Edit }
-  /** A fault that hits the next matching request or, with `until`, every one up
-   *  to that time. */
+  /** A fault that affects the next matching request. If `until` is set, it
+   *  affects every matching request up to that time. */
   | {
     readonly is: 'mishap'; readonly mishap: RequestFault; readonly of: Target;
     readonly until?: Millis;
   }
-  /** Freezes the candidate at `at` or, with `of`, when it sends the next
-   *  matching request. */
+  /** Freezes the candidate's process at the time `at`. If `of` is set, the
+   *  freeze starts when the candidate sends the next matching request. */
   | { readonly is: 'freeze'; readonly ms: Millis; readonly of?: Target }
   /** Shifts the wall clock of the candidate's machine, or of the rival's. */
   | { readonly is: 'skew'; readonly by: Millis; readonly isOwn: boolean }
 );
 
-/** The Lease at the start. A number means that the rival holds it, with that
- *  duration in seconds. */
+/** The state of the Lease at the start. A number means that the rival holds the
+ *  Lease, and gives the lease duration in seconds. */
 export type InitialLease = keyof typeof INITIAL_LEASES | number;
 
 export interface Script {
@@ -78,8 +79,8 @@ export function keyIn({ seed }: Script): string {
   return seed % 3 === 0 ? 'kube-system/kube-scheduler' : 'ferry/helm';
 }
 
-/** Returns a generator of numbers from 0 to 1. A fifth of them are at one of
- *  the two extremes. */
+/** Returns a generator of random numbers from 0 to 1. A fifth of the numbers
+ *  are at the very bottom or top of that range. */
 export function seededRandom(seed: number): () => number {
   let state = seed * 7_919 + 13;
   return () => {
@@ -212,8 +213,8 @@ function* toLeader(): Generator<Outline> {
   }
   yield ['free', 0, 40 * S, ...[3, 15, 27].map((s) =>
     each(s * S, (s + 6) * S, 'request', 'InternalError'))];
-  // The deadline counts from when a write was sent. Time spent on a slow read
-  // before it does not count.
+  // The leader's deadline counts from when its write was sent. Time spent on a
+  // slow read before the write does not count.
   for (const mishap of ['lost', 'InternalError'] as const) {
     for (const target of ['read', 'write'] as const) {
       yield ['free', 0, 24 * S, once(0, target, 'slow'),

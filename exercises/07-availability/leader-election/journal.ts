@@ -9,13 +9,13 @@ import type { Lease } from './contract.ts';
 const MANAGER = 'kube-controller-manager';
 const LEADS = 'successfully acquired lease';
 
-/** The killed manager's last renewal and its successor's first write, in
- *  seconds since the start of the leader-election recording. A test compares
- *  them with the recording. */
+/** The times of the killed manager's last renewal and of its successor's first
+ *  write on a real cluster, in seconds since the start of the `leader-election`
+ *  recording. A test compares these values with the recording. */
 export const RECORDED = { renewed: 35.227, taken: 52.872 } as const;
-/** The allowed gap between those two writes. It is the Lease's duration plus up
- *  to two maximum retry intervals: one to see the last renewal, and one to take
- *  over. */
+/** The allowed gap between the old leader's last renewal and the new leader's
+ *  first write. It is the Lease's duration plus up to two maximum retry
+ *  intervals: one to see the last renewal, and one to take over. */
 export const GAP_MS = { least: 15_000, most: 24_000 } as const;
 
 /** Fails if two managers are ever active at once. A frozen manager is not
@@ -48,8 +48,8 @@ export function checkOneLeader(run: Run): Outcome {
   });
 }
 
-/** Returns each write by the learner's manager that directly follows one by the
- *  other manager, with the time between the two. */
+/** Returns each Lease write by the learner's manager that directly follows a
+ *  write by the other manager, with the time between the two writes. */
 function takeovers(run: Run): { entry: StoredEntry; gap: Millis }[] {
   const writes = storedIn(run, 'leases.coordination.k8s.io')
     .filter(({ key }) => key === `kube-system/${MANAGER}`);
@@ -58,8 +58,8 @@ function takeovers(run: Run): { entry: StoredEntry; gap: Millis }[] {
       ? [{ entry, gap: (entry.at - writes[i]!.at) / 1_000 }] : []));
 }
 
-/** Compares the takeover after the other manager is killed with the
- *  recording. */
+/** Checks how long the learner's manager takes to become the leader after the
+ *  other manager is killed, compared with a recording of a real cluster. */
 export function checkTakeover(run: Run): Outcome {
   const expected = `your name in the Lease ${GAP_MS.least / 1_000} to ${
     GAP_MS.most / 1_000} s after the last renewal, as after ${

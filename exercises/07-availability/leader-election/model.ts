@@ -20,9 +20,9 @@ export type Violation = readonly [
 
 const LEASE_SECONDS = 15;
 
-/** Checks the contents of a write. `basis` is the Lease that it must build on.
- *  `dates` are the wall-clock times seen during this attempt, any of which is
- *  accepted as the current time. */
+/** Checks the contents of a write. `basis` is the Lease that the write must
+ *  build on. `dates` are the wall-clock times seen during this attempt, any of
+ *  which is accepted as the current time. */
 function writeFault(
   request: Request, basis: Lease, identity: string, dates: readonly string[],
 ): Violation | undefined {
@@ -88,8 +88,8 @@ const SLACK_MS = 2;
 type Next = { readonly since: Millis } & (
   | { readonly is: 'answer'; readonly to: Request; readonly answer: Answer;
     readonly isFast: boolean }
-  /** Start an attempt after a wait. `refusal` is the violation to report if it
-   *  writes right away. */
+  /** The candidate must wait and then start a new attempt. `refusal` is the
+   *  violation to report if the candidate writes right away. */
   | { readonly is: 'try'; readonly wait: readonly [Millis, Millis];
     readonly stored?: Lease | undefined; readonly refusal?: Violation }
   | { readonly is: 'read' }
@@ -223,8 +223,8 @@ export class Monitor {
       return ['steps-down', 'work.stop() once, after work.start()', 'called it',
         'which of your timers and loops can come to it'];
     }
-    // Stopping after failed renewals proves these rules, even if it comes too
-    // early.
+    // A leader that stops after failed renewals gets credit for these rules,
+    // even if it stops too early.
     if (at > this.#renewedAt + TIMEOUT_MS) {
       this.proven.add(at > this.#timeIsUp + GRACE_MS
         ? 'asks-before-acting' : 'steps-down');

@@ -11,10 +11,10 @@ export async function lead(
 ): Promise<void> {
   const now = ctx.clock.microDate();
   try {
-    // TODO 1: there may be a Lease already. When may you take it, and how
-    // does the server pick one of two who try at once?
+    // TODO 1: a Lease may already exist. When may you take it, and how does the
+    // server choose between two candidates that try at the same time?
 
-    // TODO 4: by whose clock do you know that its holder is silent?
+    // TODO 4: which clock tells you that the holder has stopped renewing?
     await ctx.client.leases.create({
       apiVersion: 'coordination.k8s.io/v1',
       kind: 'Lease',
@@ -28,8 +28,8 @@ export async function lead(
   } catch {
     ctx.log('somebody else leads');
   }
-  // TODO 2: how do the others learn that you are alive?
+  // TODO 2: how do the other candidates learn that you are alive?
 
-  // TODO 3: how long may you work without an answer?
+  // TODO 3: how long may you keep working without a successful renewal?
   await new Promise(() => {});
 }

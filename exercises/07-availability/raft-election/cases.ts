@@ -1,6 +1,6 @@
-// The test suite, which has a single case: a search of all message orderings.
-// The sandbox outputs a record of the learner's answers, and the check repeats
-// the search from that record.
+// The test suite for the Raft election. Its single test case searches all
+// message orderings. The sandbox outputs a record of the learner's answers, and
+// the check repeats the search from that record.
 
 import type { Process } from '#engine';
 import { cases } from '#kit';
@@ -32,7 +32,8 @@ const LOOKS: Readonly<Record<RuleId, string>> = {
     'which answers a candidate counts, how many it needs, and when it gives up',
 };
 
-/** Returns the suite that searches these clusters. */
+/** Returns a test suite that searches all message orderings in the given Raft
+ *  clusters. */
 export function suiteOf(setups: readonly Setup[]): CaseSuite<Learner, RuleId> {
   return cases<Learner, readonly Setup[], CaseFault<RuleId>>({
     inputs: () => [setups],
@@ -45,8 +46,8 @@ export function suiteOf(setups: readonly Setup[]): CaseSuite<Learner, RuleId> {
     outputLimit: RECORD_MAX,
     check(input, record, { proven }) {
       const { found, hasElected } = exploreAtOnce(input, replayOf(record));
-      // Members that do nothing violate no safety property, so no rule counts
-      // as proven until a leader has been elected.
+      // Members that do nothing violate no safety property, so the code gets no
+      // credit for any rule until a leader has been elected.
       for (const rule of hasElected ? Object.keys(LOOKS) : []) {
         proven.add(rule as RuleId);
       }
@@ -73,8 +74,9 @@ function traceOf({ setup, starts, moves }: Found): string[] {
   ];
 }
 
-/** Describes a fault with the ordering that led to it. No line is blamed,
- *  because a mistake in an election rarely shows where it was made. */
+/** Describes a fault, along with the message ordering that led to it. No line
+ *  of the learner's code is blamed, because a mistake in an election rarely
+ *  shows up where it was made. */
 function faultOf(found: Found): CaseFault<RuleId> {
   const { fault: { rule, expected, happened }, moves } = found;
   const first = moves.findIndex(({ faults }) => faults.length > 0);

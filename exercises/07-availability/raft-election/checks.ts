@@ -6,7 +6,8 @@ import { ruleChecks, storedIn } from '#kit';
 import { suiteOf } from './cases.ts';
 import { ORDERINGS, SETUPS, setupsIn } from './inputs.ts';
 
-/** Shared between runs, so that the same record is searched only once. */
+/** All simulation runs share this suite, so that the same record of answers is
+ *  searched only once. */
 const standardSuite = suiteOf(SETUPS);
 
 export const checks = ruleChecks({

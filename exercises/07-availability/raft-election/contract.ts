@@ -23,7 +23,7 @@ export interface Seat {
 /** What a member keeps on disk. A new member has term 0 and no vote. */
 export interface Saved {
   readonly term: number;
-  /** The member that it voted for in that term, or null. */
+  /** The member that this one voted for in `term`, or null. */
   readonly vote: MemberId | null;
 }
 
@@ -62,12 +62,13 @@ export type Action =
 
 export interface Step<Own extends State = State> {
   readonly state: Own;
-  /** Performed in order. The member may crash between any two. */
+  /** The actions to perform, in order. The member may crash between any two
+   *  actions. */
   readonly actions: readonly Action[];
 }
 
-/** The exports that the harness expects in your file. Their arguments are
- *  frozen. */
+/** The functions that the harness expects your file to export. Their arguments
+ *  are frozen. */
 export interface Learner {
   /** Builds a member's state from its disk, at startup and after each crash. */
   start(saved: Saved, seat: Seat): State;

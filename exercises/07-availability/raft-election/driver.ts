@@ -1,13 +1,13 @@
-// Calls the learner's two functions and records their answers as plain data.
-// The checks replay the record and run the search themselves, so no verdict
-// depends on a conclusion reached in the sandbox.
+// Calls the learner's `start` and `step`, and records their answers as plain
+// data. The checks replay the record and run the search themselves, so grading
+// never has to trust a conclusion reached in the sandbox.
 
 import { deepFreeze, describeThrown, THREW } from '#kit';
 import type { Action, Input, Learner, Message, Role, Saved, Seat, State }
   from './contract.ts';
 
 export interface Answer {
-  /** An id for the learner's complete state. */
+  /** An ID for the complete state object that the learner's code returned. */
   readonly state: number;
   readonly role: Role;
   readonly term: number;
@@ -30,8 +30,8 @@ export class Recorder {
   readonly #learner: Learner;
   readonly #states: State[] = [];
   readonly #stateNumbers = new Map<string, number>();
-  /** An id for each distinct answer, ignoring its state. There are only a
-   *  few. */
+  /** An ID for each distinct answer, ignoring the answer's `state` field. There
+   *  are only a few such answers. */
   readonly #rests = new Map<string, number>();
   /** Two ids per answer: one for its state, and one from `#rests`. */
   readonly #order: number[] = [];
@@ -125,8 +125,7 @@ function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0;
 }
 
-/** Validates an answer, and copies only the fields that the contract
- *  defines. */
+/** Validates an answer, and copies only the fields that contract.ts defines. */
 export function answerIn(
   given: unknown, state: number, seat: Seat,
 ): Answer | string {

@@ -1,6 +1,7 @@
-// Calls your two functions for every member of several small clusters, in every
-// message ordering, and records the results. In the ferry shop, three members
-// run one timed election. The cluster's own etcd does not use your code.
+// Calls your `start` and `step` for every member of several small Raft
+// clusters, in every message ordering, and records the results. In the scenario
+// with the example application, three members run one election with timers. The
+// Kubernetes cluster's own etcd does not use your code.
 // Real thing: etcd's server/etcdserver/raft.go, which performs the saves and
 // sends.
 
@@ -21,7 +22,8 @@ export function harness(learner: Learner): Component {
       const { name } = object.metadata;
       if (name === ELECTION) holdElection(new Recorder(learner).ask, ctx);
       if (name !== ORDERINGS) return;
-      // If the search fails, the journal names this process.
+      // If the search fails, the simulation's event log reports the failure
+      // under the process name given here.
       suiteOf(setupsIn(object)).start(learner, ctx, ORDERINGS);
     });
   };

@@ -1,5 +1,6 @@
-// The small clusters to search: each member's initial state, and how often it
-// may time out and crash. Every ordering within those limits is explored.
+// The small Raft clusters to search: each member's initial state, and how often
+// the member may time out and crash. Every message ordering within those limits
+// is explored.
 
 import type { v1 } from '#engine';
 import type { MemberId, Position, Saved } from './contract.ts';
@@ -44,8 +45,9 @@ const TWICE = { timeouts: 2 };
 const CRASH = { crashes: 1 };
 const DOWN = { isDown: true };
 
-/** Log positions that expose wrong comparisons. Some numbers sort differently
- *  as strings, and one index outweighs the term in any weighted sum. */
+/** Log positions that expose wrong comparisons. Some of the numbers sort
+ *  differently as strings. One index is so large that it outweighs the term in
+ *  any weighted sum of the two. */
 const ENDS = [
   log(0, 0), log(1, 1), log(1, 2), log(2, 2), log(9, 9), log(9, 10),
   log(9, 5_000_000_000), log(10, 3), log(10, 10),
@@ -61,7 +63,8 @@ export const SETUPS: readonly Setup[] = [
   [member(0, ONCE), member(0), member(0)],
   [member(0), member(0), member(0), member(0, ONCE)],
   [member(0), member(0), member(0, ONCE), member(0), member(0)],
-  // Two candidates. In some, one of them or the deciding voter crashes.
+  // Two candidates. In some of these clusters, a candidate or the deciding
+  // voter crashes.
   [member(0, ONCE), member(0, CRASH), member(0, ONCE)],
   [member(0, { ...ONCE, ...CRASH }), member(0, ONCE), member(0)],
   [member(0, ONCE), member(0, ONCE), member(0, { ...ONCE, ...DOWN })],

@@ -1,6 +1,7 @@
-// The reference model of one member: the state that each input must lead to,
-// and the messages that it must send. The learner's steps are compared with it,
-// and a deviation is attributed to the property that it puts at risk.
+// The reference model of one Raft member: the state that each input must lead
+// to, and the messages that the member must send. The learner's steps are
+// compared with the model. A deviation is attributed to the property that it
+// puts at risk.
 
 import type { Input, MemberId, Message, Position, Role, Saved, Seat, State }
   from './contract.ts';
@@ -157,8 +158,8 @@ function sendFault(step: CheckedStep): Fault | undefined {
   };
 }
 
-/** Relies on driver.ts and `expectationOf` building a message's fields in the
- *  same order. */
+/** Compares two sends. Comparing JSON works only because driver.ts and
+ *  `expectationOf` build a message's fields in the same order. */
 function isSame(one: Send, other: Send): boolean {
   return one.to === other.to
     && JSON.stringify(one.send) === JSON.stringify(other.send);
@@ -178,8 +179,9 @@ function sendRule({ seat, before, input }: CheckedStep, extra?: Send): RuleId {
     ? 'leader-has-the-log' : 'one-vote-a-term';
 }
 
-/** Checks the disk's contents throughout a step. It starts with the model's
- *  term and vote, because otherwise an earlier step would have failed. */
+/** Checks the disk's contents throughout a step. The disk is assumed to start
+ *  with the model's term and vote, because otherwise an earlier step would have
+ *  failed. */
 function diskFault(
   { seat: { id }, before, required: { after }, answer }: CheckedStep,
 ): Fault | undefined {

@@ -20,7 +20,7 @@ export function start(saved: Saved, seat: Seat): Member {
 }
 
 export function step(member: Member, input: Input, seat: Seat): Step<Member> {
-  // TODO 2: what does a message's term change, before all else?
+  // TODO 2: before anything else, what does a message's term change?
   const { state, actions } = react(member, input, seat);
   // TODO 3: what has to be saved, and where among the actions?
   return { state, actions };
@@ -29,18 +29,18 @@ export function step(member: Member, input: Input, seat: Seat): Step<Member> {
 function react(state: Member, input: Input, seat: Seat): Step<Member> {
   switch (input.type) {
     case 'timeout':
-      // TODO 4: stand for election. What if this member leads?
+      // TODO 4: become a candidate. What if this member is the leader?
       void [seat, toOthers];
       return { state, actions: [] };
     case 'vote':
-      // TODO 5: answer yes or no.
+      // TODO 5: grant or deny the vote.
       void isUpToDate;
       return { state, actions: [] };
     case 'voteReply':
-      // TODO 6: does this answer count, and is it enough?
+      // TODO 6: does this vote count, and does it make a majority?
       return { state, actions: [] };
     case 'heartbeat':
-      // TODO 7: follow this leader, or tell it that its time is over.
+      // TODO 7: follow this leader, or tell it that its term is outdated.
       return { state, actions: [] };
     case 'outdated':
       return { state, actions: [] };

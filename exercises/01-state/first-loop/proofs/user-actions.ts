@@ -1,4 +1,5 @@
-// The setting for generated user actions around the Pod that must exist.
+// Configures the tests that generate random user actions. Here, the actions
+// affect the Pod that the learner's code must keep in existence.
 
 import type { UserActions } from '#kit';
 

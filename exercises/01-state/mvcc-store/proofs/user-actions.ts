@@ -1,5 +1,5 @@
-// The setting for generated user actions in a cluster whose etcd uses the
-// learner's store.
+// Configures the tests that generate random user actions. Here, the cluster's
+// etcd uses the learner's store.
 
 import type { UserActions } from '#kit';
 

@@ -1,4 +1,5 @@
-// The setting for generated user actions while turnstiles count passengers.
+// Configures the tests that generate random user actions. Here, the actions
+// happen while the learner's code counts passengers.
 
 import type { UserActions } from '#kit';
 

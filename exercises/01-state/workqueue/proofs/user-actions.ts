@@ -1,5 +1,5 @@
-// The setting for generated user actions in a cluster whose ReplicaSet
-// controller uses the learner's queue.
+// Configures the tests that generate random user actions. Here, the cluster's
+// ReplicaSet controller uses the learner's queue.
 
 import type { UserActions } from '#kit';
 

@@ -1,4 +1,5 @@
-// The setting in which `--outcomes` generates user actions for the filter.
+// Configures the random user actions that `clusterwright check --outcomes`
+// generates to test the scheduler's filter.
 
 import type { UserActions } from '#kit';
 

@@ -1,4 +1,5 @@
-// The setting in which `--outcomes` generates user actions for preemption.
+// Configures the random user actions that `clusterwright check --outcomes`
+// generates to test preemption.
 
 import type { UserActions } from '#kit';
 

@@ -1,4 +1,5 @@
-// The setting in which `--outcomes` generates user actions for the loop.
+// Configures the random user actions that `clusterwright check --outcomes`
+// generates to test the scheduling loop.
 
 import type { UserActions } from '#kit';
 

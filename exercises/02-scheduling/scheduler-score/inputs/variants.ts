@@ -30,7 +30,8 @@ export interface CaseGroup {
   /** Variants of the Pod being scored. The first is the baseline. */
   readonly pods: readonly PodVariant[];
   readonly plain: readonly NodeVariant[];
-  /** Variants that can replace the first `most` baseline nodes in `plain`. */
+  /** Variants that can replace the baseline nodes in `plain`. Only the first
+   *  `most` of those nodes are ever replaced. */
   readonly nodes: readonly NodeVariant[];
   /** The maximum number of differences from the baseline in one test case. */
   readonly most: number;
@@ -250,7 +251,7 @@ const TERMINATING: PodVariant = {
   },
 };
 const BARE: PodVariant = { metadata: { labels: { app: 'web' } } };
-/** A Pod of web whose first owner reference is not its controller. */
+/** A replica of `web` whose first owner reference is not its controller. */
 const SHARED: PodVariant = {
   metadata: {
     ...SIBLING.metadata,

@@ -1,4 +1,5 @@
-// The setting in which `--outcomes` generates user actions for the scores.
+// Configures the random user actions that `clusterwright check --outcomes`
+// generates to test node scoring.
 
 import type { UserActions } from '#kit';
 

@@ -1,4 +1,5 @@
-// The setting for generated user actions on the learner's node.
+// Configures the tests that generate random user actions. Here, the actions
+// affect the node that runs the learner's kubelet.
 
 import type { UserActions } from '#kit';
 

@@ -51,8 +51,10 @@ export function standstill(run: Run, bound: BoundPod): Failure | undefined {
   return undefined;
 }
 
-/** A failed pull is not the learner's fault, but must be retried. In that case
- *  the verdict blames the line that skips the container, not a runtime call. */
+/** Decides which part of the learner's code to blame for the lack of progress.
+ *  A failed pull is not the learner's fault, but must be retried. In that case,
+ *  the failure points at the line that skips the container, not at a runtime
+ *  call. */
 function blameFor(
   run: Run, { pod: { spec } }: BoundPod, { entry, culprit }: Busy, due: Millis,
 ): Pick<Failure, 'look' | 'about' | 'entries'> {
@@ -98,8 +100,9 @@ function busyTimes(run: Run, bound: BoundPod): readonly Busy[] {
     .sort((a, b) => a.from - b.from);
 }
 
-/** How soon the next step must follow this one. A retry may wait, but
- *  containers that have not been tried yet must not wait for it. */
+/** Returns how soon the next step must follow this one. The retry of a failed
+ *  step may be delayed, but that must not delay containers that have not been
+ *  tried yet. */
 function timeoutAfter(
   run: Run, bound: BoundPod, step: Step,
 ): Pick<Busy, 'ms' | 'culprit'> {
@@ -121,8 +124,8 @@ function timeoutFor({ op, result }: Step): Millis {
   return op === 'pullImage' && result === 'error' ? RETRY_MS : STEP_MS;
 }
 
-/** An init container that is still running when the run ends explains why its
- *  Pod is waiting. */
+/** An init container that is still running when the simulation ends explains
+ *  why its Pod is waiting. */
 function runningInit(
   run: Run, { pod }: BoundPod, processes: readonly Process[],
 ): Busy[] {

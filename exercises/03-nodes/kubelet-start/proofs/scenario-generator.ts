@@ -1,6 +1,6 @@
-// Generates scenarios with Pods with and without init containers, different
-// pull policies, containers that fail, and a kubelet that crashes between its
-// steps.
+// Generates scenarios for starting Pods. They cover Pods with and without init
+// containers, different pull policies, containers that fail, and a kubelet that
+// crashes between its steps.
 
 import { scenarioOf } from '#kit';
 import type { GeneratedScenario, TimedStep } from '#kit';
@@ -72,8 +72,8 @@ export const worlds: Arbitrary<GeneratedScenario> = fc.record({
         })),
         containers: apps.map((app, k) => ({
           name: `app-${k}`, ...app,
-          // With their default configuration, the servers would compete for one
-          // port.
+          // Give each server its own configuration. With the default one, they
+          // would compete for the same port.
           ...app.image.startsWith('busybox')
             ? { command: ['sleep', '3600'] } : { args: [`/etc/${k}.conf`] },
         })),

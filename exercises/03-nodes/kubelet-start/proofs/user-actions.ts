@@ -1,4 +1,5 @@
-// The setting for generated user actions on the learner's node.
+// Configures the tests that generate random user actions. Here, the actions
+// affect the node that runs the learner's kubelet.
 
 import type { UserActions } from '#kit';
 
@@ -18,7 +19,7 @@ const POD = JSON.stringify({
 export const people: UserActions = {
   fixture: 'solo epoch=2026-12-01T08:00:00Z', namespace: 'default',
   name: 'web', until: 50, rest: 45,
-  // Sidecars are introduced in kubelet-stop.
+  // Sidecars are not introduced until the kubelet-stop exercise.
   hasSidecars: false,
   usual: {
     run: '30s',

@@ -1,4 +1,5 @@
-// The setting for generated user actions while the learner's code evicts Pods.
+// Configures the tests that generate random user actions. Here, the actions
+// happen while the learner's code evicts Pods.
 
 import type { UserActions } from '#kit';
 

@@ -1,5 +1,5 @@
-// The setting for generated user actions while the learner's code monitors
-// nodes.
+// Configures the tests that generate random user actions. Here, the actions
+// happen while the learner's code monitors nodes.
 
 import type { UserActions } from '#kit';
 

@@ -52,8 +52,8 @@ function finished({ entry, at, pod, history }: Change): Failure | undefined {
 }
 
 /** Reports the deletion of a Pod that was not surplus. This also applies while
- *  the ReplicaSet is terminating, because the client that deletes it decides
- *  whether its Pods are deleted too. */
+ *  the ReplicaSet is terminating, because the client that deletes the
+ *  ReplicaSet decides whether its Pods are deleted too. */
 function tooFew({ entry, at, pod, history }: Change): Failure | undefined {
   const all = recentAt(history, at);
   const askedIn = ({ set }: Snapshot): number => set.spec.replicas ?? 1;
@@ -111,8 +111,8 @@ function whyFirst(
   for (const [why, isSo] of ranks) {
     if (isSo(a) !== isSo(b)) return isSo(a) ? why : undefined;
   }
-  // A controller that recounts the Pods per node after each deletion may choose
-  // differently, so allow for both.
+  // A controller may or may not recount the Pods per node after each deletion.
+  // The two approaches can pick different Pods, so accept both.
   const left = onNodeOf(a, activeIn(after));
   const there = onNodeOf(b, active);
   if (left > there) return 'has more of the set\'s Pods beside it on its node';

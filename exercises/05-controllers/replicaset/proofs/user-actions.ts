@@ -1,5 +1,5 @@
-// The setting for generated user actions: a Deployment whose Pods the learner's
-// controller manages.
+// Configures the tests that generate random user actions. Here, the actions
+// affect a Deployment whose Pods the learner's controller manages.
 
 import type { UserActions } from '#kit';
 

@@ -1,5 +1,5 @@
-// The setting for generated user actions: a Deployment whose rollouts use the
-// learner's step.
+// Configures the tests that generate random user actions. Here, the actions
+// affect a Deployment whose rollouts use the learner's `nextSizes`.
 
 import type { UserActions } from '#kit';
 

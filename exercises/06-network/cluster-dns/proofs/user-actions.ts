@@ -1,5 +1,5 @@
-// The setting for generated user actions: a cluster whose DNS server uses the
-// learner's function.
+// Configures the tests that generate random user actions. Here, the cluster's
+// DNS server uses the learner's function.
 
 import type { UserActions } from '#kit';
 

@@ -37,7 +37,8 @@ export function service(
   } as v1.Service;
 }
 
-/** Builds a slice for the Service `key`. With '', the slice has no labels. */
+/** Builds an EndpointSlice for the Service `key`. If `key` is '', the slice has
+ *  no labels. */
 export function slice(
   key: string, endpoints: readonly Endpoint[] | null | undefined,
   more: Loose<Slice> = {},
@@ -52,8 +53,8 @@ export function slice(
   }) as Slice;
 }
 
-/** Builds the endpoint with this number, counted from 0. With '' for `node`, it
- *  has no nodeName. */
+/** Builds the endpoint with this number, counted from 0. If `node` is '', the
+ *  endpoint has no nodeName. */
 export function endpoint(
   number: number, conditions: Conditions = READY, node = 'node-2',
 ): Endpoint {

@@ -1,5 +1,6 @@
-// The setting for generated user actions: one node uses the learner's rules,
-// and has a Pod that is ready only while it can reach a Service.
+// Configures the tests that generate random user actions. Here, one node uses
+// the learner's rules, and has a Pod that is ready only while it can reach a
+// Service.
 
 import type { UserActions } from '#kit';
 

@@ -1,7 +1,7 @@
 // Simulates the candidate's environment in a script: the API server with its
-// one Lease, the rival, the network and the wall clocks. It is deterministic,
-// so the driver's instance and the model's give the same responses to the same
-// requests.
+// one Lease, the rival candidate, the network and the wall clocks. The test
+// driver and the reference model each have their own instance. The simulation
+// is deterministic, so both give the same responses to the same requests.
 
 import { formatTime, keyParts } from '#engine';
 import type { coordinationv1, Millis } from '#engine';
@@ -18,8 +18,8 @@ export const FIELDS = [
   'leaseTransitions',
 ] as const;
 
-/** A compact form of a request. A write is recorded as its difference from the
- *  Lease that it is based on. */
+/** A compact form of a request. A write is recorded as a diff against the Lease
+ *  that the write is based on. */
 export interface Request {
   readonly verb: 'get' | 'create' | 'update';
   /** The timeout. Absent if it is 5 s. */
@@ -28,7 +28,8 @@ export interface Request {
   readonly on?: string;
   /** The changed values, by their index in FIELDS. Null removes a field. */
   readonly set?: Readonly<Record<number, unknown>>;
-  /** Names any other changed field, or says that the key was wrong. */
+  /** Describes anything unexpected in the request: a change to a field outside
+   *  `FIELDS`, or a wrong key. */
   readonly odd?: string;
 }
 
@@ -135,8 +136,8 @@ export class Server {
     return { lease: this.#store({ ...basis!, spec: specOf(basis!, request) }) };
   }
 
-  /** Starts the freezes that this request triggers, and returns the fault that
-   *  hits it, if any. */
+  /** Starts any process freezes that this request triggers, and returns the
+   *  fault that affects the request, if any. */
   #injectFaults(at: Millis, target: Target): RequestFault | undefined {
     let found: RequestFault | undefined;
     for (const each of this.#script.events) {

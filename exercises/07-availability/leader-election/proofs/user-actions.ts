@@ -1,5 +1,5 @@
-// The setting for generated user actions: one of two controller managers uses
-// the learner's election.
+// Configures the tests that generate random user actions. Here, one of two
+// controller managers uses the learner's leader election.
 
 import type { UserActions } from '#kit';
 

@@ -1,5 +1,6 @@
-// The states of one member in a simulated cluster, and the moves between them.
-// Each is computed once, however many orderings pass through it.
+// The states of one Raft member in a simulated cluster, and the transitions
+// ("moves") between them. Each state and move is computed only once, no matter
+// how many message orderings pass through it.
 
 import type { Action, Input, MemberId, Saved, Seat } from '../contract.ts';
 import { numberIn } from '../driver.ts';
@@ -24,7 +25,7 @@ interface Facts {
   readonly answer: Answer;
   readonly disk: Saved;
   /** The reference model's state. Undefined once the member has deviated from
-   *  it. */
+   *  the model. */
   readonly model: Model | undefined;
   /** Every packet that the member has sent, sorted by number. */
   readonly sent: readonly Packet[];
@@ -36,10 +37,11 @@ interface Facts {
 
 export interface MemberState extends Facts {
   readonly number: number;
-  /** An id for this state that ignores `sent`. */
+  /** An ID for this state. States that differ only in `sent` share the same
+   *  ID. */
   readonly core: number;
-  /** The cached moves for receiving each packet, by its number. `own` caches
-   *  the moves that need no packet. */
+  /** The cached moves for receiving each packet, indexed by packet number. The
+   *  field `own` caches the moves that need no packet. */
   readonly heard: (readonly Move[] | undefined)[];
   own?: readonly Move[];
 }
@@ -91,8 +93,8 @@ export class Member {
   readonly #network: Network;
   readonly #respond: Responder;
   readonly #answers = new Map<string, Answer | string>();
-  /** Cached evaluations by the state's `core`, since they do not depend on
-   *  `sent`. */
+  /** Cached evaluations of the learner's steps. They are indexed by the state's
+   *  `core` ID, because they do not depend on which packets were sent. */
   readonly #evaluated: Map<Input, Evaluation>[] = [];
   readonly #cores = new Map<string, number>();
   readonly #locals = new Map<string, MemberState>();
@@ -128,8 +130,8 @@ export class Member {
       : this.#steps(local, input);
   }
 
-  /** The moves that a timeout or a crash can cause. A leader's timeouts do not
-   *  count against its limit. */
+  /** The moves that a timeout or a crash can cause. While a member is the
+   *  leader, its timeouts do not count against its limit on timeouts. */
   acts(local: MemberState): readonly Move[] {
     const { answer, timeouts, crashes } = local;
     return local.own ??= [
@@ -141,9 +143,9 @@ export class Member {
     ];
   }
 
-  /** Returns the complete step, and each variant that a crash interrupts before
-   *  a save. A crash before a send needs no move, because that message may be
-   *  lost anyway. */
+  /** Returns one move for the complete step, and one for each way that a crash
+   *  can interrupt the step before a save. A crash before a send needs no move
+   *  of its own, because that message may be lost anyway. */
   #steps(local: MemberState, input: Input): readonly Move[] {
     const known = this.#evaluated[local.core] ??= new Map<Input, Evaluation>();
     if (!known.has(input)) known.set(input, this.#evaluate(local, input));

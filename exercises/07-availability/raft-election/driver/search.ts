@@ -1,10 +1,10 @@
-// A breadth-first search of all message orderings in small clusters. Orderings
-// that lead to the same states and messages are followed only once.
-//
-// Messages stay on the network, so sending one more only adds possibilities. If
-// a member can send something without changing its state, the search therefore
-// takes only that step, and misses nothing. Such steps clutter a trace, so a
-// second search without this shortcut finds the shortest one.
+// A breadth-first search of all message orderings in small Raft clusters.
+// Orderings that lead to the same states and messages are followed only once.
+// Messages stay on the network, so sending one more only adds possibilities.
+// That allows a shortcut: if a member can send something without changing its
+// state, the search takes only that step, and misses nothing. Such steps
+// clutter a trace, so a second search without the shortcut finds the shortest
+// trace.
 
 import type { Responder } from '../driver.ts';
 import { nameOf } from '../inputs.ts';
@@ -16,7 +16,8 @@ import type { MemberState, Move } from './member.ts';
 export interface Found {
   readonly fault: Fault;
   readonly setup: Setup;
-  /** Each member's initial start. `moves` is the trace that follows. */
+  /** The move with which each member first starts. `moves` is the trace that
+   *  follows. */
   readonly starts: readonly Move[];
   readonly moves: readonly Move[];
 }
@@ -35,16 +36,17 @@ interface Size {
   readonly isWhole: boolean;
 }
 
-/** Limits per cluster. Only code that breaks rules or whose state keeps growing
- *  reaches them, and its longest orderings are then skipped. */
+/** Search limits per cluster. Only code that breaks rules, or whose state keeps
+ *  growing, reaches these limits. The search then skips the longest
+ *  orderings. */
 const STATES_MAX = 12_000;
 const CALLS_MAX = 2_000;
-/** After this many calls in total, each remaining cluster gets only CALLS_FEW,
- *  so that the record of answers fits into a ConfigMap. */
+/** After this many calls in total, each remaining cluster gets only `CALLS_FEW`
+ *  calls, so that the record of answers fits into a ConfigMap. */
 const TOTAL_CALLS = 30_000;
 const CALLS_FEW = 150;
-/** The number of states between pauses, because each turn in the sandbox has a
- *  time limit. */
+/** The number of states to search between pauses. The sandbox limits how long
+ *  code may run without a break. */
 const TURN = 2_000;
 
 interface SearchNode {
@@ -126,8 +128,8 @@ class Search {
   readonly #nodes: SearchNode[] = [];
   readonly #seen = new Set<number | string>();
 
-  /** With `sought`, the search takes no shortcut and stops at the first fault
-   *  of that kind. */
+  /** If `sought` is given, the search takes no shortcut and stops at the first
+   *  fault of that kind. */
   constructor(cluster: Cluster, sought?: Fault) {
     this.#cluster = cluster;
     this.#sought = sought;
@@ -198,8 +200,8 @@ class Search {
     }, before, move);
   }
 
-  /** Keeps each rule's first safety violation or, if it has none, its first
-   *  fault. */
+  /** Records a fault. For each rule, the first safety violation is kept, or the
+   *  first fault if there is no safety violation. */
   #note(fault: Fault, node?: SearchNode, last?: Move): void {
     const known = this.found.get(fault.rule)?.fault;
     if (known !== undefined && (known.isUnsafe || !fault.isUnsafe)) return;

@@ -1,5 +1,5 @@
-// Runs one election among three members, on the cluster's clock and a reliable
-// network. The winner creates a Pod for the ferry shop.
+// Runs one election among three members, on the simulated cluster's clock and a
+// reliable network. The winner creates a Pod for the example application.
 
 import type { ComponentContext, Millis, New, v1 } from '#engine';
 import type { MemberId, Seat } from '../contract.ts';
@@ -8,8 +8,8 @@ import { nameOf } from '../inputs.ts';
 import { stateText } from '../messages.ts';
 
 const MEMBERS = [0, 1, 2].map(nameOf);
-/** A member's election timeout is between one and two times this, as in
- *  etcd. */
+/** The base election timeout. As in etcd, each member's timeout is between one
+ *  and two times this value. */
 const ELECTION_MS: Millis = 1_000;
 const NETWORK_MS: Millis = 5;
 /** Stops an election that has no winner or in which members reply forever. */

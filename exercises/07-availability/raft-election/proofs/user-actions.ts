@@ -1,5 +1,5 @@
-// The setting for generated user actions: a timed election whose winner creates
-// a Pod.
+// Configures the tests that generate random user actions. Here, three Raft
+// members hold an election with timers, and the winner creates a Pod.
 
 import type { UserActions } from '#kit';
 

@@ -1,5 +1,6 @@
-// Separates the reflector from the informer, as client-go does. One turns lists
-// and watches into a stream of deltas, and the other applies them one by one.
+// Separates the reflector from the informer, as client-go does. The reflector
+// turns lists and watches into a stream of deltas, and the informer applies the
+// deltas one by one.
 
 import { ApiError, isExpired, keyOf } from '#engine';
 import type { ApiObject, Key, ResourceVersion } from '#engine';

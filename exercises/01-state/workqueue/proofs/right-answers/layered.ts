@@ -1,5 +1,5 @@
-// Three layers, as in client-go: a plain, a delaying and a rate-limiting queue.
-// Workers wait their turn on one chain of promises.
+// Three layers, as in client-go: a plain queue, a delaying queue and a
+// rate-limiting queue. Workers line up on a single chain of promises.
 
 import type { Key, Millis } from '#engine';
 import type { Clock, Workqueue } from '../../contract.ts';

@@ -1,5 +1,5 @@
 // Gives each queued key a sequence number. A zero-delay timer hands out keys
-// after all calls of an instant.
+// once all calls at the current instant have been made.
 
 import type { Key, Millis, Timer } from '#engine';
 import type { Clock, Workqueue } from '../../contract.ts';

@@ -24,8 +24,8 @@ export function choose(
 const RULES: readonly ((one: Emptied) => number)[] = [
   ({ kept, victims }) => victims.filter((each) => kept.has(each)).length,
   ({ victims }) => Math.max(...victims.map(priority)),
-  // Upstream sums the same way. No priority is below -2^31, so each victim adds
-  // to the cost.
+  // Upstream computes the same sum. No priority is below -2^31, so each victim
+  // adds to the cost.
   ({ victims }) => victims.reduce((sum, each) => sum + priority(each) + 2 ** 31,
     0),
   ({ victims }) => {

@@ -18,8 +18,8 @@ class Queues {
   readonly active = new Map<string, Entry>();
   readonly backingOff = new Map<string, Entry>();
   readonly parked = new Map<string, Entry>();
-  /** Counts cluster changes. If it grew during an attempt, the attempt may have
-   *  missed one. */
+  /** Counts cluster changes. If the count grew during a scheduling attempt, the
+   *  attempt may have missed a change. */
   moves = 0;
 
   all(): readonly Map<string, Entry>[] {
@@ -75,7 +75,8 @@ class Scheduler {
       if (old.metadata.uid !== pod.metadata.uid) this.#leave(old);
       // A terminating Pod cannot be bound, so release its reservation.
       if (!this.#isReady(pod) || isFinished(pod)) this.#leave(pod);
-      // Pods of a new generation may tolerate more than before.
+      // A new generation means that the spec changed, so the Pod may tolerate
+      // more taints than before.
       const isChanged = old.metadata.generation !== pod.metadata.generation;
       if (isFinished(pod) || isChanged) this.#move();
       this.#enter(pod);

@@ -1,5 +1,5 @@
-// Takes one step and returns. Each step changes the Pod, which triggers the
-// next call.
+// Each call of syncPod takes one step and returns. The step changes the Pod,
+// which triggers the next call.
 
 import type { v1 } from '#engine';
 import type { KubeletContext } from '../../contract.ts';

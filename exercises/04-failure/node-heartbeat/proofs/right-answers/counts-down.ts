@@ -1,5 +1,5 @@
 // Counts down each node's remaining grace period on every pass. A Lease renewal
-// resets it.
+// resets the countdown.
 
 import type { Millis, NodeName } from '#engine';
 import { keyOf, readyStatus } from '#engine';

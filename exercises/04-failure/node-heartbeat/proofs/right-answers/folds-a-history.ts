@@ -1,5 +1,6 @@
-// Mutates nothing in place: each pass builds a new table from the previous one
-// and the view, and reports the silent nodes in it.
+// Mutates nothing in place. Each pass builds a new table from the previous
+// table and the current cluster state, and reports the nodes in it that have
+// stopped sending heartbeats.
 
 import type { Key, Millis, NodeName, v1 } from '#engine';
 import { keyOf, readyStatus } from '#engine';

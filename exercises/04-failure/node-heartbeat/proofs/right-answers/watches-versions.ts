@@ -1,6 +1,6 @@
 // Ignores a Lease's spec and watches its resourceVersion, which every renewal
-// changes. It stores when each node's grace period ends, and groups the Pods by
-// node up front.
+// changes. This solution stores when each node's grace period ends, and groups
+// the Pods by node up front.
 
 import type { Key, Millis, NodeName, v1 } from '#engine';
 import { keyOf, readyStatus } from '#engine';

@@ -1,5 +1,6 @@
-// Uses a token bucket per zone, as upstream does. It holds one token and
-// refills at the zone's rate. Stage one counts down each node's grace period.
+// Uses a token bucket per zone, as upstream does. Each bucket holds one token
+// and refills at the zone's rate. The heartbeat monitor from stage one counts
+// down each node's grace period.
 
 import type { Millis, v1 } from '#engine';
 import { isOurs, NOT_READY, UNREACHABLE } from '../../contract.ts';

@@ -28,8 +28,8 @@ class Keeper {
   readonly #ctx: ComponentContext;
   readonly #sets;
   readonly #pods;
-  /** Pods that were created or adopted but are not in the cache as such yet, as
-   *  the API server returned them. */
+  /** Pods that were created or adopted, as the API server returned them. Each
+   *  stays here until the cache reflects that write. */
   readonly #made = new Map<string, v1.Pod>();
   readonly #deleted = new Set<string>();
 

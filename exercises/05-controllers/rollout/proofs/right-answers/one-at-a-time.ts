@@ -1,5 +1,6 @@
-// Changes one size by one Pod per step. It prefers the new version, then an
-// unavailable old Pod, then the newest old version.
+// Adds or removes one Pod per step. It first tries to resize the new version,
+// then to remove an unavailable old Pod, and then to shrink the newest old
+// version.
 
 import type { Rollout, Sizes } from '../../contract.ts';
 

@@ -6,8 +6,8 @@ import type { Answer, DnsRecord, Question } from '../../contract.ts';
 
 type Slice = discoveryv1.EndpointSlice;
 
-/** A record, with the labels before the Service's name and whether it applies
- *  only to a headless Service. */
+/** A cached record: the labels before the Service's name, the record itself,
+ *  and whether the record applies only to a headless Service. */
 type Entry = readonly [prefix: string, DnsRecord, isHeadless: boolean];
 
 const indexes = new Map<string, readonly Entry[]>();

@@ -1,7 +1,7 @@
-// Lists an endpoint that is in two slices twice, with half the weight each
-// time. A chance is the target's fraction of the remaining weight, rounded to
-// ten decimal places as in iptables. It drops connections with an empty list of
-// targets.
+// If an endpoint is in two slices, this solution lists it twice, with half the
+// weight each time. A target's chance is its fraction of the remaining weight,
+// rounded to ten decimal places as in iptables. To drop connections, the
+// solution returns an empty list of targets.
 
 import type { discoveryv1, NodeName, v1 } from '#engine';
 import type { Rule, Target } from '../../contract.ts';

@@ -1,5 +1,5 @@
 // Uses no loop. Each response sets the next timer, and a separate timer stops
-// the work. It also stops as soon as it reads another holder's name.
+// the work. The candidate also stops as soon as it reads another holder's name.
 
 import { isNotFound, keyParts } from '#engine';
 import type { Key } from '#engine';

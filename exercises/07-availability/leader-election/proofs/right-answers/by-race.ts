@@ -1,5 +1,5 @@
-// Races each of a leader's waits against its deadline, and throws to leave the
-// loop.
+// While leading, races every wait against the leader's deadline, and throws an
+// error to leave the loop.
 
 import { isNotFound, keyParts } from '#engine';
 import type { Key } from '#engine';

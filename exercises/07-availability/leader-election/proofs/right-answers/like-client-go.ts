@@ -1,5 +1,6 @@
-// Like client-go, it renews without reading first while its writes succeed,
-// takes the timestamp at the start of an attempt, and uses the extra 2 s.
+// Follows client-go. It renews without reading first as long as its writes
+// succeed, takes the timestamp at the start of an attempt, and starts its 10 s
+// deadline only at the next attempt, 2 s later.
 
 import { isNotFound, keyParts } from '#engine';
 import type { Key } from '#engine';

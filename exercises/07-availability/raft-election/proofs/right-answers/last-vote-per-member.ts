@@ -1,5 +1,6 @@
 // Remembers the last term in which each member granted its vote, and never
-// clears that. It also counts its campaigns, which no rule needs.
+// clears those entries. This solution also counts its campaigns, although no
+// rule requires that.
 
 import type {
   Action, Input, Message, Saved, Seat, State, Step,
