@@ -25,7 +25,7 @@ export function keepReplicas(ctx: ComponentContext): Reconcile {
     // that no longer match.
     void [adopt, release];
 
-    const active = own; // TODO 1: who of them counts?
+    const active = own; // TODO 1: which of these Pods count as replicas?
     const surplus = active.length - (set.spec.replicas ?? 1);
     if (surplus < 0) await create(ctx, set, -surplus);
     if (surplus > 0) await remove(ctx, active, surplus);
