@@ -1,6 +1,6 @@
 // Writes the feedback that a teacher hands back: one `learners/NAME.txt` per
-// learner, covering all of their exercises. Details of runs with the class's
-// secret seeds are left out.
+// learner, covering all of their exercises. If the class has a secret key,
+// the details of failures on hidden seeds are left out.
 
 import { createHash } from 'node:crypto';
 import { firstFailed, harmless, redact } from '@clusterwright/grader';

@@ -27,8 +27,8 @@ export interface RecordedVerdict extends RowName {
   readonly note?: string;
   /** A hash of all the inputs that the verdict depends on. */
   readonly from: string;
-  /** The verdict as reported, without details of runs with the class's secret
-   *  seeds. */
+  /** The verdict as reported. If the class has a secret key, the details of
+   *  failures on hidden seeds are left out. */
   readonly verdict: Verdict;
 }
 

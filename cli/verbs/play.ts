@@ -1,5 +1,5 @@
-// clusterwright play: shows a scenario as frames of nodes and Pods, one for
-// each moment at which something happens.
+// clusterwright play: shows a scenario as a series of frames. Each frame shows
+// the nodes and Pods at a moment when something happens.
 
 import { pictureLines } from '../play/render-frame.ts';
 import { picturesOf } from '../play/frames.ts';

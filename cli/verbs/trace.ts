@@ -1,5 +1,5 @@
-// clusterwright trace: sends requests into a scenario's cluster, and prints the
-// path of each, hop by hop.
+// clusterwright trace: sends requests into a scenario's cluster, and prints
+// each request's path, hop by hop.
 
 import type { Trace } from '@clusterwright/engine';
 import { harmless } from '@clusterwright/grader';
@@ -61,7 +61,8 @@ function countOf(text = '1'): number {
     harmless(text)}"`);
 }
 
-/** Formats one trace per distinct outcome, with how many requests had it. */
+/** Formats one trace per distinct outcome, with the number of requests that had
+ *  that outcome. */
 function tracesLines(traces: readonly Trace[], look: Look): readonly string[] {
   const endOf = ({ outcome, steps }: Trace): string =>
     `${outcome} ${steps.at(-1)?.says}`;

@@ -17,7 +17,8 @@ import { counted } from '../terminal/wrap.ts';
 import { diffLines } from './solution.ts';
 
 interface Version extends Written {
-  /** The points earned, or undefined if it was never graded with all seeds. */
+  /** The points earned, or undefined if this version never had a full grading
+   *  run (one with all seeds). */
   readonly points: number | undefined;
 }
 

@@ -1,5 +1,5 @@
-// clusterwright why: explains why a scenario's Pod was scheduled on its node,
-// or on none, and what would have helped.
+// clusterwright why: explains why a Pod in a scenario was scheduled on its
+// node, or why it stayed pending and what would have let it schedule.
 
 import { explainPod, schedulingAnnotations } from '@clusterwright/engine';
 import type {

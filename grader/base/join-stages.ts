@@ -1,14 +1,15 @@
-// Joins the stages of an exercise into the single file that a learner sees.
+// Joins the stages of a multi-stage exercise into the single file that a
+// learner sees.
 //
-// The starter, solution or contract of a later stage holds only that stage's
+// The starter, solution or contract.ts of a later stage holds only that stage's
 // code, and re-exports the rest from an earlier stage:
 //
 //   export * from '../kubelet-start/solution.ts';
 //
-// That makes it a complete module for the compiler. Here, each such line is
-// replaced by the code that it refers to. This also runs in the page, so it
-// relies on formatting instead of a parser: top-level statements must start in
-// the first column.
+// That makes the file a complete module for the compiler. Here, each such line
+// is replaced by the code that it refers to. This code also runs in the
+// browser, so it relies on formatting instead of a parser: top-level statements
+// must start in the first column.
 
 /** Returns a file's text by its path, such as 'exercises/a/b/solution.ts'. */
 type ReadFile = (path: string) => string;
@@ -45,8 +46,9 @@ const REGION = /^[ \t]*\/\/ #(?:end)?region\b.*\n/gm;
 const DECLARATION = new RegExp('^(?:export )?(?:async )?'
   + '(?:function\\*?|const|let|class|interface|type) (\\w+)', 'm');
 
-/** Returns the file as it would be saved next to the exercise's contract. A
- *  file that includes no other stage keeps its text and line numbers. */
+/** Returns the file with its earlier stages inlined, as it would be saved next
+ *  to the exercise's contract.ts. A file that includes no other stage keeps its
+ *  text and line numbers. */
 export function joinStages(path: string, read: ReadFile): string {
   const text = read(path);
   if (includedBy(path, text).length === 0) {
@@ -77,8 +79,8 @@ function joined(
   const text = read(path).replaceAll('\r\n', '\n');
   const own = parse(parents.length === 0 ? text : text.replace(REGION, ''));
   const imports = own.imports.flatMap(importsAfterJoining);
-  // As with modules, a file's own declarations take precedence over those that
-  // it re-exports by name, and those take precedence over `export *`.
+  // As in ES modules, a file's own declarations take precedence over named
+  // re-exports, and named re-exports take precedence over `export *`.
   const declared = new Set(own.blocks.map(({ name }) => name));
   const included = new Map<Block, readonly Block[]>();
   for (const isStar of [false, true]) {
@@ -96,8 +98,9 @@ function joined(
   return { head: own.head, imports, blocks };
 }
 
-/** Every stage's contract becomes the current one. Imports from another stage's
- *  code are dropped, because that code is now in the same file. */
+/** Imports from any stage's contract.ts are redirected to the current stage's.
+ *  Imports from another stage's code are dropped, because that code is now in
+ *  the same file. */
 function importsAfterJoining(each: Import): Import[] {
   if (each.from.endsWith('/contract.ts')) return [{ ...each, from: CONTRACT }];
   return each.from.startsWith('.') ? [] : [each];
@@ -129,7 +132,8 @@ function withoutEmptyStages(blocks: readonly Block[]): Block[] {
     !isHeading(block) || !isHeading(blocks[i + 1]));
 }
 
-/** Returns one import per module and kind, with the names that `body` uses. */
+/** Merges the imports from each module, keeping type imports separate. Only the
+ *  names that `body` uses are kept. */
 function mergeImports(imports: readonly Import[], body: string): Import[] {
   const code = body.replace(/\/\/.*|\/\*[^]*?\*\//g, '');
   const isUsed = (name: string): boolean =>

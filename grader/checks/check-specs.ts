@@ -1,5 +1,6 @@
-// Lists all checks of an exercise: those it declares, plus the built-in outcome
-// and recording checks.
+// Lists all checks of an exercise: the ones that it declares, plus the built-in
+// checks that compare with the reference solution and with recordings of a real
+// cluster.
 
 import { SAME_OUTCOME } from '../exercise/exercise.ts';
 import type { CheckSpec, ExerciseSpec } from '../exercise/exercise.ts';

@@ -1,6 +1,6 @@
-// The `same-outcome` check: in generated scenarios, the user-visible cluster
-// state must match that of the reference solution. It does not constrain how
-// the learner's code gets there.
+// The `same-outcome` check. In generated scenarios, the learner's code must
+// produce the same user-visible cluster state as the reference solution. The
+// check does not constrain how the code gets there.
 
 import { z } from 'zod';
 import type { Outcome } from '../kit/check.ts';
@@ -74,8 +74,9 @@ export function playedIn({ cluster, ended, run }: Trial): RunResult {
   return { outcome, ...ended && { ended: ended.message } };
 }
 
-/** Evaluates one check on a trial. `solved` returns the reference solution's
- *  result for the same trial, and is called only for `same-outcome`. */
+/** Evaluates one check on a trial (one run of a scenario). `solved` returns the
+ *  reference solution's result for the same trial, and is called only for the
+ *  `same-outcome` check. */
 export async function outcomeOn(
   { checks }: Exercise, id: string, trial: Trial,
   solved: () => Promise<RunResult>,
@@ -93,9 +94,9 @@ export function besideOutcome(
   return outcomeFrom({ world, solution, other, differences });
 }
 
-/** Converts a comparison into a check result. Undefined means that the runs
- *  match, which is a pass. A scenario with nothing to do passes vacuously, but
- *  an exercise always has others. */
+/** Converts a comparison of two runs into a check result. An undefined `apart`
+ *  means that the runs match, which is a pass. A scenario with nothing to do
+ *  passes trivially, but every exercise has other scenarios too. */
 export function outcomeFrom(apart: Divergence | undefined): Outcome {
   const failure = apart && failureIn(apart);
   return failure === undefined ? pass() : fail(failure);

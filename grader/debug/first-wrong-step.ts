@@ -1,13 +1,14 @@
-// Finds the first wrong step in the paired timelines of the learner's run and
-// the reference run: either the action that a failure names, or one that was
-// due but missing. A row that is equal in both runs is never marked.
+// Finds the first wrong step by comparing the learner's run with the reference
+// solution's run. That step is either the action that a failed check points to,
+// or an action that was due but missing. A step that is the same in both runs
+// is never marked.
 
 import { objectName, pairTimelines, partedRow } from '@clusterwright/engine';
 import type { EntryOf, JournalEntry, PairedRow } from '@clusterwright/engine';
 import type { Failure, Run } from '../kit/check.ts';
 
 export interface MarkedTimeline {
-  /** The paired timeline rows, in time order. */
+  /** The steps of both runs, paired into rows, in time order. */
   readonly rows: readonly PairedRow[];
   /** The row to mark as wrong, or undefined if no step differs. */
   readonly wrong?: PairedRow;
@@ -40,8 +41,9 @@ export function markedRows(
   return extra === undefined ? { rows } : { rows, wrong: extra };
 }
 
-/** Returns the journal entry that a failure names, if the learner's component
- *  caused it. Another actor's step is only the trigger, not the mistake. */
+/** Returns the event log entry that a failure points to, if the learner's
+ *  component caused that entry. Another component's step is only the trigger,
+ *  not the mistake. */
 export function stepNamed(
   { actor }: Run, { entries }: Pick<Failure, 'entries'>,
 ): JournalEntry | undefined {
@@ -53,7 +55,8 @@ export function stepNamed(
 /** Writes stored within this many milliseconds count as simultaneous. */
 const APART_MS = 50;
 
-/** Marks the learner's step as wrong, unless the reference took it too. */
+/** Marks the learner's step as wrong, unless the reference solution took the
+ *  same step. */
 function doneRows(
   rows: readonly PairedRow[], named: JournalEntry, yours: Run, reference: Run,
 ): MarkedTimeline {
@@ -71,16 +74,17 @@ function doneRows(
   return { rows: inOrder(rows, done, parted), wrong: parted[0]! };
 }
 
-/** Places a wrong request at its send time, which is what the sender controls.
- *  Times must match exactly, since the cluster can change within a
- *  millisecond. */
+/** Returns the row for a wrong request, placed at the time it was sent, because
+ *  that is the time that the sender controls. Send times must match exactly,
+ *  since the cluster can change within a millisecond. */
 function askedRow(
   row: PairedRow, named: EntryOf<'request'>, yours: Run, reference: Run,
 ): PairedRow | undefined {
   const same = nearestLike(named, reference);
   const at = same?.sentAt;
   if (at === named.sentAt) return undefined;
-  // Pair the two only if no other request by the learner matches more closely.
+  // Pair the two requests only if no other request by the learner is a closer
+  // match.
   const isIt = same !== undefined && nearestLike(same, yours) === named;
   return {
     ...row, at: named.sentAt / 1000, isEqual: false,
@@ -88,8 +92,8 @@ function askedRow(
   };
 }
 
-/** Finds the request in `run` with the same actor, key, verb and status code
- *  that was sent closest in time to the given one. */
+/** Finds the request in `run` that was sent closest in time to the given one,
+ *  among those with the same sender, object, verb and status code. */
 function nearestLike(
   { actor, key, code, request: { verb }, sentAt }: EntryOf<'request'>,
   run: Run,
@@ -102,16 +106,17 @@ function nearestLike(
     .toSorted((a, b) => apart(a) - apart(b))[0];
 }
 
-/** Whether the reference took this step by time `by` and the learner did
- *  not. */
+/** Whether the reference solution took this step by time `by` and the learner's
+ *  code did not. */
 function isMissing(row: PairedRow, { actor }: Run, by: number): boolean {
   return row.actor === actor && !row.isEqual && row.reference !== undefined
     && row.kind !== 'request' && row.at <= by
     && (row.yoursAt === undefined || row.yoursAt > by);
 }
 
-/** Returns the row that shares the most words with the failure. Ties go to the
- *  latest row, because earlier ones did not make the check fail. */
+/** Returns the timeline row whose text shares the most words with the failure
+ *  message. Ties go to the latest row, because earlier rows did not make the
+ *  check fail. */
 function nearestTo(
   { entries = [], expected = '', happened = '' }: Named,
   rows: readonly PairedRow[],

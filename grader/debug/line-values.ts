@@ -1,11 +1,11 @@
-// Extracts the variable values at each line of the learner's code from a run
-// that was instrumented with a probe after each statement.
+// Extracts the variable values at each line of the learner's code, from a run
+// in which the code was instrumented to log them after each statement.
 
 import type { Millis } from '@clusterwright/engine';
 import type { Run } from '../kit/check.ts';
 
 export interface Execution {
-  /** Virtual time. */
+  /** The simulated time at which the statement ran. */
   readonly at: Millis;
   readonly values: readonly (readonly [name: string, value: string])[];
   /** The value of the statement's condition, or the value that it returned. */
@@ -69,8 +69,8 @@ export function wordsOf({ values, result }: Execution): string[] {
   ];
 }
 
-/** Parses a probe record. It comes from the learner's code, so it is
- *  untrusted. */
+/** Parses a record logged by the instrumented code. The learner's code could
+ *  forge one, so it is untrusted. */
 function readSaid(text: string): readonly ProbeRecord[] {
   try {
     const said = JSON.parse(text.slice(MARK.length)) as unknown;

@@ -1,5 +1,6 @@
-// Finds the line of the learner's code that caused a wrong step, and its
-// variable values at that moment, from a run instrumented with probes.
+// Finds the line of the learner's code that caused a wrong step, and the
+// variable values at that moment. This needs a run in which the code was
+// instrumented to log its statements.
 
 import type { EntryOf, JournalEntry } from '@clusterwright/engine';
 import type { Failure, Run } from '../kit/check.ts';
@@ -27,8 +28,8 @@ interface ProbeRecord extends ProbedLine {
   readonly from?: ProbedLine;
 }
 
-/** A marked line (`Lens`) without its source text, which the grader adds
- *  later. */
+/** The line to blame for a failure (`Lens`), without its source text, which the
+ *  grader adds later. */
 export type FoundLens = Omit<Lens, 'code' | 'other'>
   & { readonly other?: Omit<OtherLine, 'code'> };
 
@@ -46,7 +47,7 @@ export function lensOf(run: Run, failure: Failure): FoundLens | undefined {
   const { asked, entries, isOrder, part } = failure;
   if (part !== undefined) return partOf(run, asked, part);
   if (asked !== undefined) return found(answering(run, failure), { isOrder });
-  // A failure without journal entries cannot be traced to a line.
+  // A failure that points to no event log entry cannot be traced to a line.
   if (entries?.length === 0) return undefined;
   const known = shownBy(run, failure);
   if (known !== undefined) return found(known);
@@ -62,8 +63,8 @@ export function lensOf(run: Run, failure: Failure): FoundLens | undefined {
     ?? last.findLast(({ isEnd }) => isEnd) ?? last.at(-1));
 }
 
-/** Finds the line that threw the error, or the return that skipped an object
- *  that the failure is about. */
+/** Finds the line that threw the error, or the `return` that skipped the object
+ *  named in the failure. */
 function shownBy(
   run: Run, { at, happened, about = [] }: Failure,
 ): Moment | undefined {
@@ -105,8 +106,8 @@ function saidIn(run: Run, until: number): Moment[] {
     .flatMap(({ at, text }) => readSaid(text).map((each) => ({ ...each, at })));
 }
 
-/** Marks a line, along with the related line that explains it best: the source
- *  of a wrong value, or the function's call site. */
+/** Returns the line to blame, along with the related line that best explains
+ *  it: either the source of a wrong value, or the function's call site. */
 function found(
   said: Moment | undefined, { isOrder, isGiven = true }: Blame = {},
 ): FoundLens | undefined {
@@ -141,8 +142,9 @@ function lensOn(
 }
 
 /** Finds the line that decided a test case's answer, skipping functions that
- *  only pass it on. If a similar case (`like`) correctly got the answer that is
- *  missing here, blames the function that produced it in that case. */
+ *  only pass the answer on. `like` is a similar case that correctly got the
+ *  answer that is missing here. If there is one, blames the function that
+ *  produced the answer in that case. */
 function decided(
   all: readonly Moment[], like: readonly Moment[],
 ): Moment | undefined {
@@ -151,8 +153,8 @@ function decided(
     ?? sourceIn(all) ?? all.at(-1);
 }
 
-/** Finds the first return of the final answer. If that is undefined, which any
- *  function may return, only the last return counts. */
+/** Finds the first `return` that produced the final answer. If the answer is
+ *  undefined, which any function may return, uses the last `return` instead. */
 function sourceIn(all: readonly Moment[]): Moment | undefined {
   const last = all.findLast(({ isEnd }) => isEnd);
   const hasAnswer = (last?.result ?? String(undefined)) !== String(undefined);
@@ -188,7 +190,8 @@ const METHODS: Readonly<Record<string, readonly string[]>> = {
   delete: ['delete'],
 };
 
-/** Returns the learner's call that produced a journal entry, if any. */
+/** Returns the call in the learner's code that produced an event log entry, if
+ *  any. */
 function callBehind(
   run: Run, entry: JournalEntry | undefined,
 ): CausingCall | undefined {
@@ -231,14 +234,14 @@ function madeBy(
   return all.findLast((each) => score(each) === most);
 }
 
-/** Returns the learner's API request that produced a journal entry. */
+/** Returns the learner's API request that produced an event log entry. */
 function requestOf(run: Run, entry: JournalEntry | undefined) {
   if (entry === undefined) return undefined;
   if (entry.kind === 'request') {
     return entry.actor === run.actor ? entry : undefined;
   }
-  // A harness may log a response while handling it, so follow the entry's
-  // cause.
+  // The exercise's harness may write a log line while handling a response, so
+  // look up the request that caused the line.
   if (entry.kind === 'says') {
     return run.of('request').find(({ actor, index }) =>
       actor === run.actor && index === entry.cause);
@@ -251,8 +254,8 @@ function requestOf(run: Run, entry: JournalEntry | undefined) {
     && isBetween(sentAt, at));
 }
 
-/** Parses a probe record. It comes from the learner's code, so it is
- *  untrusted. */
+/** Parses a record logged by the instrumented code. The learner's code could
+ *  forge one, so it is untrusted. */
 function readSaid(text: string): readonly ProbeRecord[] {
   try {
     const said = JSON.parse(text.slice(MARK.length)) as unknown;

@@ -1,6 +1,7 @@
-// Finds references to a lesson's numbered ideas in a hint or task, such as
-// 'lesson heartbeats, idea 5' or 'lesson mass-failure, ideas 2 to 4'. The site
-// turns them into links, and the CLI prints where to read them.
+// Finds references to the numbered sections of a lesson (called ideas) in a
+// hint or task, such as 'lesson heartbeats, idea 5' or 'lesson mass-failure,
+// ideas 2 to 4'. The site turns the references into links, and the CLI prints
+// where to read them.
 
 export interface NamedIdeas {
   /** Slug of the lesson. */

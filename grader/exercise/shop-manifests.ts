@@ -1,6 +1,6 @@
 // Manifests for the ferry shop demo: the `tickets` Deployment and its Service.
-// The simulator has no definition of their image, so by default it responds on
-// its container port.
+// The simulator does not know the Deployment's image, so the container gets the
+// default behavior of responding on its port.
 
 function tickets(replicas: number, cpu: string, more = ''): string {
   return `apiVersion: apps/v1

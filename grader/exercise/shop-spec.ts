@@ -1,5 +1,6 @@
-// Schema of an exercise's `shop` key, which configures the ferry shop demo: a
-// two-node cluster that runs the learner's component after it passes.
+// The schema of an exercise's `shop` key, which configures the ferry shop demo.
+// The demo is a two-node cluster that runs the learner's component once the
+// learner has passed the exercise.
 
 import { z } from 'zod';
 import type { ScenarioSpec } from './exercise.ts';
@@ -37,14 +38,14 @@ export const shopSchema = z.strictObject({
   name: z.string().min(1).max(30),
   /** A one- or two-word label for this exercise's part of the cluster. */
   part: z.string().min(1).max(12),
-  /** The slot that the learner's component fills. Defaults to the
-   *  exercise's. */
+  /** The name of the component that the learner's code replaces. Defaults to
+   *  the exercise's `slot`. */
   slot: z.string().optional(),
-  /** Options that the slot needs for the `cluster` command, such as
-   *  'dns=pods'. */
+  /** Extra options for the scenario's `cluster` command that this component
+   *  needs, such as 'dns=pods'. */
   cluster: z.string().regex(/^[\w=. -]{1,100}$/).optional(),
-  /** The component that performs the actions, if the learner's component only
-   *  enables them and writes nothing itself. */
+  /** The name of another component that performs the actions. Set this if the
+   *  learner's component only enables them and writes nothing itself. */
   through: z.string().optional(),
   /** Scenario steps, which may apply the manifests in SHOP_FILES. */
   steps: z.array(z.string().max(400)).min(1).max(20),
@@ -79,9 +80,9 @@ export function shopScenario(shop: ShopSpec): ScenarioSpec {
 /** Matches the manifest name in a step like `kubectl apply -f tickets.yaml`. */
 const FILE = /(?<=-f )[\w-]+\.yaml$/;
 
-/** Formats the demo as a session for the site's /cluster/ page, with the
- *  learner's `file` in `slot`. Commands in a session must have distinct
- *  times. */
+/** Formats the demo as a scenario for the site's /cluster/ page, with the
+ *  learner's `file` running as the component `slot`. That page requires every
+ *  command to have a different time. */
 export function shopText(
   shop: ShopSpec, { slot, file }: { slot: string; file: string },
 ): string {

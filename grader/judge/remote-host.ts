@@ -1,5 +1,6 @@
-// Runs trials on an engine in another thread or process. This file has both
-// ends of the protocol, which matches responses to requests by ID.
+// Lets the grader run a submission's scenarios in another thread or process.
+// This file has both ends of the protocol, which matches responses to requests
+// by ID.
 
 import type { Finding } from './finding.ts';
 import type { LineLocations } from '../debug/locate-line.ts';
@@ -94,7 +95,8 @@ export class RemoteEngine {
   }
 }
 
-/** The server end. `open` creates the host that runs a submission's trials. */
+/** The server end of the protocol. `open` creates the object that runs a
+ *  submission's scenarios. */
 export function serveTrials(
   link: Link, open: (submitted: Submitted) => Promise<TrialHost>,
 ): void {

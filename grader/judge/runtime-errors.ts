@@ -1,6 +1,7 @@
 // Detects JavaScript errors such as TypeError in the learner's code. A
-// controller's worker requeues after any error, which is right for API errors,
-// but code that reads a field of undefined must not pass even if it recovers.
+// controller's worker requeues after any error, which is right for API errors.
+// But code that reads a field of undefined must not pass, even if a retry
+// succeeds.
 
 import type { Trouble } from './finding.ts';
 import { MISTAKE_WORDS } from '../sandbox/error-messages.ts';
@@ -40,7 +41,8 @@ export function hasLine({ message }: Thrown): boolean {
   return HAS_LINE.test(message);
 }
 
-/** Matches a statement that starts with a client call, which is not awaited. */
+/** Matches a statement that starts with an API client call, which means that
+ *  the call is not awaited. */
 const UNAWAITED = /^\s*(?:[\w$.#]+\.)?client\.(?!events)\w+\.\w+\(/;
 /** The simulation kernel's message for a failed call that was never awaited. */
 const UNSEEN = 'nobody looked at a failed call';

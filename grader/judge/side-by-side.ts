@@ -1,6 +1,6 @@
 // Runs one scenario with the learner's component and again with the built-in
-// one, and summarizes where the runs differ. The site and the CLI show this
-// after a pass. It does not affect the score.
+// one, and summarizes where the runs differ. The site and the CLI show the
+// comparison once the learner has passed. It does not affect the score.
 
 import { pairTimelines } from '@clusterwright/engine';
 import type { Hop, SlotFill } from '@clusterwright/engine';
@@ -31,7 +31,8 @@ export interface SideBySide {
 
 export interface Sides {
   readonly yours: SlotFill;
-  /** Used when the engine has no built-in component for the slot. */
+  /** The exercise's reference solution. It is used for the comparison if the
+   *  engine has no built-in version of the component. */
   readonly solution: SlotFill;
   readonly hop: Hop;
 }
@@ -76,7 +77,8 @@ function stepsOf({ run }: Trial, other: Trial): readonly PairedStep[] {
     .filter((entry) => entry.kind !== 'says' || entry.trouble !== undefined);
   const rows = pairTimelines(deedsOf(run), deedsOf(other.run),
     { actor: run.actor, most: STEPS_MAX });
-  // Drop later rows, because each long run is truncated at a different step.
+  // Drop the remaining rows, because the two runs were cut off at different
+  // steps.
   return rows.slice(0, STEPS_MAX).map((row) => {
     const step = { ...row, isFirstWrong: false };
     Reflect.deleteProperty(step, 'entry');

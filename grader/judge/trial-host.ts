@@ -1,5 +1,6 @@
-// A trial host runs a submission's trials on an engine with its own sandbox.
-// The grader has one in its own thread, and may use more in parallel.
+// A trial host runs a submission's trials, each of which is one run of a
+// scenario. Every host has its own simulation engine and sandbox. The grader
+// has one host in its own thread, and may use more in parallel.
 
 import type { Hop, RealmEnd, SlotFill } from '@clusterwright/engine';
 import type { Outcome } from '../kit/check.ts';
@@ -22,35 +23,35 @@ import { playTrial } from './trial.ts';
 import type { Trial, TrialSpec } from './trial.ts';
 
 export interface TrialJob {
-  /** The slug of the trial's exercise: the submitted one or an earlier
-   *  stage. */
+  /** The slug of the exercise that the scenario belongs to: the submitted
+   *  exercise or one of its earlier stages. */
   readonly exercise: string;
   readonly spec: TrialSpec;
-  /** Checks that need no evidence, because an earlier trial already supplied
-   *  it. */
+  /** The IDs of checks whose failure details need not be collected, because an
+   *  earlier run already supplied them. */
   readonly shown: readonly string[];
 }
 
-/** A request to rerun a failed trial with probes, to find the lines at
- *  fault. */
+/** A request to rerun a failed scenario with the learner's code instrumented,
+ *  to find the lines at fault. */
 export interface TraceJob extends Pick<TrialJob, 'exercise' | 'spec'> {
-  /** The IDs of the checks that failed in this trial. */
+  /** The IDs of the checks that failed in this run. */
   readonly checks: readonly string[];
   /** The indices of the failed test cases, if the checks are based on cases. */
   readonly asked: readonly number[];
 }
 
 export interface TrialHost {
-  /** The preferred number of concurrent trials. */
+  /** The preferred number of scenarios to run concurrently. */
   readonly atOnce: number;
   /** Resolves when the host is ready. Rejects with SubmissionError if the
    *  program fails to load. */
   loaded(): Promise<void>;
-  /** Runs one trial. A crash or a missed deadline also ends the other trials
-   *  running on this host, and the next trial gets a fresh sandbox. */
+  /** Runs one scenario. A crash or a missed deadline also ends the other runs
+   *  in progress on this host, and the next run gets a fresh sandbox. */
   play(job: TrialJob): Promise<Finding>;
-  /** Reruns a trial and records the values at the learner's lines. Calls must
-   *  not overlap. */
+  /** Reruns a scenario and records the variable values at each line of the
+   *  learner's code. Calls must not overlap. */
   trace(job: TraceJob): Promise<LineLocations>;
   /** Stops any trials that are still running. */
   close(): Promise<void>;
@@ -60,7 +61,7 @@ export interface Played {
   readonly program: Program;
   /** The submitted exercise and its earlier stages. */
   readonly exercises: readonly Exercise[];
-  /** The reference solution, whose timeline is shown next to the learner's. */
+  /** The reference solution, whose steps are shown next to the learner's. */
   readonly reference: SlotFill;
 }
 
@@ -69,18 +70,18 @@ export interface HostTools {
   readonly hop: Hop;
 }
 
-/** The default number of concurrent trials. While one waits for the sandbox's
- *  thread, the other trials' clusters can advance in this one. */
+/** The default number of scenarios to run concurrently. While one run waits for
+ *  the sandbox's thread, the other runs can advance in this thread. */
 export const AT_ONCE = 4;
 
-/** A trial host that runs in the current thread. */
+/** Runs a submission's scenarios in the current thread. */
 export class LocalTrialHost implements TrialHost {
   readonly atOnce: number;
   readonly #played: Played;
   readonly #tools: HostTools;
   /** The current sandbox. Reset to undefined when it is closed or crashes. */
   #sandbox: Promise<Sandbox> | undefined;
-  /** The sandbox for rerunning failed trials with probes. */
+  /** The sandbox for rerunning failed scenarios with instrumented code. */
   #tracing: Promise<Sandbox> | undefined;
 
   constructor(played: Played, tools: HostTools) {
@@ -117,8 +118,9 @@ export class LocalTrialHost implements TrialHost {
     });
   }
 
-  /** Confirms a difference with more runs. It may be due to chance, or to user
-   *  commands that had different effects in the two runs. */
+  /** Confirms a difference from the reference solution with more runs. The
+   *  difference may be due to chance, or to user commands that had different
+   *  effects in the two runs. */
   async #confirmed(
     exercise: Exercise, { scenario, seed }: TrialSpec, mine: RunResult,
     shown: readonly string[],
@@ -134,7 +136,8 @@ export class LocalTrialHost implements TrialHost {
         : playedIn(await this.#playIn(sandbox, exercise, specIn(world, each)))),
     };
     const apart = await apartIn(scenario, seed, players);
-    // Only the first failing trial is reported, so don't minimize later ones.
+    // Only the first failing scenario is reported, so don't minimize later
+    // ones.
     if (apart === undefined || shown.includes(SAME_OUTCOME)) {
       return outcomeFrom(apart);
     }
@@ -148,11 +151,13 @@ export class LocalTrialHost implements TrialHost {
     const { program } = this.#played;
     if (program.traced === undefined) return lenses;
     const exercise = this.#exercise(slug);
-    // Test cases run once, in their own trial, so their sandbox is not cached.
+    // Test cases run only once, in a scenario of their own, so their sandbox is
+    // not cached.
     const opened = asked.length > 0 ? this.#open(tracedProgram(program, asked))
       : this.#tracing ??= this.#open(tracedProgram(program));
     const sandbox = await opened.catch((error: unknown) => {
-      // A name in the learner's file collides with one that the probe uses.
+      // A name in the learner's file collides with one that the instrumentation
+      // uses.
       if (error instanceof SubmissionError) return undefined;
       throw error;
     });
@@ -164,7 +169,8 @@ export class LocalTrialHost implements TrialHost {
     for (const check of checks) {
       const outcome = await outcomeOn(exercise, check, trial, () =>
         this.#solved(exercise, spec));
-      // Probes can change a run. If the check now passes, mark no line.
+      // Instrumentation can change a run. If the check passes this time, blame
+      // no line.
       const lens = outcome.holds ? undefined : lensOf(run, outcome.failure);
       if (lens !== undefined) lenses.set(check, lens);
     }
@@ -199,7 +205,8 @@ export class LocalTrialHost implements TrialHost {
     }
   }
 
-  /** Runs a trial in the sandbox, then frees the realms that it created. */
+  /** Runs a scenario in the sandbox, then frees the instances of the learner's
+   *  code that the run created. */
   async #playIn(
     sandbox: Sandbox, exercise: Exercise, spec: TrialSpec,
   ): Promise<Trial> {
@@ -217,7 +224,7 @@ export class LocalTrialHost implements TrialHost {
     }
   }
 
-  /** Returns the reference solution's outcome for a trial, from the cache. */
+  /** Returns the reference solution's cached result for a scenario and seed. */
   #solved(exercise: Exercise, spec: TrialSpec): Promise<RunResult> {
     return solved(spec, () => this.#reference(exercise, spec).then(playedIn));
   }
@@ -228,8 +235,8 @@ export class LocalTrialHost implements TrialHost {
   }
 }
 
-/** Whether a trial's early end also killed its sandbox. Exceeding a budget ends
- *  only that trial. */
+/** Whether a run that ended early also killed its sandbox. Exceeding a budget
+ *  ends only that run. */
 export function hasEndedSandbox({ ended }: Pick<Finding, 'ended'>): boolean {
   return ended !== undefined && ended.kind !== 'budget';
 }

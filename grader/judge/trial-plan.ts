@@ -1,8 +1,10 @@
-// Plans a submission's trials and their order. The verdict is the same whether
-// one engine runs them or several do in parallel. Each scenario runs once
-// first, shortest first, because that finds most bugs. The other seeds and
-// orderings follow, and then the earlier stages, which the learner already
-// passed with all seeds.
+// Plans the trials for a submission. A trial is one run of a scenario with a
+// given seed and message ordering. The verdict is the same whether the trials
+// run one by one or in parallel.
+//
+// Each scenario first runs once, shortest first, because that finds most bugs.
+// The other seeds and orderings follow. The exercise's earlier stages come
+// last, since the learner already passed them with all seeds.
 
 import type { Exercise } from '../exercise/exercise.ts';
 import type { Finding } from './finding.ts';
@@ -22,25 +24,28 @@ export interface PlanOptions {
   };
 }
 
-/** A trial and its position in the plan. */
+/** A trial (one run of a scenario) and its position in the run order. */
 export interface Play {
   readonly exercise: Exercise;
   readonly spec: TrialSpec;
   /** The sort key. Trials with lower ranks run first. */
   readonly rank: number;
-  /** Whether this is the first trial of its scenario. */
+  /** Whether this is the first run of its scenario. */
   readonly isFirst: boolean;
-  /** The rank after which this trial's alternative orderings run, if any. */
+  /** If the scenario is also run with other message orderings, the rank after
+   *  which those runs are sorted. */
   readonly orderingsAfter?: number;
 }
 
-/** The gap between ranks, larger than any scenario's number of orderings. */
+/** The gap between consecutive ranks. It leaves room for all the message
+ *  orderings of any scenario. */
 const PLACE = 10_000;
 /** The rank offset between stages, larger than any rank within one exercise. */
 const STAGE = 100_000 * PLACE;
 
-/** Returns the trials known up front: all those of the submitted exercise, then
- *  one per scenario of each earlier stage, except scenarios marked `own`. */
+/** Returns the runs that are known up front: every run of the submitted
+ *  exercise, then one run per scenario of each earlier stage. Scenarios marked
+ *  `own` are not repeated for later stages. */
 export function playsOf(
   exercises: readonly Exercise[], key: string, options: PlanOptions,
 ): Play[] {
@@ -76,8 +81,9 @@ function firstsOf(specs: readonly TrialSpec[]): TrialSpec[] {
     .toSorted((a, b) => isMade(a) - isMade(b) || runs(a) - runs(b));
 }
 
-/** Returns the extra trials that rerun a scenario's first seed with other
- *  message orderings. The first run supplies the number of choices. */
+/** Returns the extra runs that repeat a scenario's first seed with other
+ *  message orderings. `counts` comes from the first run, and gives the number
+ *  of choices that can be varied. */
 export function otherOrderings(
   { exercise, spec, orderingsAfter }: Play, { counts }: Finding,
 ): Play[] {

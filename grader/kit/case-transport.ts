@@ -1,8 +1,9 @@
 // Runs test cases in bulk against a learner's function that needs no cluster.
-// The harness runs them in the learner's realm and stores the outputs in a
-// ConfigMap. A check reads that from the journal and compares the outputs out
-// of reach of the learner's code. This file is loaded into the realm, so it may
-// import only modules that are available there.
+// The exercise's harness runs the cases inside the sandbox and stores the
+// outputs in a ConfigMap. A check then reads the ConfigMap from the
+// simulation's event log, and compares the outputs where the learner's code
+// cannot interfere. This file is loaded into the sandbox, so it may import only
+// modules that are available there.
 
 import type {
   ComponentContext, Informer, Millis, Process, v1,
@@ -43,12 +44,12 @@ export function deepFreeze<T>(value: T): T {
   return value;
 }
 
-/** A scenario sets this annotation on a node to make the harness run its
+/** A scenario sets this annotation on a node to start the exercise's test
  *  cases. */
 const ASK = 'clusterwright/questions';
 
 /** Whether a node's annotation requests the test cases named `about`. The name
- *  distinguishes stages that share a harness. */
+ *  is needed because several stages of an exercise can share a harness. */
 export function asksQuestions(node: v1.Node, about = 'all'): boolean {
   return node.metadata.annotations?.[ASK] === about;
 }
@@ -76,7 +77,8 @@ export function askWhenWanted<Asked>(
 }
 
 const ANSWERS = { namespace: 'default', name: 'answers' };
-/** Test cases to run before yielding, because each turn has a deadline. */
+/** How many test cases to run before yielding, because each uninterrupted
+ *  stretch of sandboxed code has a deadline. */
 const TURN = 500;
 /** Limits on the length and the number of distinct outputs, so that they fit in
  *  a ConfigMap. Correct code stays within both. */
@@ -138,8 +140,9 @@ export function describeThrown(error: unknown): string {
     : String(error)}`;
 }
 
-/** Describes the result of a function that should have returned a value
- *  synchronously: 'nothing' or 'a promise'. Returns undefined for any other. */
+/** Describes an invalid result from a function that should have returned a
+ *  value synchronously, as 'nothing' or 'a promise'. Returns undefined for any
+ *  other result. */
 export function describeMissing(given: unknown): string | undefined {
   if (given === undefined || given === null) return 'nothing';
   const isPromise = typeof (given as { then?: unknown }).then === 'function';

@@ -1,7 +1,8 @@
 // The runner for test cases, which call a learner's functions directly. The
-// harness runs the cases in the sandbox, and the outputs travel as strings
-// through the journal (case-transport.ts). They are checked outside the
-// sandbox, where the learner's code cannot interfere.
+// exercise's harness runs the cases in the sandbox. The outputs leave the
+// sandbox as strings, through the simulation's event log (see
+// case-transport.ts). They are checked outside, where the learner's code cannot
+// interfere.
 
 import { nodes } from '../../engine/realm.ts';
 import type {
@@ -14,14 +15,14 @@ import { perRun } from './journal-queries.ts';
 import { outcomeOf } from './rule-results.ts';
 import type { RuleResults } from './rule-results.ts';
 
-/** What is wrong with one output. A suite may add fields for its `review`,
- *  which are left out of the verdict. */
+/** What is wrong with one test case's output. A suite may add fields for its
+ *  `review` function to use. Those fields are left out of the verdict. */
 export interface CaseFault<Rule extends string = string>
   extends Omit<Failure, 'at' | 'asked'> {
   /** The id of the check that fails. */
   readonly rule: Rule;
-  /** The case whose line of code the verdict points at. The default is this
-   *  case. Set it to undefined to point at no line. */
+  /** The index of the test case that is traced to find the line to blame.
+   *  Defaults to this case. Set it to undefined to blame no line. */
   readonly asked?: number | undefined;
 }
 
@@ -38,8 +39,8 @@ export interface CaseContext<Rule extends string> {
   readonly outputs: readonly string[];
   /** Rules that earlier cases have broken. */
   readonly broken: ReadonlySet<Rule>;
-  /** Add each rule that this output shows the code to implement. A check earns
-   *  its points only if some run proves it. */
+  /** Add a rule to this set if the output shows that the code implements it. A
+   *  check earns its points only if its rule is proven in some run. */
   readonly proven: Set<Rule>;
 }
 
@@ -62,10 +63,11 @@ interface RunAll<Learner> {
 
 export type CaseSpec<Learner, Input, Fault extends CaseFault> =
   (RunEach<Learner, Input> | RunAll<Learner>) & {
-    /** Tells apart the suites of several stages. The default is 'all'. */
+    /** The suite's name, to tell apart the suites of an exercise's stages. The
+     *  default is 'all'. */
     readonly name?: string;
-    /** The scenario in which the harness calls `start`, if it does not leave
-     *  that to `serve`. */
+    /** The name of the scenario that runs the cases. Set this only if the
+     *  harness calls `start` itself instead of using `serve`. */
     readonly scenario?: string;
     /** The inputs, smallest first and in the same order on every call. */
     readonly inputs: () => Iterable<Input>;
@@ -87,22 +89,25 @@ export type CaseSpec<Learner, Input, Fault extends CaseFault> =
   };
 
 export interface CaseSuite<Learner, Rule extends string> {
-  /** For the harness. Runs the cases when a scenario sets the annotation
-   *  `clusterwright/questions=NAME` on a node. Pass the harness's node informer
-   *  if it has one. */
+  /** Call this from the exercise's harness. Runs the cases when a scenario sets
+   *  the annotation `clusterwright/questions=NAME` on a node. Pass the
+   *  harness's node informer if it has one. */
   serve(
     learner: Learner, ctx: ComponentContext, informer?: Informer<v1.Node>,
   ): void;
-  /** For the harness. Runs the cases right away, in a process of that name. */
+  /** Call this from the exercise's harness. Runs the cases right away, in a
+   *  process named `processName`. */
   start(learner: Learner, ctx: ComponentContext, processName?: string): void;
-  /** Whether this is the run in which the cases were run. */
+  /** Whether the test cases were executed in this simulation run. */
   ranIn(run: Run): boolean;
-  /** The first failure of each rule in that run, and the rules it proved. */
+  /** Grades the test cases executed in `run`. Returns the first failure of each
+   *  rule, and the rules that were proven. */
   results(run: Run): RuleResults<Rule>;
-  /** The same for outputs that were stored at the virtual time `at`. */
+  /** Like `results`, but grades the given outputs, which were stored at the
+   *  virtual time `at`. */
   grade(outputs: readonly string[], at?: Millis): RuleResults<Rule>;
-  /** Returns a check that reports the cases' result in their run, and behaves
-   *  like `check` in every other run. */
+  /** Wraps `check` so that it reports the test cases' result in the run that
+   *  executed them. In every other run, it behaves as before. */
   extend(check: Check): Check;
 }
 
@@ -173,8 +178,9 @@ function runOne<Learner, Input>(
   }
 }
 
-/** Returns `CaseSuite.grade`. It remembers its last result, because a verdict
- *  runs the cases more than once and most correct answers give equal output. */
+/** Builds `CaseSuite.grade`. The function caches its last result, because
+ *  grading runs the cases more than once, and most correct answers give the
+ *  same outputs. */
 function graderOf<Learner, Input, Fault extends CaseFault>(
   spec: CaseSpec<Learner, Input, Fault>,
 ): CaseSuite<Learner, Fault['rule']>['grade'] {

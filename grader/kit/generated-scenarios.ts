@@ -66,7 +66,7 @@ export interface UserActions {
   readonly also?: readonly ('taints' | 'demands')[];
   /** Whether Pods may have sidecars. Defaults to true. */
   readonly hasSidecars?: boolean;
-  /** A scenario without faults that exercises all of the learner's
+  /** A scenario without faults that covers all the work of the learner's
    *  component. */
   readonly usual: Pick<World, 'run' | 'steps' | 'files'>;
   /** A scenario step that makes a small change and can be repeated many

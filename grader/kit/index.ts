@@ -1,9 +1,9 @@
-// The exercise kit, which exercises import as `#kit`. See
+// The helpers for writing exercises, which exercises import as `#kit`. See
 // docs/writing-exercises.md.
 //
-// A sandbox gets only the modules behind the names that a harness imports
-// (sandbox/kit-imports.ts). Therefore every export is listed by name here,
-// except for the engine's hooks for learner code.
+// A sandbox includes only the modules that define the names that a harness
+// imports (see sandbox/kit-imports.ts). For that to work, every export is
+// listed by name here, except for the engine's hooks for learner code.
 
 export * from '../../engine/seams.ts';
 export { FOLLOWS_RECORDING, fail, pass, seconds } from './check.ts';

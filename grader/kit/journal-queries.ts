@@ -1,4 +1,5 @@
-// Queries of a run's journal that many exercises' checks need.
+// Common queries on a run's journal (the simulation's event log), for use in
+// exercises' checks.
 
 import type { EntryOf } from '@clusterwright/engine';
 import type { Run } from './check.ts';

@@ -10,10 +10,11 @@ export interface TimedCase {
   advance(now: Millis): boolean;
 }
 
-/** Advances every case once per virtual millisecond, so the learner's code has
- *  reacted to one step before the next arrives. The first case runs alone and
- *  the rest run together. If the second case repeats the first, a different
- *  result shows that the learner keeps state outside of their function. */
+/** Advances every case once per virtual millisecond, so that the learner's code
+ *  has reacted to one step before the next arrives. The first case runs alone
+ *  and the rest run together. A suite can repeat the first case as its second:
+ *  a different result then shows that the learner keeps state outside of their
+ *  function. */
 export async function runInLockstep(
   all: readonly TimedCase[], { clock }: Pick<ComponentContext, 'clock'>,
 ): Promise<void> {

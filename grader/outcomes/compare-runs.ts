@@ -19,7 +19,8 @@ export interface Divergence {
   readonly world: World;
   readonly solution: RunResult;
   readonly other: RunResult;
-  /** Can be empty if the only difference is that `other` ended early. */
+  /** The differences in cluster state. This can be empty if the only difference
+   *  is that `other` ended early. */
   readonly differences: readonly Difference[];
   /** A minimized scenario that still reproduces the first difference. */
   readonly needed?: World;
@@ -44,8 +45,8 @@ export async function apartIn(
 ): Promise<Divergence | undefined> {
   const found = await apartWith(world, seed, players);
   if (found === undefined) return undefined;
-  // A race rarely leaves an object missing for good, so one more seed is
-  // enough.
+  // A race rarely leaves an object missing permanently, so one more seed is
+  // enough to confirm such a difference.
   const isPlain = found.differences.length === 0 || found.differences
     .some(({ isAtEnd, path }) => isAtEnd && path.length === 0);
   const others = CONFIRMING.filter((each) => each !== seed);
@@ -55,9 +56,9 @@ export async function apartIn(
   return found;
 }
 
-/** Compares the two answers with one seed. A kubectl command that got different
- *  responses would make the runs diverge, so all such commands are removed and
- *  both answers are run again. */
+/** Compares the two answers with one seed. If a kubectl command got different
+ *  responses in the two runs, the runs would diverge for that reason alone. So
+ *  all such commands are removed, and both answers are run again. */
 export async function apartWith(
   world: World, seed: string, players: Players,
 ): Promise<Divergence | undefined> {

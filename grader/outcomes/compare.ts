@@ -1,12 +1,14 @@
-// Compares two outcomes. Brief differences are ignored, because one answer may
-// be faster. Only those that persist or remain at the end are reported.
+// Compares the user-visible cluster state of two runs. Brief differences are
+// ignored, because one answer may just be faster. Only differences that persist
+// or remain at the end are reported.
 
 import type { Outcome, Version } from './outcome.ts';
 
 export interface Difference {
   /** The key in `Outcome.courses` of the object or process that differs. */
   readonly name: string;
-  /** The start and end, in seconds, of the longest interval of difference. */
+  /** The start and end, in seconds, of the longest interval in which the runs
+   *  differ. */
   readonly from: number;
   readonly to: number;
   readonly isAtEnd: boolean;
@@ -34,8 +36,8 @@ export function compare(a: Outcome, b: Outcome): readonly Difference[] {
   }).sort((x, y) => x.from - y.from);
 }
 
-/** Whether the difference is only a late Event, or one that the reference
- *  lacks. */
+/** Whether the difference is only that an Event came late, or that the
+ *  reference run has no such Event. */
 function isMereTalk(name: string, { texts, isAtEnd }: Stretch): boolean {
   return name.startsWith('event ') && (!isAtEnd || texts[0] === '');
 }

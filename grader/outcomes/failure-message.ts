@@ -1,4 +1,4 @@
-// Turns a difference between two outcomes into a check's failure message.
+// Turns a difference between two runs into a check's failure message.
 
 import { objectName } from '@clusterwright/engine';
 import { parseDuration } from '../scenario/duration.ts';
@@ -81,7 +81,7 @@ function processSaid(container: string, value: string | undefined): string {
     : `${container} ${JSON.parse(value)}`;
 }
 
-/** Describes the last scenario step before the difference began. */
+/** Describes the last scenario step before the two runs began to differ. */
 function occasion(steps: readonly string[], from: number): string {
   const last = steps.map((step) => /^at (\S+) (.+)$/.exec(step))
     .findLast((found) => found !== null

@@ -1,4 +1,5 @@
-// Computes the user-visible outcome of a run, and compares two outcomes.
+// Computes the user-visible cluster state of a run, and compares it between two
+// runs.
 
 export { apartIn, apartWith, differencesIn } from './compare-runs.ts';
 export type { Divergence, Play, RunResult, Players } from './compare-runs.ts';

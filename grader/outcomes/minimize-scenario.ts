@@ -30,8 +30,8 @@ export async function neededOf(
       const found = await apartWith(worldOf(world, parts), seed, players);
       return found?.differences.some(same) ?? false;
     } catch (error) {
-      // A step can depend on a removed one, such as undoing a fault never
-      // injected.
+      // The smaller scenario is invalid if a step depends on a removed step,
+      // for example by undoing a fault that was never injected.
       if (error instanceof ScenarioError) return false;
       throw error;
     }
@@ -55,7 +55,8 @@ function partsOf({ steps, files = {} }: World): readonly Part[] {
   ];
 }
 
-/** Rebuilds a scenario from `parts`, dropping empty files and their steps. */
+/** Rebuilds a scenario from `parts`, dropping empty files and the steps that
+ *  use them. */
 function worldOf(world: World, parts: readonly Part[]): World {
   const files: Record<string, string> = {};
   for (const part of parts) {

@@ -4,16 +4,16 @@
 import type { ApiObject } from '@clusterwright/engine';
 
 /** Fields to ignore: timestamps, random IDs and addresses, counters and
- *  messages. A node's images are listed in pull order, and no component reads
- *  the two ReplicaSet counts. */
+ *  messages. A node's images are ignored because they are listed in pull order.
+ *  Two ReplicaSet counts are ignored because no component reads them. */
 const FREE_FIELDS = new RegExp('^(uid|resourceVersion|generation|managedFields'
   + '|containerID|podIPs?|hostIPs?|clusterIPs?|observedGeneration|imageID'
   + '|message|selfLink|restartCount|lastState|images'
   + '|fullyLabeledReplicas|terminatingReplicas'
   + '|.*(Time|Timestamp|At))$');
 
-/** Ignored because the kubelet's last status update races with sandbox
- *  removal. */
+/** This Pod condition is ignored, because the kubelet's last status update
+ *  races with the removal of the Pod sandbox. */
 const FREE_CONDITION = 'PodReadyToStartContainers';
 
 const GENERATED_VOLUME = /^kube-api-access-\w+$/;

@@ -25,9 +25,9 @@ export interface Outcome {
   readonly endedAt: number;
 }
 
-/** Resources that hold reports and heartbeats, which are not compared as
- *  objects. The graded component's Events are recorded separately, because
- *  users do read them. */
+/** Resources that hold reports and heartbeats, and are left out of the
+ *  comparison. The graded component's Events are recorded separately, because
+ *  users do read those. */
 const UNSEEN = new Set([
   'events', 'events.events.k8s.io', 'leases.coordination.k8s.io',
   'endpointslices.discovery.k8s.io',
@@ -42,8 +42,8 @@ const MISTAKES = new Set(['AlreadyExists', 'BadRequest', 'Forbidden',
 /** The most requests that an idle component may send in a run's last minute. */
 const REQUESTS_MAX = 600;
 
-/** Builds a run's outcome from its journal. `endedAt` is in seconds, and
- *  `actor` is the component being graded. */
+/** Builds a run's outcome from the simulation's event log. `endedAt` is in
+ *  seconds, and `actor` is the name of the component being graded. */
 export function outcomeOf(
   entries: Iterable<JournalEntry>, endedAt: number, actor?: string,
 ): Outcome {
@@ -71,8 +71,8 @@ export function outcomeOf(
   return { courses: courses.all, answers, endedAt };
 }
 
-/** Returns the seconds in which kubectl got different responses in the two
- *  runs. */
+/** Returns the times, in seconds, at which kubectl got different responses in
+ *  the two runs. */
 export function otherAnswers(a: Outcome, b: Outcome): readonly number[] {
   const seconds = new Set([...a.answers.keys(), ...b.answers.keys()]);
   return [...seconds].sort((x, y) => x - y)
@@ -118,8 +118,8 @@ class Histories {
     this.#note(name, at, after === undefined ? '' : textOf(after));
     if (before === undefined && after !== undefined) {
       this.#madeAt.set(name, at);
-      // A wrong initial value can mislead others even if it is soon
-      // overwritten.
+      // Compare the initial state too. A wrong value can mislead other
+      // components even if it is soon overwritten.
       this.#note(`first state of ${name}`, at, textOf(after));
     }
   }

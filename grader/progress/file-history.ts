@@ -1,6 +1,7 @@
 // Decides which earlier versions of a learner's file to keep: the latest 30,
-// the last of each day, and any that were overwritten as a whole. The limits
-// are 100 versions and 2,000,000 characters. Duplicates are kept once.
+// the last of each day, and any that were replaced wholesale rather than
+// edited. The limits are 100 versions and 2,000,000 characters. Duplicates are
+// kept once.
 
 import type { Written } from './schema.ts';
 

@@ -1,6 +1,6 @@
 // Merges two copies of a learner's progress, from different devices, tabs, or
-// the site and the CLI. The newer code wins and the older goes into the
-// history, so that clock skew cannot lose work.
+// the site and the CLI. The newer code wins. The older code goes into the
+// version history, so that no work is lost if the clocks disagree.
 
 import { keptOf, newestFirst } from './file-history.ts';
 import type { ExerciseProgress, Progress, Written } from './schema.ts';

@@ -1,6 +1,7 @@
 // Migrates version 1 of the progress format, which has two variants. The CLI's
-// already uses version 2's field names. The site's has `points`, `status` and
-// `hintsSeen`, which a tab opened before an update still writes.
+// variant already uses version 2's field names. The site's variant has
+// `points`, `status` and `hintsSeen`, and is still written by browser tabs that
+// were opened before an update.
 
 import type { ExerciseProgress } from './schema.ts';
 

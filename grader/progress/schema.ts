@@ -1,6 +1,6 @@
 // The JSON format (version 2) in which the site and the CLI store, export and
-// import a learner's progress. Readers preserve unknown fields and exercises,
-// so a newer course can add them without a version change.
+// import a learner's progress. Unknown fields and exercises are preserved when
+// reading, so a newer course can add them without a version change.
 
 import * as z from 'zod/mini';
 import { en } from 'zod/locales';
@@ -44,8 +44,8 @@ const writtenSchema = z.looseObject({
   text,
   /** When this version was last edited. */
   savedAt: time,
-  /** Whether this version was overwritten as a whole: by the starter, the
-   *  solution, or code from a link, a file or another tab. */
+  /** Whether this version was replaced wholesale rather than edited: by the
+   *  starter, the solution, or code from a link, a file or another tab. */
   isReplaced: z.optional(z.boolean()),
 });
 
@@ -54,7 +54,7 @@ const exerciseSchema = z.looseObject({
    *  code is in the work folder. */
   text: z.optional(text),
   savedAt: z.optional(time),
-  /** Earlier versions of the code, newest first. See earlier.ts for the
+  /** Earlier versions of the code, newest first. See file-history.ts for the
    *  limits. */
   earlier: z.optional(z.array(writtenSchema)),
   /** The best score from a run with all seeds. */
@@ -64,7 +64,7 @@ const exerciseSchema = z.looseObject({
   failed: z.optional(z.looseObject({
     check: name, replay: z.optional(replaySchema),
   })),
-  /** How many of its three hints the learner has seen, by check ID. */
+  /** How many of each check's three hints the learner has seen, by check ID. */
   hints: z.optional(z.record(z.string(), count)),
 });
 
@@ -80,8 +80,8 @@ export type Progress = z.output<typeof progressSchema>;
 /** Thrown for an invalid progress file. The message is a sentence fragment. */
 export class ProgressError extends Error {
   override readonly name = 'ProgressError';
-  /** Whether the file came from a newer version of the course, so may be
-   *  valid. */
+  /** Whether the file came from a newer version of the course. If so, it may
+   *  well be valid. */
   readonly isNewer: boolean;
 
   constructor(message: string, isNewer = false) {

@@ -1,15 +1,16 @@
-// The allowlist of built-in members in the sandbox: those of ES2023, which all
-// supported browsers have and the editor suggests. Code that used a newer one
-// would pass in some runtimes and fail in others. Tests compare the list with
-// the pinned Node and TypeScript's library. Like globals.ts, it has no imports.
+// The built-in methods and properties that sandboxed code may use. These are
+// the members of ES2023, which all supported browsers have and the editor
+// suggests. Code that used a newer member would pass in some runtimes and fail
+// in others. Tests compare the list with the pinned Node and TypeScript's
+// library. Like globals.ts, this file has no imports.
 
 const FROM_TEXT = 'from of';
 const ITERATOR = 'next @toStringTag';
 const CLASS_OF_FUNCTIONS = '@toStringTag';
 const GENERATOR = 'next return throw @toStringTag';
 
-/** The allowed member names by object path, except those in EVERYWHERE.
- *  `@iterator` stands for Symbol.iterator. */
+/** The allowed member names for each built-in object, in addition to those in
+ *  EVERYWHERE. `@iterator` stands for Symbol.iterator. */
 const MEMBERS: Readonly<Record<string, string>> = {
   'Object': `assign create defineProperties defineProperty entries freeze
     fromEntries getOwnPropertyDescriptor getOwnPropertyDescriptors
@@ -57,8 +58,9 @@ const MEMBERS: Readonly<Record<string, string>> = {
   'Boolean.prototype': 'toString valueOf',
   'RegExp': `$1 $2 $3 $4 $5 $6 $7 $8 $9 $& $' $+ $_ $\` input lastMatch
     lastParen leftContext rightContext @species`,
-  // unicodeSets stays because V8's regexes are ten times slower without it.
-  // That is harmless, since patterns with the `v` flag are rejected.
+  // unicodeSets is newer than ES2023, but V8's regexes are ten times slower
+  // without it. Keeping it is harmless, since patterns with the `v` flag are
+  // rejected.
   'RegExp.prototype': `compile dotAll exec flags global hasIndices ignoreCase
     multiline source sticky test toString unicode unicodeSets @match @matchAll
     @replace @search @split`,
@@ -110,7 +112,8 @@ const MEMBERS: Readonly<Record<string, string>> = {
   'the iterator of matchAll': ITERATOR,
 };
 
-/** The classes within each of these two lists have the same members. */
+/** All of these error classes have the same members, and so do all of the typed
+ *  array classes. */
 const ERRORS: readonly string[] = [
   'AggregateError', 'EvalError', 'RangeError', 'ReferenceError',
   'SyntaxError', 'TypeError', 'URIError',
@@ -129,8 +132,8 @@ const EVERYWHERE: readonly string[] = [
 const WITHOUT_CLASS: readonly string[] = [
   'Iterator.prototype', 'AsyncIterator.prototype',
 ];
-/** These symbols are newer than ES2023 but cannot be deleted, so they are added
- *  to the JavaScript engines that lack them. */
+/** These symbols are newer than ES2023, but cannot be deleted. For consistency,
+ *  they are added to the JavaScript engines that lack them. */
 const SYMBOLS_THAT_STAY: readonly string[] = ['asyncDispose', 'dispose'];
 
 /** A built-in object and its allowed member names, each surrounded by spaces.

@@ -33,7 +33,8 @@ export function compileModule(path: string, source: string): CompiledModule {
   return compiled;
 }
 
-/** Surrounds a path in the text until the text is split into a template. */
+/** A temporary marker on both sides of each module path in the compiled code.
+ *  The code is later split at these markers to form a template. */
 const PATH_MARK = '\0path\0';
 
 function compile(path: string, source: string): CompiledModule {

@@ -1,10 +1,11 @@
 // Type declarations for the globals that the sandbox removes. With these, the
-// editor names the replacement instead of suggesting the DOM type library.
+// editor's error message says what to use instead, rather than suggesting the
+// DOM type library.
 
 import { INSTEAD, METHODS_INSTEAD } from './globals.ts';
 
-/** TypeScript's standard library already declares these and takes
- *  precedence. */
+/** The globals that TypeScript's standard library already declares. Its
+ *  declarations take precedence over ours. */
 const OF_LIBRARY: readonly string[] = [
   'Atomics', 'Date', 'FinalizationRegistry', 'Function', 'Intl',
   'SharedArrayBuffer', 'WeakRef', 'eval',
@@ -19,9 +20,9 @@ ${['debug', 'error', 'info', 'log', 'warn'].map((name) =>
 };
 `;
 
-/** Returns the contents of a .d.ts file. The advice is in the type's name, so
- *  it appears in errors: "Property 'log' does not exist on type 'NotThere<"use
- *  ctx.log">'". */
+/** Returns the contents of a .d.ts file for the removed globals. The advice is
+ *  part of the type's name, so that it appears in errors: "Property 'log' does
+ *  not exist on type 'NotThere<"use ctx.log">'". */
 export function globalTypes(): string {
   const variables = Object.entries(INSTEAD)
     .filter(([name]) => !OF_LIBRARY.includes(name))

@@ -1,4 +1,5 @@
-// Rewrites a learner's JavaScript so that it behaves the same in all engines:
+// Rewrites a learner's JavaScript so that it behaves the same in all JavaScript
+// engines:
 //
 // - Caught errors are normalized before the learner's code sees them.
 // - Tail calls are wrapped in an identity function. Otherwise WebKit drops the

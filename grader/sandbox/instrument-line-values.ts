@@ -13,8 +13,8 @@ export function valued(file: string, javaScript: string): string {
     file, javaScript, ts.ScriptTarget.ES2023, true, ts.ScriptKind.JS,
   );
   const edits: Edit[] = [];
-  /** Lines that already have a probe. A second one on a line would be
-   *  ambiguous. */
+  /** The lines that already have a probe (a call that records their values). A
+   *  second probe on the same line would be ambiguous. */
   const told = new Set<number>();
   const lineAt = (at: number): number =>
     source.getLineAndCharacterOfPosition(at).line + 1;

@@ -1,6 +1,7 @@
-// Instruments a learner's JavaScript with a probe at each statement that
-// returns or makes a call. A failed trial is rerun with it, so that the verdict
-// can show the line at fault and its values. Line numbers are preserved.
+// Instruments a learner's JavaScript by adding a probe (a call that records
+// values) to each statement that returns or makes a call. A failed scenario is
+// rerun with the instrumented code, so that the verdict can show the line at
+// fault and its values. Line numbers are preserved.
 
 import ts from 'typescript';
 import { PROBE } from './sandbox.ts';
@@ -8,7 +9,8 @@ import { edited } from './text-edits.ts';
 import type { Edit } from './text-edits.ts';
 
 const NAMES_MAX = 6;
-/** The variable that holds the current function's probe frame. */
+/** The name of the injected variable that holds the trace state of the current
+ *  function call. */
 const FRAME = '$frame';
 
 /** Inserts the probes into `javaScript`, a module with its types stripped. */
@@ -154,8 +156,9 @@ function hasCall(node: ts.Node): boolean {
   return ts.forEachChild(node, hasCall) ?? false;
 }
 
-/** Returns the variables to show for a statement: those that it or its
- *  enclosing `if` conditions use, or else the function's parameters. */
+/** Returns the variables to show for a statement: those used by the statement
+ *  or by its enclosing `if` conditions. If there are none, returns the
+ *  function's parameters. */
 function namesAt(node: ts.Node): string[] {
   const known = declaredBefore(node);
   const found = new Set(valuesIn(node, known));

@@ -1,10 +1,11 @@
 // Rewrites imports from `#kit` into imports from the modules that define each
-// name. A sandbox contains every module that is imported, so following the
-// kit's index file would add the kubelet and the scheduler to every exercise.
+// name. A sandbox contains every module that is imported. Going through the
+// kit's index file would therefore add the kubelet and the scheduler to every
+// exercise's sandbox.
 
 const KIT_FOLDER = 'grader/kit';
 const KIT_INDEX = `${KIT_FOLDER}/index.ts`;
-/** The module that defines every name that the kit's index does not list. */
+/** Any name that the kit's index file does not list comes from this module. */
 const SEAMS = 'engine/seams.ts';
 
 const KIT_IMPORT = /^import\s*\{([^}]*)\}\s*from\s*['"]#kit['"];?/gm;

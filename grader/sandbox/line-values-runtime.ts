@@ -1,6 +1,7 @@
-// The runtime for the probes that show a learner the values at each line. It
-// records the first and last few executions of a line in each instant of
-// virtual time, and logs them when the instant ends.
+// Records the variable values at each line of instrumented learner code, so
+// that they can be shown to the learner. For each instant of virtual time, it
+// keeps the first and last few executions of a line, and logs them when the
+// instant ends.
 
 import { atEnd, isData, textOf } from './trace-runtime.ts';
 

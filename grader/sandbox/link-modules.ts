@@ -1,23 +1,25 @@
-// Links compiled modules into an exercise's ground: the sandbox program
-// without the learner's file. Most modules are the same for every exercise, so
-// the site ships them once and links in the page. That is why this file must
-// not import the TypeScript compiler.
+// Links compiled modules into an exercise's `Ground`, which is the sandbox
+// program without the learner's file. Most modules are the same for every
+// exercise, so the site ships them once and links them in the browser. That is
+// why this file must not import the TypeScript compiler.
 
 import type { ModuleText } from './sandbox.ts';
 import type { Ground } from './index.ts';
 
-/** A module's JavaScript, split wherever it names a module. Even entries are
- *  text, and odd entries are the paths of the modules named there. */
+/** A module's JavaScript, split wherever it refers to another module. Even
+ *  entries are code, and odd entries are the paths of the modules referred
+ *  to. */
 export type ModuleTemplate = readonly string[];
 
 /** Templates by the path of their source file. */
 export type ModuleTemplates = Readonly<Record<string, ModuleTemplate>>;
 
-/** Literal text, or the place where a compiled module goes. */
+/** A piece of source code: literal text, or a placeholder for a compiled
+ *  module. */
 export type Section = string | { readonly path: string };
 
 /** A sandbox program without the learner's file, before its modules are linked
- *  in. It refers to them by path and is plain JSON. */
+ *  in. The program is plain JSON, and refers to the modules by path. */
 export interface UnlinkedGround extends Omit<Ground, 'modules'> {
   /** The main module, without its source code. */
   readonly main: Omit<ModuleText, 'parts'>;

@@ -24,7 +24,8 @@ const PLAIN: readonly (readonly [signs: string, plain: string])[] = [
 /** Matches a typographic closing quote, but not an apostrophe within a word. */
 const CLOSING = /[‘’′´“”″»](?![\p{L}\p{N}])/u;
 
-/** Returns the first of a file's syntax errors that such a character caused. */
+/** Returns the first syntax error in a file that a lookalike character
+ *  caused. */
 export function misplacedIn(
   { text }: ts.SourceFile,
   errors: readonly ts.DiagnosticWithLocation[],

@@ -15,8 +15,8 @@ interface Frame {
   getLineNumber(): number | null;
 }
 
-/** Firefox defines `stack` as a prototype getter, and other engines per
- *  error. */
+/** Firefox defines `stack` as a getter on the prototype. Other engines define
+ *  it on each error. */
 const { get: stackGetter } =
   Reflect.getOwnPropertyDescriptor(Error.prototype, 'stack') ?? {};
 
@@ -49,7 +49,7 @@ export function nameModule(address: string, name: string): void {
 }
 
 /** Normalizes every error that the program constructs or receives as a promise
- *  rejection. hooks.ts handles the errors in `catch` clauses. */
+ *  rejection. insert-error-hooks.ts handles the errors in `catch` clauses. */
 export function closeErrors(global: object): void {
   const classes = global as Record<string, ErrorConstructor>;
   const asksForText = prepareStacks(classes['Error']!);
@@ -129,7 +129,8 @@ export function caught<T>(error: T): T {
   return error;
 }
 
-/** An identity function that hooks.ts wraps around return values. */
+/** An identity function that insert-error-hooks.ts wraps around return
+ *  values. */
 export function handedBack<T>(value: T): T {
   return value;
 }
@@ -184,8 +185,9 @@ function innermost(
 ): string | undefined {
   const all = found.filter((place) => place !== undefined);
   if (!STACK_IS_FULL.test(message)) return all[0];
-  // Stack sizes vary, so each engine overflows at a different call. Report the
-  // first line among the frames that repeat most, which form the recursion.
+  // Stack sizes vary, so each JavaScript engine overflows at a different call.
+  // The frames that repeat most form the recursion, so report the first line
+  // among them.
   const counts = new Map<string, number>();
   for (const place of all) counts.set(place, (counts.get(place) ?? 0) + 1);
   const most = Math.max(...counts.values());

@@ -1,9 +1,10 @@
-// Finds the functions that a learner's file must export for the harness to
-// call. The exercise's contract declares them in the `Learner` interface.
+// Finds the functions that a learner's file must export. The exercise's
+// contract.ts declares them in the `Learner` interface.
 
 import ts from 'typescript';
 
-/** Returns the names of the required members of a contract's `Learner`. */
+/** Returns the names of the required members of the `Learner` interface in an
+ *  exercise's contract.ts. */
 export function calledIn(contract: string): readonly string[] {
   const source = ts.createSourceFile('contract.ts', contract,
     ts.ScriptTarget.ES2023);
@@ -15,8 +16,8 @@ export function calledIn(contract: string): readonly string[] {
       : []));
 }
 
-/** Returns the line that declares `name`, to point at a missing `export`, or 1
- *  if there is no such declaration. */
+/** Returns the number of the line that declares `name`, or 1 if there is none.
+ *  An error about a missing `export` points at this line. */
 export function lineOf(name: string, text: string): number {
   const declared = new RegExp(
     String.raw`^(?:async\s+)?(?:function\*?|const|let|var|class)\s+${name}\b`);

@@ -1,7 +1,8 @@
-// The runtime for the probes that trace.ts inserts into learner code. It
-// records the latest statements with their values, callers and callees'
-// results, and logs them at the end of each instant of virtual time. Like
-// globals.ts, it has no imports.
+// The runtime for the probe calls that instrument-trace.ts inserts into learner
+// code. It records the latest statements, with their values, their callers, and
+// the results of the functions that they called. The records are logged at the
+// end of each instant of virtual time. Like globals.ts, this file has no
+// imports.
 
 type Values = () => readonly unknown[];
 
@@ -17,10 +18,11 @@ interface Seen {
   readonly makers: readonly Seen[];
   /** The returned value. Absent if the statement returns nothing. */
   result?: readonly [unknown];
-  /** The final statement of the last learner function that this one called. */
+  /** The final statement of the last learner function that this statement
+   *  called. */
   told?: Seen;
-  /** The final statement of the last function called earlier in the same
-   *  frame. */
+  /** The final statement of the last function that an earlier statement in this
+   *  stack frame called. */
   readonly before: Seen | undefined;
   /** Set if the function returned at this statement. */
   isEnd?: true;
@@ -80,7 +82,8 @@ class Frame {
   /** The final statement of the last function that this frame called. */
   last: Seen | undefined;
   readonly #makers = new Map<string, Seen>();
-  /** Whether the function has awaited, after which its caller has moved on. */
+  /** Whether the function has reached an `await`. After that, its caller has
+   *  moved on. */
   #hasWaited = false;
 
   constructor(line: number) {
@@ -134,8 +137,8 @@ class Frame {
     return (result) => {
       running = others;
       told.result = [result];
-      // Callbacks without calls are mostly search predicates, so don't log
-      // them.
+      // A callback that makes no calls is usually a search predicate, so don't
+      // log it.
       keep(told, values, calls.length > 0);
       if (told.told !== undefined && before !== undefined) {
         before.told = told.told;
@@ -274,8 +277,8 @@ export function textOf(value: unknown): string {
     : shown(shortestFirst(short)).slice(0, TEXT_MAX);
 }
 
-/** Sorts fields shortest first, so that as many as possible survive
- *  truncation. */
+/** Sorts an object's fields shortest first, so that as many as possible remain
+ *  after the text is truncated. */
 function shortestFirst(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(shortestFirst);
   if (typeof value !== 'object' || value === null
@@ -288,8 +291,8 @@ function shortestFirst(value: unknown): unknown {
   return Object.fromEntries(fields.sort((a, b) => length(a) - length(b)));
 }
 
-/** Whether a value is plain data. Functions and objects with methods, such as
- *  the context, don't help explain a decision. */
+/** Whether a value is plain data, and so worth showing. Functions and objects
+ *  with methods, such as the context, don't help explain what the code did. */
 export function isData(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) {
     return typeof value !== 'function';

@@ -1,5 +1,5 @@
-// Detects files that are not plain source code by accident: a Markdown code
-// fence, a saved web page, or an RTF document.
+// Detects a submitted file that accidentally holds something other than plain
+// source code: a Markdown code fence, a saved web page, or an RTF document.
 
 const KINDS: readonly (readonly [begin: RegExp, words: string])[] = [
   [/^\s*(?=```)/,

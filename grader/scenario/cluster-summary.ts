@@ -95,7 +95,8 @@ function countedNode(node: v1.Node, pods: readonly v1.Pod[]): CountedNode {
   };
 }
 
-/** The node has not reported, so the Pod's last state may be out of date. */
+/** Marks a Pod's state as last known, for a Pod whose node has stopped
+ *  reporting. */
 function lastKnown(pod: CountedPod): CountedPod {
   return { ...pod, fill: 'unknown', label: `${pod.label}, last known` };
 }
@@ -145,22 +146,23 @@ function isPart(object: ApiObject): boolean {
     kind === owner?.kind && workload?.isScaled);
 }
 
-/** Returns the singular name ('deployment'), or a short name ('pdb') if
- *  long. */
+/** Returns a resource's singular name, such as 'deployment'. If that is too
+ *  long, returns a short name, such as 'pdb'. */
 function shortName({ singular, shortNames }: Resource): string {
   return singular.length > LONG ? shortNames[0] ?? singular : singular;
 }
 
 const LONG = 'statefulset'.length;
 
-/** Journal topics that are omitted from the summary timeline. */
+/** The topics of event log entries that are left out of the summary of a
+ *  run. */
 const QUIET = new Set([
   'saw', 'cri', 'lease', 'heartbeat', 'request', 'setup', 'probe', 'routed',
   'event', 'rules', 'raft-log',
 ]);
 
-/** Returns a journal entry's line for the summary timeline, or undefined for
- *  noise such as heartbeats, Events and reads. */
+/** Describes an event log entry in one line for the summary of a run. Returns
+ *  undefined for noise such as heartbeats, Events and reads. */
 export function toldOf(entry: JournalEntry): string | undefined {
   const isQuiet = isRetried(entry)
     || topicsOf(entry).some((topic) => QUIET.has(topic));

@@ -1,4 +1,4 @@
-// Scenario syntax for a control plane that runs on several machines.
+// Parses the scenario syntax for a control plane that runs on several nodes.
 
 import type { ClusterOptions } from '@clusterwright/engine';
 import { CONTROL_PLANES } from './fixtures.ts';
@@ -10,11 +10,12 @@ const FIELDS = {
   managers: 'managers',
 } as const;
 
-/** The options of the `cluster` command that set machine and replica counts. */
+/** The options of a scenario's `cluster` command that set the numbers of
+ *  control plane nodes and replicas. */
 export const COUNTS: readonly string[] = Object.keys(FIELDS);
 
-/** Returns a fixture's control plane, with any counts overridden by
- *  `options`. */
+/** Returns the control plane layout of a fixture (a predefined cluster), with
+ *  any counts overridden by `options`. */
 export function controlPlaneOf(
   fixture: string | undefined,
   options: Directive['options'],
@@ -31,8 +32,9 @@ export function controlPlaneOf(
   return controlPlane === undefined ? {} : { controlPlane };
 }
 
-/** Merges `leader of SLOT` and `follower of SLOT` into single words, so that
- *  they can be used wherever a component name can. */
+/** Merges the phrases `leader of SLOT` and `follower of SLOT`, where SLOT is a
+ *  component such as kube-scheduler, into single words. They can then be used
+ *  wherever a component name can. */
 export function withRoles(directive: Directive): Directive {
   const words: string[] = [];
   for (const word of directive.words) {

@@ -1,5 +1,6 @@
 // Collects the input for a scenario's kubectl command: its stdin, and the files
-// and folders that its arguments name, read through the session's host.
+// and folders that its arguments name. The files are read through the
+// `SessionHost`.
 
 import { plainPath } from '@clusterwright/engine';
 import type { KubectlInput } from '@clusterwright/engine';
@@ -21,9 +22,9 @@ export function inputFor(
   return { stdin, files: Object.fromEntries(files) };
 }
 
-/** Collects the input for a shell line from any words that look like file
- *  names. Missing files are skipped, for the command that needs them to
- *  report. */
+/** Collects the input for a shell line by reading every word that looks like a
+ *  file name. Missing files are skipped, and the command that needs one reports
+ *  the error. */
 export function inputForLine(
   line: string,
   stdin: string,

@@ -1,6 +1,6 @@
 // Lazy loading of kubectl's subcommands. The site starts with the few that
 // exercises need, and loads the rest on first use. Virtual time is paused while
-// they load, so the run is unaffected.
+// they load, so the simulation is unaffected.
 
 import { isAnswered, VERBS_AT_HAND } from '@clusterwright/engine';
 import type { Verbs } from '@clusterwright/engine';

@@ -1,5 +1,5 @@
-// The `rules of NODE` command, which prints the rules that kube-proxy has
-// installed on a node.
+// The scenario command `rules of NODE`, which prints the rules that kube-proxy
+// has installed on a node.
 
 import { NodeRules } from '@clusterwright/engine';
 import type { Call } from './commands.ts';

@@ -4,7 +4,7 @@
 
 import type { Directive } from './read.ts';
 
-/** The programs that completion offers after a pipe. The shell supports
+/** The programs that tab completion offers after a pipe. The shell supports
  *  more. */
 export const PIPED_PROGRAMS: readonly string[] = [
   'awk', 'base64', 'cat', 'cut', 'grep', 'head', 'kubectl', 'less', 'more',
@@ -32,7 +32,8 @@ export interface ShellLine {
  *  `for`. */
 const WRAPPED = /^(?!kubectl\s)/;
 
-/** Whether a line starts a background command that may outlive it. */
+/** Whether a shell line starts a background command that may outlive the
+ *  line. */
 export function leavesSomething({ line }: ShellLine): boolean {
   return /(?<![&<>])&(?![&>])/.test(line.replace(QUOTED, '_'));
 }

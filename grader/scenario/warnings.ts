@@ -1,5 +1,6 @@
-// Finds likely mistakes in a scenario that still runs. They are reported as
-// warnings instead of errors, because users' saved scenarios contain them.
+// Finds likely mistakes in a scenario that do not keep it from running. They
+// are reported as warnings instead of errors, because existing saved scenarios
+// contain them.
 
 import { columnsOf, timeText, withoutMachine } from '@clusterwright/engine';
 import type { Cluster, JournalEntry } from '@clusterwright/engine';
@@ -12,8 +13,8 @@ export interface Remark {
   readonly text: string;
 }
 
-/** Commands with the same `at` run in sequence, and each kubectl takes a
- *  moment. Up to this delay, they still count as on time. */
+/** How late a command may run and still count as on time. Commands with the
+ *  same `at` time run in sequence, and each kubectl call takes a moment. */
 const TOGETHER_MS = 1_000;
 
 /** Warns about a command that runs later than its `at` time. `nowMs` is when it
@@ -32,8 +33,8 @@ export function lateRemark(
   };
 }
 
-/** The valid values of `hide=`: the journal entry kinds, and the finer topics
- *  from the timeline's `topicsOf`. */
+/** The valid values of the `hide=` option: the kinds of event log entry, plus
+ *  the more specific topics that `topicsOf` returns. */
 const TOPICS = Object.keys({
   cri: true, fault: true, probe: true, process: true, request: true,
   raft: true, routed: true, rules: true, saw: true, says: true, stored: true,
@@ -44,8 +45,9 @@ const TOPICS = Object.keys({
 /** The commands in which `of NAME` selects requests by their sender. */
 const ON_CALLS = new Set(['slow', 'lose', 'refuse']);
 
-/** Warns about names that matched nothing. A node can join after it is first
- *  named, so `cluster` must already have run all of `directives`. */
+/** Warns about names in a scenario that matched nothing in the cluster. A node
+ *  can join after it is first named, so `cluster` must already have run all of
+ *  `directives`. */
 export function nameRemarks(
   directives: readonly Directive[],
   cluster: Cluster,
@@ -75,8 +77,9 @@ function senderTexts(
     [...new Set([...short, ...components, ...components.map(withoutMachine)])]);
 }
 
-/** Lists the valid values of `actors=`, including each name's prefix before a
- *  slash. Components and clients count even if they have done nothing. */
+/** Lists the valid values of the `actors=` option, including the part of each
+ *  name before a slash. Components and clients are listed even if they have
+ *  done nothing. */
 function actorsIn(
   directives: readonly Directive[],
   cluster: Cluster,

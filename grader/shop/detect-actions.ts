@@ -111,8 +111,8 @@ export const DEEDS = {
   },
 } satisfies Readonly<Record<ShopAction, Kind>>;
 
-/** Returns the index of the first entry, starting at `from`, in which the actor
- *  `by` performs the action. Without `by`, any actor matches. */
+/** Returns the index of the first entry, starting at `from`, in which the
+ *  component `by` performs the action. Without `by`, any component matches. */
 export function deedAfter(
   entries: readonly Write[], from: number, deed: ShopAction, by?: string,
 ): number | undefined {

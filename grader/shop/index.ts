@@ -1,5 +1,5 @@
-// The ferry shop demo, which shows a learner's component at work after it
-// passes its exercise.
+// The ferry shop demo, which shows a learner's component at work once the
+// learner has passed its exercise.
 
 export { DEEDS } from './detect-actions.ts';
 export type { ShopAction } from '../exercise/shop-actions.ts';

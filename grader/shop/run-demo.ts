@@ -1,5 +1,5 @@
-// Runs the ferry shop demo with a given component, and finds the actions that
-// the exercise expects from it in the journal.
+// Runs the ferry shop demo with a given component, and searches the
+// simulation's event log for the actions that the exercise expects.
 
 import type { Cluster, Hop, Millis, SlotFill } from '@clusterwright/engine';
 import type { Exercise } from '../exercise/exercise.ts';
@@ -26,8 +26,8 @@ export interface Done {
 
 export interface ShopPlayed {
   readonly cluster: Cluster;
-  /** The actions found, in the order of the exercise's `deeds` and then
-   *  `then`. */
+  /** The actions found, in the order of the exercise's `deeds` list followed by
+   *  its `then` list. */
   readonly done: readonly Done[];
 }
 

@@ -1,4 +1,5 @@
-// Messages for a verdict's error and gate IDs, shared by the site and the CLI.
+// The messages for a verdict's errors and gates (the requirements common to all
+// exercises), shared by the site and the CLI.
 
 import { seconds } from '../kit/check.ts';
 import type { ErrorKind, GateResult, Thrown } from './verdict.ts';
@@ -12,7 +13,7 @@ export const ERROR_WORDS: Readonly<Record<ErrorKind, string>> = {
   grader: 'the grader could not judge',
 };
 
-/** The requirement behind each gate. Every submission must pass all gates. */
+/** The requirements that every submission must meet, called gates, by ID. */
 export const GATE_WORDS: Readonly<Record<GateResult['id'], string>> = {
   'loads': 'it has to load',
   'uses-only-context': 'it may use only what it is given',

@@ -1,5 +1,6 @@
-// Labels for a row of the paired timelines, saying that one run took the step
-// at another time or not at all. Shared by the site and the CLI.
+// Labels for the side-by-side view of the learner's run and the reference run.
+// A label says that one run took a step at another time, or not at all. Shared
+// by the site and the CLI.
 
 import type { Millis } from '@clusterwright/engine';
 import type { PairedStep } from './verdict.ts';
@@ -8,8 +9,9 @@ const NEAR_MS = 500;
 
 type Side = 'yours' | 'reference';
 
-/** Returns a suffix such as ', at 76.2 s' if this side has the step, and
- *  otherwise the label to show in its place. */
+/** Returns the label for one side of a row in the side-by-side view. If that
+ *  side has the step, the label is a suffix such as ', at 76.2 s'. Otherwise,
+ *  it is the text to show in place of the step. */
 export function whenText(step: PairedStep, side: Side): string {
   const { at, isFirstWrong } = step;
   const other = side === 'yours' ? step.yoursAt : step.referenceAt;

@@ -1,5 +1,6 @@
-// Output for Classroom 50: the result.json that an autograder.py writes, and
-// test definitions for its built-in runner as an alternative.
+// Output for the Classroom 50 grading platform, in two forms: the result.json
+// that an autograder.py writes, and test definitions for the platform's
+// built-in runner.
 
 import { jsonText } from './clean.ts';
 import type { Graded } from './graded.ts';
@@ -80,8 +81,9 @@ interface RunnerTest {
   readonly run: string;
 }
 
-/** The first test installs the grader, the second runs it, and each of the rest
- *  greps the results for one check. Checks without points get no test. */
+/** Builds the tests for Classroom 50's runner. The first installs the grader,
+ *  the second runs the grader, and each of the rest greps the results for one
+ *  check. Checks without points get no test. */
 function runnerTests(all: readonly Graded[]): RunnerTest[] {
   const exercises = [...new Set(all.map(({ verdict }) => verdict.exercise))];
   const checks = exercises.flatMap((slug) => {
@@ -101,8 +103,8 @@ function runnerTests(all: readonly Graded[]): RunnerTest[] {
     },
     {
       name: 'judged', type: 'run', points: 0, timeout: 600,
-      // Exit code 1 can be a failed check or a shell error, so test for results
-      // too.
+      // Exit code 1 can mean a failed check or a shell error, so also test that
+      // the results file exists.
       run: `rm -rf ${RESULTS}; ${PLACE}/bin/clusterwright grade . --here `
         + `--exercise ${exercises.join(',')} --reporter list,tap `
         + `--out ${RESULTS}; test $? -lt 2 && test -s ${RESULTS}/results.tap`,

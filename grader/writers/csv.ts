@@ -37,7 +37,8 @@ function notesOf(cells: Cells): readonly string[] {
   });
 }
 
-/** If a spreadsheet might alter a name, repeats it verbatim inside a note. */
+/** If a spreadsheet might alter the learner's name, returns a note that repeats
+ *  the name verbatim. */
 function nameNote(submission: string): readonly string[] {
   const name = cleanLine(submission);
   return FORMULA.test(name) || mayBeConverted(name)

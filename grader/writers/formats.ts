@@ -17,9 +17,9 @@ export interface Format {
   /** The file's name in the results folder. */
   readonly file: string;
   readonly write: (all: readonly Graded[]) => string;
-  /** Set if the format holds only one submission, or one exercise of it. Its
-   *  consumer treats a missing file as a grader failure, so none is written
-   *  then. */
+  /** Set if the format can hold only one submission, or one exercise of a
+   *  submission. The platform that reads such a file treats a missing file as a
+   *  grader failure, so no file is written when the grader fails. */
   readonly of?: 'submission' | 'exercise';
 }
 

@@ -1,6 +1,6 @@
-// GitHub Actions annotations, one per failed check, shown next to the learner's
-// code. GitHub silently drops all but ten per step and type, so the tenth says
-// how many more there are.
+// Formats GitHub Actions annotations, one per failed check, which appear next
+// to the learner's code. GitHub shows only ten per step and type, so the tenth
+// annotation says how many more there are.
 
 import type { Graded } from './graded.ts';
 import { cleanLine } from './clean.ts';

@@ -1,7 +1,8 @@
 // Output for the older GitHub Classroom autograder: base64-encoded JSON. That
 // service closed in August 2026, so the format is undocumented and kept only
-// for existing consumers. They compute one total from points and another from
-// passed tests. To keep those equal, checks are split into equal-weight tests.
+// for existing consumers. Those consumers compute one total from points and
+// another from passed tests. To keep the two totals equal, checks are split
+// into tests of equal weight.
 
 import { cleanLine } from './clean.ts';
 import type { Graded } from './graded.ts';

@@ -1,5 +1,6 @@
 // Writes Gradescope's results.json for one submission, with one test per check.
-// It has no overall score, so Gradescope always uses the sum of the tests.
+// The file has no overall score, so Gradescope always uses the sum of the
+// tests.
 
 import { jsonText } from './clean.ts';
 import type { Graded } from './graded.ts';

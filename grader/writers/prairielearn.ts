@@ -1,6 +1,6 @@
 // Writes the results.json of a PrairieLearn external grader, for one
-// submission. Code that does not compile is marked ungradable, so it costs no
-// attempt.
+// submission. Code that does not compile is marked ungradable, so that it does
+// not use up one of the learner's attempts.
 
 import { clean, jsonText } from './clean.ts';
 import type { Graded } from './graded.ts';

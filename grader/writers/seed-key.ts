@@ -1,5 +1,5 @@
-// Reports which key the hidden seeds were derived from. Nothing else in the
-// results would reveal that a class's private key was not found.
+// Reports which key the hidden seeds were derived from. Without this, a teacher
+// could not tell from the results that the class's private key was not found.
 
 import { keyId, PUBLIC_KEY } from '../exercise/seeds.ts';
 import type { Graded } from './graded.ts';

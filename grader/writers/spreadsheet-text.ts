@@ -1,8 +1,9 @@
 // Recognizes text that a spreadsheet may turn into a number, a date or another
 // value when it opens a CSV file. Quoting the cell does not prevent that. The
-// rules vary by program and locale, so this errs toward saying yes.
+// rules vary by program and locale, so doubtful cases count as converted.
 
-/** Matches integers that are shown unchanged. Longer ones get an exponent. */
+/** Matches integers that a spreadsheet shows unchanged. Longer ones are shown
+ *  in scientific notation. */
 const SHORT_INTEGER = /^(?:0|[1-9]\d{0,10})$/;
 const BOOLEAN = /^(?:true|false|wahr|falsch|vrai|faux|verdadero|falso)$/i;
 /** Matches error values such as #N/A, and the apostrophe that marks text. */

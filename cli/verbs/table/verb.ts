@@ -1,10 +1,12 @@
-// The definition of a CLI subcommand, or verb. Each imports its implementation
-// only when it runs, so that help is shown without loading the engine.
+// The definition of a CLI subcommand, or verb. Each subcommand imports its
+// implementation only when it runs, so that help can be shown without loading
+// the engine.
 
 import type { Terminal } from '../../terminal/terminal.ts';
 
-/** The site's CLI reference page reads `summary` and `usage` from the source
- *  text, so keep them first, in this order, as single string literals. */
+/** The site's CLI reference page extracts `summary` and `usage` from the source
+ *  code. Keep those two fields first and in this order, each as a single string
+ *  literal. */
 export interface Verb {
   /** One line for the list of verbs, in lower case and without a period. */
   readonly summary: string;

@@ -1,6 +1,6 @@
-// Detects when a file is saved. Network folders and some containers deliver no
-// change notifications, and a large editor may use up all file watchers, so the
-// file's modification time is polled as well.
+// Detects when a file is saved, using both change notifications and polling.
+// Polling is needed because network folders and some containers deliver no
+// notifications, and an editor may use up all file watchers.
 
 import { statSync, watch } from 'node:fs';
 import type { FSWatcher } from 'node:fs';

@@ -1,6 +1,7 @@
 // A minimal netfilter interpreter for kube-proxy's rules. It traces a
-// connection's first packet through the chains, along every random branch. It
-// shares no code with the engine, so it is an independent check.
+// connection's first packet through the chains, following every branch of a
+// random choice. It shares no code with the simulated kube-proxy, so it is an
+// independent check.
 
 /** The state of a packet on one possible path through the rules. */
 export interface Flow {
@@ -22,8 +23,9 @@ export interface Flow {
   readonly end?: 'refused' | 'dropped';
 }
 
-/** 'on' continues with the rule's next clause, and 'next' with the chain's next
- *  rule. 'done' exits all chains, including the hook's base chain. */
+/** What happens after a clause. 'on' continues with the rule's next clause, and
+ *  'next' with the chain's next rule. 'done' exits all chains, including the
+ *  hook's base chain. */
 export type Verdict = 'on' | 'next' | 'return' | 'done'
   | { readonly jump: string } | { readonly goto: string };
 export type Branch = readonly [Flow, Verdict];

@@ -26,9 +26,9 @@ function ofIptables(text: readonly string[]): readonly string[] {
     (line) => SHARED.test(line));
 }
 
-/** Drops empty chains, which kube-proxy deletes only in a later sync. Sorts the
- *  per-Service chains, because nft lists them in creation order, which within
- *  one sync is Go's random map order. */
+/** Normalizes an nftables dump. Drops empty chains, which kube-proxy deletes
+ *  only in a later sync. Sorts the per-Service chains, because nft lists them
+ *  in creation order, and kube-proxy creates them in Go's random map order. */
 function ofNftables(text: readonly string[]): readonly string[] {
   const blocks = blocksOf(text).filter(({ lines }) => lines.length > 0)
     .map(({ head, lines }) => [head, ...lines].join('\n'));

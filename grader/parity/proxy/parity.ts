@@ -1,5 +1,5 @@
-// Replays a kube-proxy recording on the engine. After each step, it compares
-// packet handling, rule text and sync timing.
+// Replays a recording of a real kube-proxy in the simulated cluster. After each
+// step, compares packet handling, rule text and sync timing.
 
 import { createCluster, kubeProxy, NodeRules } from '@clusterwright/engine';
 import type { Cluster, Component, Millis, v1 } from '@clusterwright/engine';
@@ -31,8 +31,8 @@ export interface ProxyRow {
 
 type Span = readonly [Millis, Millis];
 
-/** How much earlier or later than the real one each sync may finish, relative
- *  to the previous sync. Real syncs took 5 to 36 ms. */
+/** The allowed timing difference between a simulated sync and the real one,
+ *  each measured from the previous sync. Real syncs took 5 to 36 ms. */
 const SYNC_TOLERANCE_MS: Millis = 35;
 /** Commits closer together than this are the IPv4 and IPv6 halves of one
  *  sync. */
@@ -81,8 +81,9 @@ export function proxyParity(
   });
 }
 
-/** Creates a cluster in which only the recorder writes EndpointSlices, and
- *  whose kube-proxy appends the time of each netfilter commit to `commits`. */
+/** Creates a cluster in which only the replay component writes EndpointSlices.
+ *  The cluster's kube-proxy appends the time of each netfilter commit to
+ *  `commits`. */
 function clusterFor(
   { mode, node: { name, zone }, steps }: ProxyRecording,
   seed: string,
@@ -154,8 +155,8 @@ function lineDifference(
     real[at] ?? 'the end'}, found ${ours[at] ?? 'the end'}`;
 }
 
-/** Returns the times of each sync's first and last commit. The recording does
- *  not say which one was for IPv4. */
+/** Returns the times of each sync's first and last commit, because the
+ *  recording does not say which commit was for IPv4. */
 function syncsOf({ ruleCommits = [] }: ProxyStep): readonly Span[] {
   const spans: [Millis, Millis][] = [];
   for (const seconds of ruleCommits) {

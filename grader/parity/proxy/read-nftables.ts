@@ -88,8 +88,8 @@ function keyOf(fields: string, flow: Flow): string {
   return fields.split(' . ').map((field) => FIELDS[field]!(flow)).join(' . ');
 }
 
-/** Implements `numgen random mod count`: branches on each possible number and
- *  applies the map's entry for it. */
+/** Implements `numgen random mod count`. Creates one branch for each possible
+ *  number, and applies the map's entry for that number. */
 function draws(
   count: string,
   map: string,

@@ -1,5 +1,6 @@
-// The format of a real kube-proxy's recording: steps that write Services and
-// EndpointSlices, and the node's rules after each. See recordings/README.md.
+// The format of a recording of a real kube-proxy. It has steps that write
+// Services and EndpointSlices, and the node's rules after each step. See
+// recordings/README.md.
 
 import type { EndpointSlice, v1 } from '@clusterwright/engine';
 
@@ -11,8 +12,8 @@ export interface RecordedWrite {
    *  EndpointSlice. */
   readonly kind: string;
   readonly name: string | null;
-  /** When the response arrived, in seconds after that of the step's first
-   *  write. */
+  /** When the response arrived, in seconds after the response to the step's
+   *  first write. */
   readonly answered: number;
 }
 

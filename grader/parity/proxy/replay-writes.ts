@@ -10,12 +10,12 @@ import type { ProxyStep } from './recording.ts';
 
 /** The time allowed for each step. The longest step waits for 35 s. */
 export const STEP_MS: Millis = 40_000;
-/** An annotation that makes each intermediate write a real change. The
- *  recording only has an object's final state in each step. */
+/** An annotation that is added so that each intermediate write really changes
+ *  the object. The recording only has an object's final state in each step. */
 const DRAFT = 'draft';
 
-/** Creates the component. It stores the time of the response to each step's
- *  first write in `begins`. */
+/** Creates the replay component. For each step, it stores in `begins` the time
+ *  at which the first write got its response. */
 export function recorder(
   steps: readonly ProxyStep[],
   begins: Map<number, Millis>,

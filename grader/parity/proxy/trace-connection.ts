@@ -1,5 +1,6 @@
-// Computes what happens to a new connection under a dump of real rules and
-// under the engine's rule table, and generates the connections to test.
+// Computes what happens to a new connection, both under a dump of real
+// kube-proxy rules and under the simulated rules. Also generates the
+// connections to test.
 
 import { actionOf, isMasqueraded } from '@clusterwright/engine';
 import type { NodeRules, v1 } from '@clusterwright/engine';

@@ -1,12 +1,13 @@
-// The control plane layouts of the recordings that had several replicas. Their
-// headers describe these in prose, so they are repeated here as engine options.
+// The control plane layouts of the real clusters that were recorded with
+// several replicas. The recordings' headers describe the layouts only in prose,
+// so they are repeated here as simulator options.
 
 import type { Cluster, ClusterOptions } from '@clusterwright/engine';
 
 export interface Topology {
   readonly controlPlane: NonNullable<ClusterOptions['controlPlane']>;
-  /** The machine whose scheduler and controller manager are the leaders at t =
-   *  0. */
+  /** The control plane node whose scheduler and controller manager are the
+   *  leaders at t = 0. */
   readonly leading: string;
   /** Replicas that do not run at t = 0. */
   readonly down: readonly string[];

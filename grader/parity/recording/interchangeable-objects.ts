@@ -7,8 +7,8 @@ import type { Recording } from './recording.ts';
 /** The keys ("resource namespace/name") of interchangeable objects. */
 export type Siblings = readonly string[];
 
-/** Groups the nodes that have equal capacity and labels and that no step
- *  names. */
+/** Groups the nodes that have equal capacity and labels. Nodes that a step of
+ *  the recording refers to by name are left out. */
 export function siblingNodes(
   real: Recording, ours: Recording,
 ): readonly Siblings[] {

@@ -15,8 +15,8 @@ export const NEIGHBOURHOOD = 'neighbours';
 /** The leftover Pods, by scenario name. */
 export const NEIGHBOURS: ReadonlyMap<string, readonly Neighbour[]> = new Map([
   // The `unschedulable` scenario had ended in the same cluster three seconds
-  // earlier, and its Pods were still there. So node-2 was full at first, and
-  // two Pods were unschedulable until `fourth` was gone.
+  // earlier, and its Pods were still there. As a result, node-2 was full at
+  // first, and two Pods were unschedulable until the Pod `fourth` was gone.
   ['preemption', [
     { name: 'fourth', node: 'node-2', cpu: '1500m' },
     { name: 'gpu', node: 'node-2', cpu: '100m' },

@@ -21,16 +21,17 @@ export interface TableResult {
 }
 
 export interface TableProgress {
-  /** The name of the table being compared. */
+  /** The name of the table (one recording of kube-scheduler) being compared. */
   readonly table: string;
-  /** The number of tables already compared. */
+  /** The number of recordings already compared. */
   readonly done: number;
   readonly of: number;
 }
 
 const DEFAULT_SCHEDULER = 'default-scheduler';
 
-/** Compares the tables in order, calling `begins` before each. Stops after the
+/** Compares the learner's scheduler with each table (a recording of
+ *  kube-scheduler) in order, calling `begins` before each. Stops after the
  *  first table in which the learner's code fails. */
 export async function compareTables(
   tables: readonly RecordedTable[],
@@ -48,8 +49,8 @@ export async function compareTables(
   return results;
 }
 
-/** Compares one table. Pods with another `schedulerName` are placed as
- *  recorded. */
+/** Compares the learner's scheduler with one recording of kube-scheduler. Pods
+ *  with another `schedulerName` are placed as recorded. */
 export async function compareTable(
   table: RecordedTable,
   abilities: Abilities,
@@ -92,7 +93,8 @@ export async function compareTable(
   return { table: table.table, pods, differences, isConfigured };
 }
 
-/** Whether all decisions in a table matched those of kube-scheduler. */
+/** Whether the learner's scheduler made the same decisions as kube-scheduler
+ *  throughout one recording. */
 export function isSame({ differences, ended }: TableResult): boolean {
   return differences.length === 0 && ended === undefined;
 }

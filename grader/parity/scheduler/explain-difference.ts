@@ -61,8 +61,8 @@ export function differenceIn(
   return { ...both, ...why.isBeyond ? why : excuseFor(question) ?? why };
 }
 
-/** Returns why kube-scheduler's scores cannot match the exercise's here, if
- *  so. */
+/** Returns the reason why kube-scheduler's scores for this Pod cannot match
+ *  those that the exercise specifies, if there is one. */
 function excuseFor(
   { isConfigured, placement }: DecisionContext,
 ): Why | undefined {
@@ -150,7 +150,8 @@ function lowerScore(
     (scores[winner]?.[plugin] ?? 0) - (scores[nodeName]?.[plugin] ?? 0);
   const sumOf = (node: string): number => known.reduce((sum, plugin) =>
     sum + (scores[node]?.[plugin] ?? 0), 0);
-  // The choice is acceptable if it is the best by the plugins the learner has.
+  // The chosen node is acceptable if it scores best on the plugins that the
+  // learner's scheduler has.
   const isBestKnown = Object.keys(scores).every((node) =>
     sumOf(node) <= sumOf(nodeName));
   if (!isBestKnown) return numbersOf(scores, [winner, nodeName], known);

@@ -8,17 +8,20 @@ import type { TableResult } from './compare.ts';
 import type { Difference } from './explain-difference.ts';
 
 export interface ComparisonWords {
-  /** The table count, such as '25 of 28 recorded tables as kube-scheduler'. */
+  /** How many recordings matched, such as '25 of 28 recorded tables as
+   *  kube-scheduler'. */
   readonly headline: string;
   readonly isAllSame: boolean;
-  /** A summary across all tables. Absent if no Pod differs. */
+  /** A summary across all recordings. Absent if every decision matched. */
   readonly sum?: SumWords;
-  /** The tables with decisions that differ from kube-scheduler's, in order. */
+  /** The recordings in which a decision differs from kube-scheduler's, in
+   *  order. */
   readonly tables: readonly TableWords[];
 }
 
 export interface SumWords {
-  /** The Pod count, such as '661 of 1 043 Pods as kube-scheduler'. */
+  /** How many decisions matched, such as '661 of 1 043 Pods as
+   *  kube-scheduler'. */
   readonly pods: string;
   /** The phrase that introduces the list of causes. */
   readonly lead: string;
@@ -29,8 +32,8 @@ export interface SumWords {
 
 export interface TableWords {
   readonly table: string;
-  /** The table's Pod count. Absent if the learner's scheduler decided on
-   *  none. */
+  /** How many of this recording's decisions matched. Absent if the learner's
+   *  scheduler made no decision. */
   readonly pods?: string;
   /** A note that is present if the real scheduler had a custom
    *  configuration. */
@@ -45,8 +48,8 @@ export interface DifferenceWords {
   readonly text: string;
 }
 
-/** Whether to report every difference in a table, or only the first per
- *  cause. */
+/** Whether to report every differing decision in a recording, or only the first
+ *  for each cause. */
 export type Detail = 'each Pod' | 'each cause';
 
 const CONFIGURED = 'kube-scheduler had a configuration of its own here, which '

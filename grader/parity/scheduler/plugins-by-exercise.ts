@@ -12,8 +12,9 @@ const FILTERS = [
   'NodeUnschedulable', 'TaintToleration', 'NodeAffinity', 'NodePorts',
   'NodeResourcesFit',
 ];
-/** Omits PodTopologySpread: the learner's version spreads the Pods of a
- *  controller, and no Pod in the tables has one. */
+/** The score plugins to compare. PodTopologySpread is omitted, because the
+ *  learner's version spreads the Pods of a controller, and no recorded Pod has
+ *  a controller. */
 const SCORES = ['TaintToleration', 'NodeAffinity', 'NodeResourcesFit'];
 
 export const ABILITIES: Readonly<Record<string, Abilities>> = {

@@ -1,5 +1,6 @@
-// The format of the tables in recordings/scheduler: a set of nodes, a sequence
-// of Pods, and a real kube-scheduler's decision for each Pod.
+// The format of the files in recordings/scheduler, which are called tables.
+// Each has a set of nodes, a sequence of Pods, and a real kube-scheduler's
+// decision for each Pod.
 
 import type { v1 } from '@clusterwright/engine';
 

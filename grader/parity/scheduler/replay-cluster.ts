@@ -1,6 +1,7 @@
-// Replays a recorded table of Pods against a scheduler, in a cluster of Node
-// objects without kubelets. After each decision the cluster is reset to match
-// the recording, so that one wrong decision does not affect the next.
+// Replays the Pods of a kube-scheduler recording against another scheduler, in
+// a cluster of Node objects without kubelets. After each decision, the cluster
+// is reset to match the recording, so that one wrong decision does not affect
+// the next.
 
 import {
   conditionOf, createClusterWithVerbs, defaultProfile, isTerminating,
