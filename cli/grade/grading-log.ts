@@ -28,7 +28,7 @@ export interface RecordedVerdict extends RowName {
   /** A hash of all the inputs that the verdict depends on. */
   readonly from: string;
   /** The verdict as reported. If the class has a secret key, the details of
-   *  failures on hidden seeds are left out. */
+   *  failures on hidden seeds are left out, unless `--full` is given. */
   readonly verdict: Verdict;
 }
 
