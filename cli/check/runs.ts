@@ -93,7 +93,7 @@ function starterProof({ exercise }: LoadedExercise, verdict: Verdict): Proof {
     checks.find((check) => check.id === id)?.status !== 'fail');
   if (spared !== undefined) {
     return broken('starter', `does not fail ${spared}`,
-      'Correct starter_fails, or remove the code that passes from the starter.');
+      'Correct starter_fails, or leave more of the work to the learner.');
   }
   return holds('starter',
     `scores 0 of ${pointsMax} and fails ${wanted.join(', ')}`);

@@ -24,7 +24,7 @@ export function refreshEditorFiles(work: string, place: Place): void {
   // file.
   if (topOf(place.folder) !== ROOT) {
     const { title, task } = place.spec;
-    refresh(join(work, place.slug, 'task.txt'), `\n${title}\n\n${task}`);
+    refresh(join(work, place.slug, 'README.txt'), `\n${title}\n\n${task}`);
   }
   refresh(join(work, 'globals.d.ts'), globalTypes());
   refresh(join(work, 'tsconfig.json'), projectText(work));

@@ -152,7 +152,9 @@ async function* allProofs(
   const judge = new TextJudge(cores);
   const tools = { judge, progress: (text: string) => terminal.progress(text) };
   try {
-    yield* quickProofs(loaded, tools);
+    const [, solution] = yield* quickProofs(loaded, tools);
+    // The other proofs mean nothing while the solution itself fails.
+    if (solution?.status !== 'pass') return;
     yield* expensiveProofs(loaded, tools, { extent, seed, leftOut });
   } finally {
     judge.close();

@@ -78,7 +78,7 @@ function writeTsconfig(top: string): void {
   writeFileSync(path, `${JSON.stringify({
     compilerOptions: {
       target: 'es2023', module: 'preserve', strict: true, noEmit: true,
-      allowImportingTsExtensions: true, types: [],
+      allowImportingTsExtensions: true, skipLibCheck: true, types: [],
       paths: Object.fromEntries(Object.entries(aliases)
         .map(([alias, file]) => [alias, [inProject(file)]])),
       rootDirs: [PART, ...[...parts].map(inProject)],

@@ -5,6 +5,8 @@ import { jsonText } from '@clusterwright/grader';
 import type { JudgeOptions, Progress, Verdict } from '@clusterwright/grader';
 import { placeBefore, placeNamed, scenarioNames } from '../course/course.ts';
 import type { Place } from '../course/course.ts';
+import { topOf } from '../course/custom-exercises.ts';
+import { ROOT } from '../course/files.ts';
 import { loadExercise } from '../course/exercises.ts';
 import { exitOf, TextJudge } from '../judging/judging.ts';
 import type { Judging } from '../judging/judging.ts';
@@ -109,6 +111,9 @@ export function makeFile(
 ): void {
   if (!ensureFile(place, starter)) return;
   terminal.complain(`${placeOf(place)} is yours now, made from the starter`);
+  if (topOf(place.folder) !== ROOT) {
+    terminal.complain('the task is in README.txt next to it');
+  }
   const before = placeBefore(place);
   if (before === undefined || !existsSync(placeOf(before))) return;
   terminal.complain(`our solution of ${before.slug} is in it; with yours:`);

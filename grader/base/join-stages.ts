@@ -78,6 +78,7 @@ function joined(
   }
   const text = read(path).replaceAll('\r\n', '\n');
   const own = parse(parents.length === 0 ? text : text.replace(REGION, ''));
+  refuseAliases(path, own.imports);
   const imports = own.imports.flatMap(importsAfterJoining);
   // As in ES modules, a file's own declarations take precedence over named
   // re-exports, and named re-exports take precedence over `export *`.
@@ -104,6 +105,18 @@ function joined(
 function importsAfterJoining(each: Import): Import[] {
   if (each.from.endsWith('/contract.ts')) return [{ ...each, from: CONTRACT }];
   return each.from.startsWith('.') ? [] : [each];
+}
+
+/** An alias would be left undefined when its import is dropped. */
+function refuseAliases(path: string, imports: readonly Import[]): void {
+  const isDropped = ({ from }: Import): boolean => from.startsWith('.')
+    && (path.endsWith('/contract.ts') || !from.endsWith('/contract.ts'));
+  const alias = imports.filter(isDropped).flatMap(({ names }) => names)
+    .find((name) => /\sas\s/.test(name));
+  if (alias === undefined) return;
+  throw new Error(`${path}: cannot import "${alias}" from an earlier stage, `
+    + 'because the stages become one file. Use the name as it is, or declare '
+    + 'it again.');
 }
 
 function parse(text: string): Module {

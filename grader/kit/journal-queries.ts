@@ -1,7 +1,7 @@
 // Common queries on a run's journal (the simulation's event log), for use in
 // exercises' checks.
 
-import type { EntryOf } from '@clusterwright/engine';
+import type { ApiObject, EntryOf } from '@clusterwright/engine';
 import type { Run } from './check.ts';
 
 /** An API request. Its `at` and `sentAt` are in microseconds. */
@@ -9,7 +9,8 @@ export type RequestEntry = EntryOf<'request'>;
 
 /** A write to etcd, with the object before and after it. Its `at` is in
  *  microseconds. */
-export type StoredEntry = EntryOf<'stored'>;
+export type StoredEntry<T extends ApiObject = ApiObject> =
+  EntryOf<'stored'> & { readonly before?: T; readonly after?: T };
 
 const WRITE_VERBS = new Set(['create', 'update', 'patch', 'delete']);
 
@@ -28,11 +29,11 @@ export function writesIn(run: Run): RequestEntry[] {
 
 /** Every stored change to these resources, by any component, oldest first.
  *  Resources outside the core group have a suffix: 'replicasets.apps'. */
-export function storedIn(
+export function storedIn<T extends ApiObject = ApiObject>(
   run: Run, ...resources: readonly string[]
-): StoredEntry[] {
+): StoredEntry<T>[] {
   return run.of('stored').filter(({ resource }) =>
-    resources.includes(resource));
+    resources.includes(resource)) as StoredEntry<T>[];
 }
 
 /** Caches a query's result for each run, so that checks can share it. */

@@ -25,8 +25,8 @@ export function outcomeOf<Rule extends string>(
 /** Returns one check per rule, in the order of `sentences`, which gives each
  *  check's title. `evaluate` is called once per run. */
 export function ruleChecks<Rule extends string>(
-  sentences: Readonly<Record<Rule, string>>,
-  evaluate: (run: Run) => RuleResults<NoInfer<Rule>>,
+  sentences: Readonly<Record<NoInfer<Rule>, string>>,
+  evaluate: (run: Run) => RuleResults<Rule>,
 ): Check[] {
   const resultsOf = perRun(evaluate);
   return (Object.keys(sentences) as Rule[]).map((id) => ({

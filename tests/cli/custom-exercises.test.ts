@@ -51,8 +51,8 @@ test('the template passes all of its proofs', () => {
 });
 
 test('a learner gets its task next to their file', () => {
-  runner('run', 'fresh');
-  assert.match(readFileSync(join(folder, 'work/fresh/task.txt'), 'utf8'),
+  assert.match(runner('run', 'fresh').said, /the task is in README/);
+  assert.match(readFileSync(join(folder, 'work/fresh/README.txt'), 'utf8'),
     /Write a controller that keeps one Pod running/);
 });
 
@@ -67,6 +67,15 @@ test('outdated proofs stop check, but not the grading', () => {
     'mine/exercises/90-own/fresh/solution.ts');
   assert.equal(status, 0, said);
   assert.match(runner('check', 'fresh').said, /✗ parts .*near-misses\.txt/);
+});
+
+test('check stops when the solution fails', () => {
+  runner('new', 'exercise', 'failing');
+  edit('failing/harness.ts', 'ctx.reconcile(queue, 1,', 'void (queue, 1,');
+  const { status, said } = runner('check', 'failing');
+  assert.equal(status, 1);
+  assert.match(said, /✗ solution/);
+  assert.doesNotMatch(said, /seeds|mutants/);
 });
 
 test('a wrong import is reported with its file and line', () => {

@@ -116,6 +116,12 @@ test('a joined contract does not import itself', () => {
     'export type A = 1;\n\nexport interface Learner {\n  b: A;\n}\n');
 });
 
+test('a renamed import from an earlier stage is an error', () => {
+  assert.throws(() => join('p/two/solution.ts', {
+    'p/two/solution.ts': TWO.replace('{ shared }', '{ shared as old }'),
+  }), /p\/two\/solution.ts: cannot import "shared as old"/);
+});
+
 test('stages that include each other are an error', () => {
   assert.throws(() => join('p/two/solution.ts', {
     'p/one/solution.ts': "export * from '../two/solution.ts';\n",
