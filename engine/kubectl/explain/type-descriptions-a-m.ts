@@ -5,8 +5,9 @@
 
 export const WORDS_TO_M = `
 Affinity: What a Pod wants to be near, and what far from.
-ClusterRole: What may be done anywhere, and with what is in no namespace.
-ClusterRoleBinding: Who has a role everywhere.
+ClusterRole: A set of permissions that can apply in any namespace, and to
+  cluster-scoped resources.
+ClusterRoleBinding: Grants a ClusterRole to subjects across the whole cluster.
 Condition: The conditions of newer kinds; older kinds have types of their own.
 Condition.lastTransitionTime: When the status last became another one.
 Condition.message: A sentence for people.
@@ -77,18 +78,20 @@ CustomResourceDefinitionSpec.names: What the kind is called.
 CustomResourceDefinitionSpec.scope: Namespaced, or Cluster.
 CustomResourceDefinitionSpec.versions: The forms in which objects are served.
 CustomResourceDefinitionStatus.acceptedNames: The names that were free.
-CustomResourceDefinitionStatus.conditions: Null until the first is written.
+CustomResourceDefinitionStatus.conditions: Null until the first condition is
+  set.
 CustomResourceDefinitionStatus.storedVersions: All versions in which objects may
   have been stored.
 CustomResourceDefinitionVersion.additionalPrinterColumns: What kubectl get
   shows.
 CustomResourceDefinitionVersion.schema: What fields objects have.
 CustomResourceDefinitionVersion.served: Whether requests may ask for it.
-CustomResourceDefinitionVersion.storage: Objects are stored in this version; it
-  is so for one alone.
+CustomResourceDefinitionVersion.storage: Whether objects are stored in this
+  version. True for exactly one version.
 CustomResourceDefinitionVersion.subresources: Whether status and scale are
   written apart.
-CustomResourceSubresourceScale: Where the object has what a Scale says of it.
+CustomResourceSubresourceScale: The JSON paths of the custom resource's fields
+  that back its scale subresource.
 DaemonEndpoint.Port: In capitals, as upstream has it.
 DaemonSet: Keeps one Pod on every fitting node.
 DaemonSetSpec.selector: Its Pods; the template's labels must fit.
@@ -142,7 +145,8 @@ EventSeries.count: How often it happened.
 EventSource: Who wrote an Event.
 EventSource.component: 'kubelet'
 EventSource.host: The node that it runs on.
-HorizontalPodAutoscaler: Sets the number of an object's Pods by what they use.
+HorizontalPodAutoscaler: Scales a workload's replicas according to its Pods'
+  metrics.
 HorizontalPodAutoscalerStatus.currentReplicas: How many Pods there are.
 HPAScalingPolicy.periodSeconds: The time in which no more may come or go.
 HPAScalingPolicy.type: 'Pods' or 'Percent'.
@@ -151,13 +155,13 @@ HTTPGetAction.port: The port that is asked, by number or by name.
 HTTPIngressPath.backend: Which Service answers.
 HTTPIngressPath.pathType: Exact, Prefix or ImplementationSpecific.
 Ingress: Leads requests from outside to Services, by host and path.
-IngressClass: Who looks after the Ingresses that name it.
-IngressSpec.defaultBackend: For requests that no rule is about.
+IngressClass: Names the controller that implements the Ingresses of this class.
+IngressSpec.defaultBackend: The backend for requests that match no rule.
 IngressSpec.ingressClassName: Who looks after it.
 IngressSpec.rules: Which requests go where.
 IngressSpec.tls: Which hosts are served with which certificate.
-JSONSchemaProps.additionalProperties: True allows any, as does a schema that
-  says nothing.
+JSONSchemaProps.additionalProperties: \`true\` or an empty schema allows any
+  additional property.
 Job: Runs Pods until so many of them have ended well.
 JobSpec.activeDeadlineSeconds: After so long the Job fails, and its Pods are
   ended.
@@ -189,12 +193,11 @@ LeaseSpec.renewTime: When the holder last renewed it, by the holder's own
 Lifecycle.postStart: Runs beside the entrypoint.
 Lifecycle.preStop: Runs before SIGTERM, within the grace period.
 LifecycleHandler: One of exec, httpGet, tcpSocket and sleep.
-LimitRange: What each Pod, container or claim may have, and has if it does not
-  say.
+LimitRange: Sets resource limits and defaults for each Pod, container or claim.
 LocalObjectReference: Points to an object of the same namespace.
-LocalSubjectAccessReview: The same about one namespace, for those who have
-  rights only there.
-LocalVolumeSource: A disk or a folder of one node.
+LocalSubjectAccessReview: A SubjectAccessReview limited to one namespace, for
+  callers whose permissions cover only that namespace.
+LocalVolumeSource: A disk or directory on one node.
 apiVersion: The group and version of the API that the object is written for.
 defaultMode: Who may read and write the files, as in chmod.
 kind: What the object is, in one word.

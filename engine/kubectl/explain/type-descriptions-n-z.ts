@@ -7,8 +7,8 @@ export const WORDS_FROM_N = `
 Namespace: A room for names. Deleting it deletes all objects in it.
 NamespaceStatus.phase: Active, or Terminating while it is being deleted.
 NetworkPolicy: Which Pods may speak with which.
-NetworkPolicySpec.podSelector: The Pods that it is about; an empty selector
-  means all.
+NetworkPolicySpec.podSelector: The Pods that the policy applies to. An empty
+  selector matches all Pods in the namespace.
 Node: A machine. \`spec\` is what is asked of it, \`status\` what its kubelet
   tells.
 NodeAffinity: Which nodes a Pod wants.
@@ -43,7 +43,8 @@ NodeStatus.allocatable: What Pods may book: the capacity without the system's
   share.
 NodeStatus.capacity: What the machine has.
 NodeStatus.conditions: Ready, MemoryPressure, DiskPressure, PIDPressure.
-NonResourceAttributes: What somebody wants of a path of the server.
+NonResourceAttributes: Describes a request for a non-resource URL, such as
+  /healthz.
 ObjectMeta: What an object is called, and what the server notes about it.
 ObjectMeta.annotations: Texts that nobody selects by, together at most 256
   KiB.
@@ -70,13 +71,15 @@ ObjectMeta.uid: Tells this object from another one that had its name before.
   It is never used twice.
 ObjectReference: Points to another object.
 ObjectReference.fieldPath: A part of it: 'spec.containers{web}'.
-Overhead: What running a Pod so takes, besides its containers.
+Overhead: The resources that a Pod of this class uses in addition to its
+  containers.
 OwnerReference: One object that another one belongs to.
 OwnerReference.blockOwnerDeletion: Whether a foreground deletion of the owner
   waits for this object.
 OwnerReference.controller: Whether this owner manages the object; at most one
   does.
-PersistentVolume: A piece of storage, which one claim can have.
+PersistentVolume: A piece of storage that can be bound to one
+  PersistentVolumeClaim.
 PersistentVolumeClaim: Asks for storage that outlives Pods.
 PersistentVolumeClaimSpec.accessModes: ReadWriteOnce, ReadOnlyMany,
   ReadWriteMany or ReadWriteOncePod.
@@ -84,7 +87,8 @@ PersistentVolumeClaimSpec.resources: How much storage is asked for.
 PersistentVolumeClaimSpec.storageClassName: The sort of storage. Absent: the
   default one.
 PersistentVolumeClaimSpec.volumeName: The volume that it has got.
-PersistentVolumeSpec.claimRef: Whose it is.
+PersistentVolumeSpec.claimRef: The claim that the volume is bound to or reserved
+  for.
 Pod: Containers that run together on one node. \`spec\` is what somebody asked
   for, \`status\` what became of it.
 PodAffinity: Which Pods it wants to be near.
@@ -152,8 +156,9 @@ PodStatus.qosClass: Follows from the requests and limits of the containers.
 PodStatus.reason: Why it is in this phase, as one word: 'Evicted'.
 PodStatus.startTime: When the kubelet first saw the Pod.
 PodTemplateSpec: What a controller makes its Pods from.
-PolicyRule.nonResourceURLs: Paths that are no objects: '/healthz'.
-PolicyRule.verbs: 'get', 'list', 'create' …, or '*'.
+PolicyRule.nonResourceURLs: URL paths that are not API objects, such as
+  '/healthz'.
+PolicyRule.verbs: The allowed verbs, such as 'get' or 'list', or '*' for all.
 PreferredSchedulingTerm: A wish, and how much it counts.
 PreferredSchedulingTerm.weight: 1 to 100.
 PriorityClass: How important a Pod is.
@@ -173,38 +178,40 @@ ReplicaSetSpec.replicas: How many Pods there are to be. Default 1.
 ReplicaSetSpec.selector: Its Pods; the template's labels must fit.
 ReplicaSetSpec.template: What each Pod is made from.
 ReplicaSetStatus.replicas: How many Pods there are.
-ReplicationController: Keeps so many Pods of one template. A Deployment does
-  more.
+ReplicationController: Maintains a fixed number of Pods from one template,
+  without rollouts.
 ReplicationControllerSpec.replicas: How many Pods there are to be. Default 1.
-ReplicationControllerSpec.selector: Labels that its Pods have. Default: those of
-  the template.
+ReplicationControllerSpec.selector: The labels that select its Pods. Defaults to
+  the template's labels.
 ReplicationControllerSpec.template: What each Pod is made from.
 ReplicationControllerStatus.replicas: How many Pods there are.
-ResourceAttributes: What somebody wants to do with objects.
-ResourceAttributes.namespace: '' is all of them, or none where the kind has
-  none.
+ResourceAttributes: Describes an action on API objects that is to be authorized.
+ResourceAttributes.namespace: '' means all namespaces, or none for a
+  cluster-scoped resource.
 ResourceMetricSource.name: 'cpu' or 'memory'.
-ResourceQuota: What all objects of a namespace may come to, together.
-ResourceQuotaSpec.scopes: It counts only Pods like these.
+ResourceQuota: Limits the total resource usage of a namespace.
+ResourceQuotaSpec.scopes: If set, the quota counts only the Pods that match all
+  of these scopes.
 ResourceRequirements: How much of what.
 ResourceRequirements.limits: The most that the container may use.
 ResourceRequirements.requests: What is booked for it on the node, whether it
   uses it or not.
-Role: What may be done in one namespace.
-RoleBinding: Who has a role in one namespace.
+Role: A set of permissions within one namespace.
+RoleBinding: Grants a role to subjects within one namespace.
 RollingUpdateDeployment.maxSurge: How many Pods there may be too many
   meanwhile, as a number or as '25%'.
 RollingUpdateDeployment.maxUnavailable: How many Pods may be missing
   meanwhile, as a number or as '25%'.
-RuntimeClass: How containers are run: by which handler of the node's runtime.
-Scheduling: Which nodes have the handler.
+RuntimeClass: Selects the container runtime handler that runs a Pod.
+Scheduling: Restricts Pods to the nodes that support the handler.
 Secret: As a ConfigMap, for what not everybody may read.
 Secret.data: Base64.
 Secret.stringData: Plain text that the server adds to data; never read back.
 Secret.type: What it is for: Opaque, kubernetes.io/tls and others.
-SelfSubjectAccessReview: Asks whether one may do something oneself.
-SelfSubjectReview: Asks the server as whom it knows the sender.
-SelfSubjectRulesReview: Asks for all that one may do in a namespace.
+SelfSubjectAccessReview: Asks whether the caller may perform an action.
+SelfSubjectReview: Asks the API server which user it authenticates the caller
+  as.
+SelfSubjectRulesReview: Lists everything that the caller may do in a namespace.
 Service: One address for all Pods that a selector finds.
 ServiceAccount: Who a Pod is to the API server.
 ServicePort: A port of the Service, and where it leads.
@@ -230,18 +237,18 @@ StatefulSetSpec.serviceName: The Service through which each Pod has a name of
 StatefulSetSpec.template: What each Pod is made from.
 StatefulSetSpec.volumeClaimTemplates: Storage that each Pod gets, and finds
   again.
-StorageClass: A sort of storage that claims can ask for by its name.
-StorageClass.provisioner: Who makes volumes of this sort.
-StorageClass.volumeBindingMode: Immediate, or WaitForFirstConsumer: once a
-  Pod's node is known.
-SubjectAccessReview: Asks whether somebody else may.
+StorageClass: A class of storage that a claim can request by name.
+StorageClass.provisioner: The provisioner that creates volumes of this class.
+StorageClass.volumeBindingMode: 'Immediate', or 'WaitForFirstConsumer' to bind
+  only after a node has been chosen for the Pod.
+SubjectAccessReview: Asks whether a given user may perform an action.
 Taint: Keeps Pods away from a node unless they tolerate it.
 Taint.effect: What it does to Pods that do not tolerate it.
 Taint.key: 'node.kubernetes.io/unreachable'
 Taint.timeAdded: When it was put there.
-TokenReview: Asks whose token it is.
-TokenReviewSpec.audiences: The token counts only if it was made for one of
-  these.
+TokenReview: Asks the API server which user a token belongs to.
+TokenReviewSpec.audiences: The token is valid only if it was issued for one of
+  these audiences.
 Toleration: Lets a Pod onto nodes with a taint, and stay there.
 Toleration.effect: The taint's effect. Absent: every effect.
 Toleration.key: The taint's key. Absent with Exists: every taint.
@@ -254,7 +261,7 @@ TopologySpreadConstraint: How evenly Pods are to be spread over zones, nodes
 TopologySpreadConstraint.maxSkew: Most Pods that a domain may have more than
   the emptiest one.
 TopologySpreadConstraint.whenUnsatisfiable: DoNotSchedule or ScheduleAnyway.
-UserInfo: A user as the API server knows it.
+UserInfo: The identity of an authenticated user.
 ValidationRule: A rule in the Common Expression Language.
 Volume: One source beside the name; without any it is an emptyDir.
 VolumeMount: Where a volume appears in a container.
@@ -262,6 +269,6 @@ VolumeMount.mountPath: The folder in the container.
 VolumeMount.name: Which of the Pod's volumes.
 VolumeMount.readOnly: Whether nothing can be written to it.
 VolumeMount.subPath: A folder or file within the volume, instead of all of it.
-VolumeNodeAffinity: From which nodes it can be reached.
+VolumeNodeAffinity: Restricts which nodes can access the volume.
 WeightedPodAffinityTerm.weight: 1 to 100.
 `;
