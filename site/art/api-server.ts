@@ -1,5 +1,6 @@
-// Draws the API server as a long counter with a card for each stored object. It
-// has a double border, which marks stored state in all illustrations.
+// Draws the API server as a long service counter with a card for each stored
+// object. The counter has a double border, which all illustrations use to mark
+// stored state.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import {
@@ -48,8 +49,8 @@ export interface Field {
   readonly isChanged?: boolean;
   /** Set if the learner's component wrote this field. */
   readonly isYours?: boolean;
-  /** Set if the value is prose. Other values, such as names and states, are set
-   *  in a monospace font. */
+  /** Set if the value is plain English. Other values, such as names and states,
+   *  are drawn in a monospace font. */
   readonly isWords?: boolean;
   readonly isTrouble?: boolean;
 }
@@ -67,7 +68,8 @@ function field(x: number, shown: Field): Html {
   const { label, value, width, isChanged, isYours, isWords } = shown;
   const colour = isYours ? YOURS : INK;
   const in1 = isChanged ? isYours ? 6 : 3 : 0;
-  // Field backgrounds are adjacent, and the first starts at the card's edge.
+  // Each field's background touches the next one. The first background starts
+  // at the card's edge.
   const from = x <= FIRST ? 1 : x - 8;
   const looks = ['t14', isWords || 'mono', isChanged && 'bold',
     shown.isTrouble && 'trouble'].filter((each) => typeof each === 'string');

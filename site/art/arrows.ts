@@ -8,8 +8,8 @@ import {
 } from './svg.ts';
 import type { Point } from './svg.ts';
 
-/** Returns the point `back` pixels before (x, y) on a line with direction
- *  `way`, rotated by `angle`. Both angles are in radians. */
+/** Returns the point that is `back` pixels behind (x, y), on a line whose
+ *  direction is `way` + `angle`. Both are in radians. */
 function before(
   [x, y]: Point, way: number, back: number, angle = 0,
 ): Point {

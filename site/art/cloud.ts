@@ -43,7 +43,7 @@ export function cloud(
   }));
 }
 
-/** Draws a shutter over a stopped machine, from y down to `bottom`. */
+/** Draws a roller shutter over a stopped VM, from y down to `bottom`. */
 export function shutter(
   x: number, y: number, width: number, bottom: number,
 ): Html {

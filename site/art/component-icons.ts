@@ -6,7 +6,8 @@ import {
   disc, EDGE, IDLE, INK, moved, path, SURFACE, TROUBLE, YOURS,
 } from './svg.ts';
 
-/** What a component is doing. 'away' means that it does not exist yet. */
+/** What a component is doing. 'away' means that the component does not exist
+ *  yet. */
 export type Activity = 'nothing' | 'acts' | 'hears' | 'crashed' | 'away';
 
 export interface Person {

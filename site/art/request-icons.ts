@@ -7,8 +7,8 @@ import { box, INK, OK, PAPER, short, SURFACE, TROUBLE } from './svg.ts';
 export type RequestStatus = 'waits' | 'served' | 'in-vain';
 
 export interface Passenger {
-  /** The passenger's number. It selects the height, hat and luggage, so a
-   *  passenger looks the same in every drawing. */
+  /** A number that selects the passenger's height, hat and luggage, so that the
+   *  same passenger looks the same in every drawing. */
   readonly who: number;
   readonly fate?: RequestStatus;
   readonly scale?: number;

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
 
 const MEMORY = /\/programs\/disk\/memfs\.ts$/;
-/** memfs reaches Node's modules only through this package. */
+/** Matches the package through which memfs imports all Node.js built-ins. */
 const BUILTINS = /\/fs-node-builtins\//;
 
 const INSTEAD: Readonly<Record<string, string>> = {
@@ -17,8 +17,8 @@ const INSTEAD: Readonly<Record<string, string>> = {
 };
 const LATER = fileURLToPath(new URL('./lazy-load.ts', import.meta.url));
 
-/** Replaces memfs's Node imports with browser versions, without lazy
- *  loading. */
+/** Returns a plugin that replaces memfs's Node.js imports with browser
+ *  versions. It does not load memfs lazily. */
 export function memoryAtOnce(): Plugin {
   return {
     name: 'memory-at-once',
@@ -30,8 +30,9 @@ export function memoryAtOnce(): Plugin {
   };
 }
 
-/** For browsers: replaces memfs.ts by lazy-load.ts, which loads memfs on first
- *  use. Pages are also rendered in Node, where the original file stays. */
+/** Returns a plugin that replaces memfs.ts with lazy-load.ts in the browser
+ *  bundle, so that memfs loads on first use. Server-side rendering keeps the
+ *  original file. */
 export function memoryLater(): Plugin {
   return {
     name: 'memory-later',

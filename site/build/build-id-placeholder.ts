@@ -3,8 +3,9 @@
 
 export const BUILD_MARK = '@build@';
 
-/** Returns a JSON response that includes the build ID. This is for files whose
- *  names stay the same across builds, so that clients can detect a mismatch. */
+/** Returns a JSON response that includes the build ID. Use it for files whose
+ *  names stay the same across builds, so that clients can tell when a file is
+ *  from another build. */
 export function jsonOfBuild(content: object): Response {
   return Response.json({ build: BUILD_MARK, ...content });
 }

@@ -8,14 +8,16 @@ export interface ShownVerb {
   readonly summary: string;
 }
 
-/** Matches a row of the table: name, summary and first line of the usage. */
+/** Matches one entry in a CLI command table, capturing the command's name, its
+ *  summary and the first line of its usage text. */
 const ROW = new RegExp("^ {2}'?([\\w-]+)'?: \\{\\n {4}summary:\\s+'((?:[^'\\\\]"
   + "|\\\\.)*)',\\n {4}usage:\\s+[`'](.*?)[`'\\n]", 'gms');
 
 /** The files in cli/verbs/table/, in the order of `clusterwright --help`. */
 const TABLES = ['learners', 'teachers', 'cluster-tools', 'maintainers'];
 
-/** `read` returns the text of a file in cli/verbs/table/ by its name. */
+/** Parses the CLI's commands. `read` takes the name of a file in
+ *  cli/verbs/table/ and returns its text. */
 export function runnerVerbs(
   read: (file: string) => string,
 ): readonly ShownVerb[] {

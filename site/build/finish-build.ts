@@ -11,7 +11,7 @@ import { NO_ADDRESS } from './course-url.ts';
 import { checkOfflineBudget, offlineBudget } from './offline-budget.ts';
 
 const WORKER = 'service-worker.js';
-/** Not cached offline, because web servers use this page for missing URLs and
+/** The 404 page is not cached offline. Web servers use it for missing URLs but
  *  rarely serve it when it is requested directly. */
 const NOT_FOUND = '404.html';
 /** Preview images and short links are only for sharing, so they are not cached
@@ -20,13 +20,14 @@ const FOR_CHATS = /^(cards|q|x)\//;
 const SOURCE = new URL(
   '../service-worker/service-worker.ts', import.meta.url,
 );
-/** Files that keep their names across builds and are therefore fetched with the
- *  build ID in the URL. All other files that contain the ID are pages. */
+/** Matches files that keep their names across builds, and so are fetched with
+ *  the build ID in the URL. Any other file that contains the build ID is a
+ *  page. */
 const VERSIONED = /^sandbox\.html$|\.json$/;
 
 /** Lists the folder's files as sorted relative paths with forward slashes.
- *  Skips the service worker, files for link sharing, and dotfiles, which
- *  configure the web server and are not served. */
+ *  Skips the service worker, link preview images and short links. Also skips
+ *  dotfiles, which configure the web server and are not served. */
 function filesIn(folder: string): string[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())

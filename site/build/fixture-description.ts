@@ -1,4 +1,5 @@
-// Describes a scenario's cluster fixture, such as 'trio' or 'mixed', in prose.
+// Describes in prose the predefined cluster (fixture) that a scenario starts
+// from, such as 'trio' or 'mixed'.
 import { CONTROL_PLANES, FIXTURES } from '../../grader/scenario/index.ts';
 
 type Node = (typeof FIXTURES)[string][number];

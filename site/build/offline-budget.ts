@@ -8,13 +8,15 @@ const GROUPS_LISTED = 8;
 
 interface Size {
   files: number;
-  /** The size on the server. */
+  /** The uncompressed size on the server, in bytes. */
   plain: number;
-  /** The size in the browser: the service worker stores files with gzip. */
+  /** The size in the browser's cache, in bytes. The service worker gzips the
+   *  files that it stores. */
   stored: number;
 }
 
-/** The limit in stored bytes, from `budgets` in package.json. */
+/** Returns the size limit of the offline cache in bytes, from `budgets` in
+ *  package.json. */
 export function offlineBudget(): number {
   const manifest = new URL('../../package.json', import.meta.url);
   const { budgets } = JSON.parse(readFileSync(manifest, 'utf8')) as {

@@ -1,5 +1,5 @@
-// Formats writes recorded on a real cluster as timeline rows, with the same
-// wording as the simulator's timelines.
+// Formats API writes recorded on a real cluster as rows of an event table,
+// worded like the simulator's own events.
 import { changesText, doneBy, objectName } from '../../engine/index.ts';
 import type { Header, RecordedEntry }
   from '../../grader/parity/recording/index.ts';
@@ -32,7 +32,8 @@ export function beginOf({ steps }: Header): TimeOrigin {
   return { t: 0, name: 'the first command' };
 }
 
-/** One entry as a row; times are counted from `begin`, in seconds. */
+/** Formats one recorded entry as a table row. Times are in seconds since
+ *  `begin`. */
 export function recordedRow(entry: RecordedEntry, begin: number): Row {
   const at = `${(entry.t - begin).toFixed(3)} s`;
   const { actor } = entry;

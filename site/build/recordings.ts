@@ -13,14 +13,14 @@ export async function loadRecording(name: string): Promise<Recording> {
     throw new Error(`there is no recording recordings/cluster/${name}.jsonl`);
   }
   const text = await load();
-  // Timeline rows do not use manifests, so point every step at one empty
+  // The event table does not use manifests, so point every step at one empty
   // manifest instead of loading the real ones.
   const bare = text.replace(/"manifest": ?\d+/g, '"manifest": 1');
   return readRecording(bare, '# manifest 1\n');
 }
 
-/** Returns the names of a recording and its repeated runs (NAME.r1 and so
- *  on). */
+/** Returns the name of a recording, along with the names of any repeat
+ *  recordings of the same scenario (NAME.r1 and so on). */
 export function repeatsOf(name: string): readonly string[] {
   const own = new RegExp(`/${name}(\\.r\\d+)?\\.jsonl$`);
   return Object.keys(FILES).filter((path) => own.test(path)).sort()

@@ -1,4 +1,4 @@
-// The steps of a scenario, each with the manifest that it applies.
+// Lists the steps of a scenario, each with the manifest that the step applies.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from './root.ts';

@@ -1,5 +1,5 @@
-// Patterns for the tags of author components in a lesson's source. Props may
-// hold a ">" within quotes or braces, which does not end the tag.
+// Regular expressions that match component tags in a lesson's MDX source. A ">"
+// inside a prop's quotes or braces does not end the tag.
 
 /** Matches the contents of a {...} prop: plain text, quoted strings and one
  *  level of nested braces. */

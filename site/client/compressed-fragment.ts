@@ -20,8 +20,8 @@ function fromBase64Url(text: string): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(binary, (sign) => sign.charCodeAt(0));
 }
 
-/** Compresses and encodes text. Throws a LinkError if it is too long. `what`
- *  names the content in the error message, such as 'code'. */
+/** Compresses and encodes text. Throws a LinkError if the text is too long.
+ *  `what` names the content in the error message, such as 'code'. */
 export async function packed(text: string, what: string): Promise<string> {
   const bytes = new TextEncoder().encode(text);
   if (bytes.length > LINK_BYTES_MAX) {
@@ -35,7 +35,8 @@ export async function packed(text: string, what: string): Promise<string> {
   );
 }
 
-/** Unpacks a text. Throws a LinkError if it is damaged or too long. */
+/** Decodes and decompresses the result of packed(). Throws a LinkError if the
+ *  input is damaged or too long. */
 export async function unpacked(code: string, what: string): Promise<string> {
   // Ignore trailing punctuation that was copied along with the link.
   const [letters = ''] = /^[\w-]*/.exec(code)!;

@@ -9,8 +9,9 @@ const SENTENCE
 /** Errors for which the banner has been shown. */
 const told = new WeakSet<Error>();
 
-/** Shows the banner with a Reload button at the bottom of the page. Returns an
- *  error to throw, so that code waiting for the file does not hang. */
+/** Shows an error banner with a Reload button at the bottom of the page.
+ *  Returns an error for the caller to throw, so that code waiting for the
+ *  missing file does not hang. */
 export function loadFailure(error = new Error(SENTENCE)): Error {
   told.add(error);
   forgetLoadFailure();
@@ -19,7 +20,8 @@ export function loadFailure(error = new Error(SENTENCE)): Error {
   line.setAttribute('role', 'alert');
   line.innerHTML = `${SENTENCE} <button class="button">Reload</button>`;
   line.lastElementChild!.addEventListener('click', () => location.reload());
-  // While a modal dialog is open, nothing outside of it can be clicked.
+  // Put the banner inside any open modal dialog, because nothing outside the
+  // dialog can be clicked.
   (document.querySelector('dialog:modal') ?? document.body).append(line);
   return error;
 }
@@ -41,7 +43,7 @@ export function workerFailure({ message }: Partial<ErrorEvent>): Error {
     ? loadFailure() : new Error(message);
 }
 
-// Vite fires this for each import() of a page that fails.
+// Vite fires this event whenever a dynamic import() on the page fails.
 addEventListener('vite:preloadError', (event) => {
   loadFailure((event as Event & { readonly payload: Error }).payload);
 });

@@ -7,8 +7,8 @@ export type ReadMarks = Readonly<Record<string, string>>;
 const MARKS_KEY = 'clusterwright-read';
 const PLACE_KEY = 'clusterwright-place';
 
-/** Returns the saved read marks, or none if storage is unavailable or
- *  invalid. */
+/** Returns when each lesson was marked as read. The result is empty if
+ *  localStorage is unavailable or holds invalid data. */
 export function readMarks(): ReadMarks {
   try {
     const marks: unknown = JSON.parse(localStorage[MARKS_KEY]);
@@ -18,8 +18,8 @@ export function readMarks(): ReadMarks {
   }
 }
 
-/** Replaces all read marks. Returns false if the browser refuses to store
- *  them. */
+/** Overwrites the saved list of read lessons. Returns false if the browser
+ *  refuses to store it. */
 export function keepReadMarks(marks: ReadMarks): boolean {
   return keep(MARKS_KEY, JSON.stringify(marks));
 }
@@ -31,7 +31,8 @@ export function markRead(slug: string, isRead: boolean): boolean {
     ? { ...marks, [slug]: before ?? new Date().toISOString() } : marks);
 }
 
-/** The step opened last, as 'lesson/one-command' or 'exercise/first-loop'. */
+/** Returns the lesson or exercise that was opened last, such as
+ *  'lesson/one-command' or 'exercise/first-loop'. */
 export function lastPlace(): string | undefined {
   try {
     return localStorage[PLACE_KEY] as string | undefined;

@@ -1,6 +1,6 @@
-// Fetches files whose names stay the same across builds. The build ID in the
-// URL bypasses stale browser caches. The ID in the file is checked too, because
-// the server only has the latest build.
+// Fetches files whose names stay the same across builds. Adding the build ID to
+// the URL bypasses stale browser caches. The build ID inside the file is
+// checked too, because the server may have moved on to a newer build.
 import { link } from './link.ts';
 import { loadFailure } from './load-failure.ts';
 

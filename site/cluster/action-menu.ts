@@ -1,6 +1,6 @@
-// The action menu for an object in the cluster diagram. It opens below the
-// diagram so as not to cover it. Each choice runs a command that could also be
-// typed.
+// The action menu for an object in the cluster diagram. The menu opens below
+// the diagram, so that the diagram stays visible. Each choice runs a command
+// that the user could also type.
 import { part } from './keyed-list.ts';
 import type { Choice } from './fault-menu.ts';
 

@@ -17,8 +17,9 @@ export class History {
     this.#at = this.#lines.length;
   }
 
-  /** Moves through the history, returning undefined at either end. Saves the
-   *  `typed` draft so that the user can return to it. */
+  /** Moves to the next or previous command, returning undefined at either end
+   *  of the history. Saves the unfinished line `typed` so that the user can
+   *  return to it. */
   go(by: 1 | -1, typed: string): string | undefined {
     const at = this.#at + by;
     if (at < 0 || at > this.#lines.length) return undefined;
@@ -28,8 +29,8 @@ export class History {
   }
 }
 
-/** Extends the line with the only completion, or with the common prefix of all
- *  completions. */
+/** Completes the line. If there are several completions, adds only their common
+ *  prefix. */
 export function completed(
   line: string, { from, words }: Completions,
 ): string {
@@ -56,13 +57,15 @@ export interface CommandInput {
   readonly input: string;
 }
 
-/** `kubectl logs -f` follows a log and names no file. */
+/** Matches `kubectl logs`, where `-f` means "follow" rather than a file
+ *  name. */
 const LOGS = /^kubectl(?:\s+-\S+(?:\s+[^-\s]\S*)?)*\s+logs\s/;
 
 const FILE = /\s(?:-f|--filename|(--patch-file))(?:\s+|=)(\S+)/g;
 
-/** Rewrites a command to read the files that it names from stdin, and returns
- *  it with their contents. Throws if a file is unknown. */
+/** Rewrites a command such as `kubectl apply -f web.yaml` to read from stdin.
+ *  Returns the new command and the contents of the named files. Throws if a
+ *  file is unknown. */
 export function withFile(
   text: string, files: ReadonlyMap<string, string>,
 ): CommandInput {
@@ -73,7 +76,7 @@ export function withFile(
     || names.length === 0) {
     return { text, input: '' };
   }
-  // Leave URLs to kubectl, which reports that it cannot fetch them.
+  // Pass URLs on unchanged. kubectl itself reports that it cannot fetch them.
   if (names.some((name) => /^https?:/.test(name))) return { text, input: '' };
   const inputs = names.map((name) => {
     const input = files.get(name);

@@ -29,7 +29,7 @@ export interface KnownNames {
   readonly files: readonly string[];
 }
 
-/** Commands that the page answers itself. */
+/** Commands that the page handles itself, without the simulator. */
 const OWN = ['help', 'run'];
 const WORDS_MAX = 60;
 
@@ -71,9 +71,9 @@ function senders(there: KnownNames): readonly string[] {
   ];
 }
 
-/** Completes the options of a command's usage pattern, such as '(rate=10/s)',
- *  once all required words are typed. After the "=", offers the pattern's
- *  values, or the possible senders for `from=`. */
+/** Completes a command's optional arguments, such as '(rate=10/s)' in its usage
+ *  pattern, once all required words are typed. After an "=", offers the values
+ *  in the pattern. After `from=`, offers the possible senders. */
 function optionsOf(
   form: string, words: readonly string[], begun: string, there: KnownNames,
 ): readonly string[] {
@@ -98,7 +98,8 @@ function ofForm(
 ): readonly string[] {
   const word = form.replace(/[()…]/g, '').split(/\s+/)[place] ?? '';
   const services = (): readonly string[] => there.names('services', 'default');
-  // `traffic` takes a new name, while `flush`, `sell` and `shut` take nodes.
+  // For `traffic`, NAME is a new name, so there is nothing to complete. For
+  // `flush`, `sell` and `shut`, NAME is a node.
   if (word === 'NAME' && form.startsWith('traffic ')) return [];
   if (word === 'NAME' && /^(flush|sell|shut) /.test(form)) return there.nodes;
   switch (word) {

@@ -1,9 +1,9 @@
-// The session script for the cluster page's default application, the ferry
-// shop: two Pods behind a Service and an Ingress, with user traffic. The
+// The script that sets up the cluster page's default application, a ferry
+// ticket shop: two Pods behind a Service and an Ingress, with user traffic. The
 // ingress controller has two replicas so that it survives a node failure.
 
-/** The simulated time at which the session opens. By then the shop is serving
- *  requests. */
+/** The simulated time at which the cluster page starts. By then, the example
+ *  application is serving requests. */
 export const SHOP_OPEN_MS = 12_000;
 
 const STORY = `cluster trio

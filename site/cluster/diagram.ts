@@ -1,5 +1,5 @@
-// Renders the cluster page's diagram for the displayed time. Its objects are
-// buttons that open an action menu.
+// Renders the cluster diagram as of the time that the user is viewing. Each
+// object in the diagram is a button that opens an action menu.
 import { html } from '../../engine/entry/drawing.ts';
 import type { FigureData } from '../widgets/figure/figure-data.ts';
 import { listView } from '../widgets/figure/alt-text.ts';
@@ -13,7 +13,7 @@ import type { PageUpdate } from './worker-messages.ts';
 
 const narrow = matchMedia('(width <= 760px)');
 
-/** Shown until a cluster has started. */
+/** The empty diagram that is shown until a cluster has started. */
 export const EMPTY_FIGURE: FigureData = {
   people: [], steps: [], changes: [], stretches: [],
 };

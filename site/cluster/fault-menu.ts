@@ -43,8 +43,8 @@ export function choicesForRented(name: string): readonly Choice[] {
   ];
 }
 
-/** Returns the action that adds a VM with an unused node number. `names` holds
- *  all earlier node names, or commands that mention them. */
+/** Returns the menu action that adds a VM under an unused node name. `names`
+ *  holds the node names used so far, or commands that mention them. */
 export function choiceToRent(names: readonly string[]): Choice {
   const numbers = [...names.join(' ').matchAll(/\bnode-(\d{1,6})\b/g)]
     .map(([, number]) => Number(number));
@@ -154,8 +154,9 @@ type Rule = readonly [
   RegExp, (...found: readonly string[]) => readonly [string, string],
 ];
 
-/** Patterns of the commands that cause a lasting fault. Each yields a
- *  description and the command that fixes it. */
+/** Patterns that match the commands that cause a lasting fault. Each is paired
+ *  with a function that returns a description of the fault and the command that
+ *  fixes it. */
 const BREAKS: readonly Rule[] = [
   [/^crash (\S+)$/, (name) => [`${name} crashed`, `start ${name}`]],
   [/^crash cloud$/, () => ['the provider is away', 'start cloud']],
@@ -221,7 +222,8 @@ export function troublesIn(
       if (mend !== line) troubles.set(mend, { words: text, mend });
     }
   }
-  // Some providers, such as stratus, delete a VM when it is stopped.
+  // Omit faults of VMs that no longer exist. Some simulated cloud providers,
+  // such as stratus, delete a VM when it is stopped.
   return [...troubles.values()].filter(({ mend }) => (
     !mend.split(/[ /]/).some(isGone)));
 }

@@ -3,8 +3,8 @@ import { LINK_BYTES_MAX } from '../../grader/progress/index.ts';
 
 const KILOBYTES_MAX = LINK_BYTES_MAX / 1_000;
 
-/** Calls `take` with each file's name and text, or `refuse` with a message if
- *  the file is too large. */
+/** Handles files dropped on `target`. Calls `take` with each file's name and
+ *  text, or `refuse` with a message if the file is too large. */
 export function dropped(
   target: HTMLElement,
   take: (name: string, text: string) => void,

@@ -1,6 +1,7 @@
 // Compiles the learner's exercise code to run as components on the cluster
-// page. Session scripts only name the exercise, so shared links never contain
-// code. Users who have no code of their own get the reference solution.
+// page. A session's script holds only the exercise's name, so shared links
+// never contain code. Users who have no code of their own get the reference
+// solution.
 import { includedBy, joinStages } from '../../grader/base/join-stages.ts';
 import { readStep } from '../../grader/scenario/index.ts';
 import { fetchJson } from '../client/versioned-files.ts';
@@ -11,7 +12,8 @@ import type { Components } from './worker-messages.ts';
 
 export interface LearnerComponents {
   readonly components: Components;
-  /** Sentences that say which component runs in which slot. */
+  /** Messages for the user that say which cluster component each exercise's
+   *  code replaces. */
   readonly says: readonly string[];
 }
 
@@ -20,7 +22,8 @@ const SOLUTIONS = import.meta.glob<string>(
   { query: '?raw', import: 'default' },
 );
 
-/** Downloads a solution and the earlier stages that it includes. */
+/** Downloads an exercise's reference solution, along with the code that it
+ *  includes from earlier exercises. */
 async function loadSolution(path: string): Promise<string> {
   const texts = new Map<string, string>();
   const load = async (each: string): Promise<void> => {
@@ -55,8 +58,9 @@ async function programOf(
   return program ?? `${error.where}: ${error.message}`;
 }
 
-/** Compiles the component for each line such as `use slot=controllers/keep-one
- *  file=first-loop`, where `file` is an exercise's slug. */
+/** Compiles the learner's code for each `use` line of a script, such as `use
+ *  slot=controllers/keep-one file=first-loop`. There, `slot` names the
+ *  component to replace, and `file` is an exercise's slug. */
 export async function ownParts(
   uses: readonly string[],
 ): Promise<LearnerComponents> {

@@ -1,7 +1,8 @@
-// Generates the session script for a new cluster on the cluster page.
+// Generates the script that sets up a new cluster on the cluster page.
 import { shopStory } from './default-app.ts';
 
-/** The selectable cluster fixtures, each with its menu label. */
+/** The predefined clusters that the user can choose from, each with its menu
+ *  label. */
 export const FIXTURES = [
   ['shop', 'the ferry shop'],
   ['trio', 'three nodes'], ['solo', 'one node'],
@@ -11,8 +12,9 @@ export const FIXTURES = [
   ['cloud provider=stratus', 'the same, from another provider'],
 ] as const;
 
-/** Returns a message that explains why the learner's component in `use` cannot
- *  run in this fixture, or undefined if it can. */
+/** Explains why the learner's component cannot run in the predefined cluster
+ *  `fixture`, or returns undefined if it can. `use` is the script line that
+ *  installs the component. */
 export function whyNoPlace(fixture: string, use: string): string | undefined {
   return fixture === 'ha' && use.includes('slot=etcd/store ')
     ? 'Your store is for a single etcd, and this cluster has three. Choose '
@@ -20,10 +22,12 @@ export function whyNoPlace(fixture: string, use: string): string | undefined {
     : undefined;
 }
 
-/** Returns the session script for a new cluster. `use` is the line that
- *  installs a learner's component, or ''. A component for a control plane
- *  machine adds three such machines. A learner's DNS server replaces every DNS
- *  Pod, because none may be scheduled on the node that the exercise names. */
+/** Returns the script that sets up a new cluster. `use` is the script line that
+ *  installs the learner's component, or ''.
+ *
+ *  If that component runs on a control plane machine, the cluster gets three
+ *  such machines. If it is a DNS server, it replaces every DNS Pod, because the
+ *  node named in the exercise might not have one. */
 export function newStory(fixture: string, seed: string, use: string): string {
   const text = fixture === 'shop' ? shopStory(seed)
     : `cluster ${fixture} seed=${seed} dns=pods`;

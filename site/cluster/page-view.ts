@@ -21,11 +21,12 @@ export class Screen {
   #picture: Picture | undefined;
   #shown = NOTHING;
   #told: LogLine[] = [];
-  /** The numbers of future commands and of event log lines at the last
+  /** How many future commands and event log lines there were at the last
    *  render. */
   #later = -1;
   #toldCount = -1;
-  /** Time of the worker's last message, by performance.now(). */
+  /** When the worker's last message arrived, as a performance.now()
+   *  timestamp. */
   heardAt = 0;
 
   constructor(root: HTMLElement) {
@@ -57,7 +58,7 @@ export class Screen {
       .findLast(([, name]) => name === wanted)?.[2] ?? undefined;
   }
 
-  /** The commands that had been run by the displayed time. */
+  /** The commands that had been run as of the time that the user is viewing. */
   get done(): readonly string[] {
     const { at, deeds = [] } = this.#shown;
     return deeds.filter((deed) => deed.at <= at).map(({ text }) => text);

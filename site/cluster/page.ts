@@ -29,9 +29,9 @@ const narrow = matchMedia('(width <= 760px)');
 const SILENT_MS_MAX = 5_000;
 const BUSY = 'The cluster is busy with something large. Begin anew ends it.';
 
-/** Returns the path to share for a session. If it began with a what-if
- *  question, that is the question's short link, which has its own preview
- *  card. */
+/** Returns the URL path for sharing a session. If the session began with one of
+ *  the page's what-if questions, this is the question's short link, which has
+ *  its own link preview. */
 function pathOf({ about }: Script): string {
   const [title] = about.split('\n');
   const links = document.querySelectorAll<HTMLElement>('.questions a');
@@ -130,7 +130,7 @@ export class ClusterPage extends HTMLElement {
   async #open(story: Script, at: number, isPlaying: boolean): Promise<void> {
     const components = story.uses.length === 0
       ? {} : await this.#ownParts(story.uses);
-    // Start a new worker, because the old one may stay busy for a long time.
+    // Start a new worker, because the old worker may stay busy for a long time.
     this.#channel?.close();
     this.#following.close();
     this.#channel = new Channel({

@@ -1,6 +1,6 @@
-// Playback controls for a cluster session: play, pause, step and seek. Past
-// states are read from the journal. The simulation is rerun up to a past time
-// only when the user enters a command there.
+// Playback controls for the cluster page: play, pause, step and seek. Past
+// states are read from the journal (the simulation's event log). The simulation
+// is rerun only when the user goes back in time and then enters a command.
 import type { Cluster, StoredState } from '../../engine/index.ts';
 import type { SessionHost } from '../../grader/scenario/index.ts';
 import type { FigureData } from '../widgets/figure/figure-data.ts';
@@ -25,8 +25,8 @@ export interface PlaybackHost {
   breathe(): Promise<void>;
 }
 
-/** The components that the diagram shows from the start, before any has
- *  acted. */
+/** The components that the diagram shows even before they have done
+ *  anything. */
 const PEOPLE = [
   'deployment-controller', 'replicaset-controller', 'kube-scheduler',
   'node-lifecycle-controller',
@@ -34,19 +34,21 @@ const PEOPLE = [
 
 const CLOUD_PEOPLE = [CLOUD_MANAGER, ...PEOPLE.slice(1)];
 
-/** The wall time budget for one call of turn(), so that commands stay
+/** How much real time one call of turn() may take, so that commands stay
  *  responsive. */
 const TURN_MS = 12;
-/** Caps the wall time counted per turn, so that a suspended tab does not try to
- *  catch up. */
+/** The most real time that one call of turn() accounts for, so that a suspended
+ *  tab does not try to catch up. */
 const PASSED_MS_MAX = 100;
-/** How much virtual time a command gets at once, so that its answer appears
- *  without playing. */
+/** How far the simulation advances right after a command is entered, so that
+ *  the output appears even while playback is paused. */
 const AT_ONCE_MS = 100;
-/** The most simulated time that one step skips while looking for an event. */
+/** The most simulated time that the step button skips while looking for the
+ *  next event. */
 const STEP_MS_MAX = 600_000;
-/** Throttles the diagram during playback. After computing it, wait at least
- *  DRAWN_EVERY_MS of wall time, and DRAWN_REST times as long as that took. */
+/** These limit how often the diagram is recomputed during playback. The pause
+ *  between updates is at least DRAWN_EVERY_MS of real time, and at least
+ *  DRAWN_REST times as long as the last update took. */
 const DRAWN_EVERY_MS = 100;
 const DRAWN_REST = 9;
 /** The simulated time to run between checks of the wall clock. */
@@ -61,9 +63,11 @@ export class Playback {
   /** Simulated milliseconds per wall millisecond, or 0 while paused. */
   #speed = 0;
   #lastTurn = 0;
-  /** The fraction of a virtual millisecond left over from the last turn. */
+  /** The fraction of a simulated millisecond left over from the last call of
+   *  turn(). */
   #rest = 0;
-  /** The index of a running command. Playback pauses when it finishes. */
+  /** The index of the running command that playback is waiting for. Playback
+   *  pauses when that command finishes. */
   #awaited: number | undefined;
   #isStopped = false;
   #toldLines = 0;
@@ -213,7 +217,7 @@ export class Playback {
     } else this.#show();
   }
 
-  /** Returns true if the command at `index` is a kubectl that is still
+  /** Returns true if the command at `index` is a kubectl command that is still
    *  running. */
   #isWaiting(index: number): boolean {
     return this.#playing.done[index]?.isWaiting === true;
@@ -243,7 +247,8 @@ export class Playback {
   async #advance(to: number, isLate: () => boolean): Promise<void> {
     const playing = this.#playing;
     if (this.#at < playing.now) {
-      // This part has already been simulated, so only move the displayed time.
+      // This time span has already been simulated, so only move the displayed
+      // time.
       this.#at = Math.min(to, playing.now);
       return;
     }

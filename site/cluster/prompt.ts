@@ -1,5 +1,5 @@
-// The cluster page's prompt, with history, tab completion and Ctrl-C. Escape
-// restores Tab's normal behavior, so that keyboard users are not trapped.
+// The cluster page's prompt, with history, tab completion and Ctrl-C. After
+// Escape, Tab moves the focus as usual, so that keyboard users are not trapped.
 import { completed, History } from './command-line.ts';
 import type { Completions } from './completions.ts';
 import { part } from './keyed-list.ts';
@@ -88,7 +88,7 @@ export class Prompt {
   #press(event: KeyboardEvent): void {
     const { key, ctrlKey, altKey, metaKey, shiftKey } = event;
     if (key === 'c' && ctrlKey && !altKey && !metaKey && !shiftKey) {
-      // With selected text, Ctrl-C copies.
+      // If text is selected, let Ctrl-C copy it instead of interrupting.
       const { selectionStart, selectionEnd } = this.#input;
       if (selectionStart !== selectionEnd) return;
       event.preventDefault();

@@ -1,5 +1,6 @@
 // Traces one request on the cluster page: pauses the simulation and shows the
-// request's route. The cluster diagram returns when the time changes.
+// request's route in place of the cluster diagram. The diagram comes back when
+// the displayed time changes.
 import type { RequestPanel } from '../widgets/request-tracing/panel.ts';
 import type { Channel } from './worker-channel.ts';
 import type { Screen } from './page-view.ts';
@@ -31,8 +32,8 @@ export class RequestTracing {
         kind: 'ask-request', wanted: each,
       });
       this.#at = this.#screen.shown.at;
-      // Wait for the request strip to be redrawn, which would otherwise erase
-      // the highlight.
+      // Wait until the chart of requests has been redrawn, because a later
+      // redraw would erase the highlight.
       await new Promise(requestAnimationFrame);
       return followed;
     });

@@ -1,19 +1,20 @@
-// When the cluster page is paused on a scheduling decision, fetches the filter
-// and score results from the worker and offers them behind a button.
+// Explains scheduling decisions on the cluster page. When playback is paused on
+// a decision, this fetches the filter and score results from the worker and
+// shows a button that reveals them.
 import { offerWhy } from '../widgets/why-this-node/explain-button.ts';
 import type { WhyMatrix } from '../widgets/why-this-node/score-table-view.ts';
 import type { PageUpdate } from './worker-messages.ts';
 
-/** Fetches the filter and score table for the journal entry at `index`, if that
- *  entry is a scheduling decision. */
+/** Fetches the filter and score results for the simulation event at `index`, if
+ *  that event is a scheduling decision. */
 type Ask = (index: number) => Promise<WhyMatrix | undefined>;
 
 export class Decisions {
   readonly #frame: HTMLElement;
   readonly #button: HTMLButtonElement;
   readonly #ask: Ask;
-  /** The index of the journal entry on display, or -1 if it is not the
-   *  scheduler's. */
+  /** The index of the simulation event on display, or -1 if the event did not
+   *  come from the scheduler. */
   #index = -1;
   #matrix: WhyMatrix | undefined;
   #isOpen = false;

@@ -1,6 +1,6 @@
-// Runs a session script on a simulated cluster. Time only stops at whole
-// milliseconds, after everything due has run, so a replay gives identical
-// results however it is split into steps.
+// Runs a script of timed commands on a simulated cluster. The clock stops only
+// at whole milliseconds, after everything due by then has run. A replay
+// therefore gives the same results no matter where it is paused.
 import type { Cluster, KubectlRun } from '../../engine/index.ts';
 import {
   KUBECTL_COMMANDS, readStep, ScenarioError, Session, startKubectl,
@@ -26,7 +26,8 @@ interface Waiting {
   heard: number;
 }
 
-/** Longer output is truncated from the start. `logs -f` can run for hours. */
+/** Output beyond this length is cut from the beginning, because `kubectl logs
+ *  -f` can run for hours. */
 const OUTPUT_LENGTH_MAX = 100_000;
 /** Exit code after Ctrl-C. */
 const INTERRUPTED = 130;
@@ -80,7 +81,7 @@ export class ScriptRunner {
   }
 
   /** The next whole millisecond at which a message arrives, a timer fires or a
-   *  command of the story is due. */
+   *  scripted command is due. */
   get nextAt(): number {
     const { nextAt } = this.cluster.kernel.agenda;
     const deedAt = this.#story.deeds[this.#done.length]?.at ?? Infinity;
@@ -107,9 +108,9 @@ export class ScriptRunner {
     };
   }
 
-  /** The script as a scenario for export. A kubectl command that was still
-   *  running when the next one started gets a `&`, so that a replay does not
-   *  wait for it. */
+  /** The script in a form that can be exported as a scenario. If a kubectl
+   *  command was still running when the next command started, `&` is appended
+   *  to it so that a replay does not wait for it. */
   get story(): Script {
     const { deeds } = this.#story;
     const alone = new Set(this.#waiting.map(({ index }) => index));
@@ -138,8 +139,8 @@ export class ScriptRunner {
   /** Runs a command now and inserts it into the script, keeping later commands.
    *  If the command is invalid, throws without running it. */
   async enter(text: string, input: string): Promise<void> {
-    // After rewinding to a command, the clock is at that command's time.
-    // Advance it, because no two commands may share a timestamp.
+    // After a rewind, the clock may be exactly at an earlier command's time.
+    // Advance the clock, because no two commands may share a timestamp.
     while (this.#done.at(-1)?.at === this.now) {
       await this.playTo(this.now + 1);
     }
@@ -159,8 +160,8 @@ export class ScriptRunner {
     this.#story = { ...this.#story, deeds };
   }
 
-  /** Replays a scripted command. If an earlier change has made it invalid,
-   *  records the error as its output. */
+  /** Replays a scripted command. If an earlier change has made the command
+   *  invalid, the error is recorded as the command's output. */
   async #repeat(deed: Command): Promise<void> {
     try {
       await this.#perform(deed);

@@ -1,6 +1,7 @@
-// Reads and writes session scripts for the cluster page: the initial cluster
-// and the timed commands. A script is a scenario that the CLI can run. The
-// engine is deterministic, so the script is all that a shared link needs.
+// Reads and writes session scripts for the cluster page. A script describes the
+// initial cluster and the timed commands, in the scenario format that the CLI
+// runs. The simulator is deterministic, so a shared link only needs to contain
+// the script.
 import {
   parseDuration, readNodes, readScenario, readStep,
 } from '../../grader/scenario/index.ts';
@@ -13,7 +14,8 @@ export interface Command {
   readonly at: number;
   /** The command line, such as 'kubectl apply -f -' or 'crash node-2'. */
   readonly text: string;
-  /** Text for `-f -`, or the nodes of a `join`. */
+  /** The command's stdin: the text for `-f -`, or the nodes that a `join`
+   *  command adds. */
   readonly input: string;
 }
 
@@ -51,9 +53,9 @@ export function isDeed(text: string): boolean {
   return !NO_DEEDS.has(command);
 }
 
-/** Prepares a command's input for a scenario file, where an empty line would
- *  end the command. Empty lines become one space, which YAML treats the
- *  same. */
+/** Prepares a command's stdin text for a scenario file, where an empty line
+ *  would end the command. Each empty line is replaced with a single space,
+ *  which means the same in YAML. */
 export function inputOf(text: string): string {
   const lines = text.replace(/\r\n?/g, '\n').trimEnd().split('\n');
   if (lines.includes('----')) {
@@ -114,7 +116,7 @@ function deedOf({ at, text, input, command }: Directive): Command {
     throw new ScriptError(`expected a command that does something, found "${
       text}"`);
   }
-  // Drop any `&`. Overlapping commands are detected again during the replay.
+  // Drop a trailing `&`. The replay works out again which commands overlap.
   const line = text.replace(/ &$/, '');
   return { at: Math.round(at), text: line, input: input.trimEnd() };
 }
@@ -130,7 +132,7 @@ function countNodes(directives: readonly Directive[]): void {
   throw new ScriptError(`expected at most ${NODES_MAX} nodes, found ${count}`);
 }
 
-/** The comment before the first command. */
+/** Returns the comment that precedes a script's first command. */
 function aboutOf(text: string): string {
   const lines = text.split('\n');
   const end = lines.findIndex((line) => line !== '' && !line.startsWith('#'));
@@ -145,7 +147,8 @@ export function sentenceOf({ message }: Error): string {
   return message.replace(/^line \d+: /, '');
 }
 
-/** Milliseconds that `run for TIME` skips; undefined for other commands. */
+/** Returns how many milliseconds a `run for TIME` command skips, or undefined
+ *  for any other command. */
 export function leapOf(text: string): number | undefined {
   const { command, words } = readStep(text);
   if (command !== 'run' || words.length !== 2 || words[0] !== 'for') {

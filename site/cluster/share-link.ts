@@ -13,8 +13,9 @@ export interface Moment {
   readonly at: number;
 }
 
-/** Returns the URL fragment for a point in a session. It includes the whole
- *  script, even later commands. Throws a LinkError if that is too long. */
+/** Returns the URL fragment for a point in a session. The fragment holds the
+ *  whole script, including commands after that point. Throws a LinkError if the
+ *  script is too long. */
 export async function momentHash({ story, at }: Moment): Promise<string> {
   const fields = new URLSearchParams({
     v: VERSION, t: String(at), s: await packed(storyText(story), WHAT),
@@ -22,8 +23,8 @@ export async function momentHash({ story, at }: Moment): Promise<string> {
   return `#${fields}`;
 }
 
-/** Parses a URL fragment. Returns undefined if it is not a session link, and
- *  throws a LinkError if it is damaged. */
+/** Parses a URL fragment. Returns undefined if the fragment is not a session
+ *  link, and throws a LinkError if the link is damaged. */
 export async function momentIn(hash: string): Promise<Moment | undefined> {
   const fields = new URLSearchParams(hash.replace(/^#/, ''));
   const [version, time, text] = ['v', 't', 's'].map((name) => fields.get(name));

@@ -1,6 +1,6 @@
 // Reconstructs the cluster's state, diagram and event log at a given time from
-// the journal. Moving forward is incremental; moving back rereads from the
-// start.
+// the journal (the simulation's record of all events). Moving forward reads
+// only the new entries. Moving back rereads the journal from the start.
 import { StoredState } from '../../engine/index.ts';
 import type { Cluster, JournalEntry } from '../../engine/index.ts';
 import { censusOf, toldOf } from '../../grader/scenario/index.ts';
@@ -24,17 +24,19 @@ export class JournalView {
   state = new StoredState();
   #figure: LiveFigure;
   readonly #live: LiveOptions;
-  /** The index of the first journal entry after the displayed time. */
+  /** The index of the first simulation event after the displayed time. */
   #next = 0;
   /** All event log lines, including those after the displayed time. */
   readonly told: LogLine[] = [];
-  /** The index of the first journal entry not yet added to the event log. */
+  /** The index of the first simulation event not yet added to the page's event
+   *  log. */
   #heard = 0;
-  /** The cloud provider responses seen so far, used to skip repeats. The
-   *  diagram and the event log each track their own. */
+  /** Filters that skip repeated responses from the cloud provider. The diagram
+   *  and the event log each have their own filter. */
   #drawnAnswers = new RepeatFilter();
   readonly #toldAnswers = new RepeatFilter();
-  /** Filled from the journal lazily, when a request is traced. */
+  /** The log of requests. It is built from the simulation's events only when
+   *  the user traces a request. */
   readonly #requests = new RequestLog();
 
   constructor(cluster: Seen, live: LiveOptions) {
@@ -89,7 +91,7 @@ export class JournalView {
     return this.#requests.follow(wanted, (each) => each.at <= at * 1_000);
   }
 
-  /** Appends event log lines for any new journal entries. */
+  /** Adds lines to the page's event log for any new simulation events. */
   hear(): void {
     for (const entry of this.#journal.entries(this.#heard)) {
       const text = this.#lineOf(entry, this.#toldAnswers);
@@ -112,8 +114,8 @@ export class JournalView {
     return last === undefined ? 0 : Math.ceil(last.at);
   }
 
-  /** Returns an entry's event log line, or undefined if the log omits the
-   *  entry. */
+  /** Returns the log line for a simulation event, or undefined if the page's
+   *  log omits that event. */
   #lineOf(entry: JournalEntry, answers: RepeatFilter): string | undefined {
     return answers.isRepeated(entry) || entry.index < this.#cluster.bootEnd
       ? undefined : toldOf(entry);

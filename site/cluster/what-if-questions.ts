@@ -1,11 +1,11 @@
-// The what-if questions on the cluster page. Each links to a point in an
-// ordinary session script.
+// The what-if questions on the cluster page, such as what happens when a node
+// dies. Each question links to a point in a prepared session script.
 import { momentHash } from './share-link.ts';
 import { readStory } from './session-script.ts';
 
 /** Maps each script's file name to the simulated time, in milliseconds, at
- *  which it opens. That is just before the event that the question asks
- *  about. */
+ *  which the page opens it. Each time is just before the event that the
+ *  question asks about. */
 export const QUESTIONS: Readonly<Record<string, number>> = {
   'node-dies': 29_000,
   'pod-pending': 3_000,

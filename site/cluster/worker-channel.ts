@@ -13,8 +13,8 @@ type Answer = Extract<FromCluster, {
 
 export interface ChannelListener {
   shown(news: PageUpdate): void;
-  /** Called when the cluster has failed for good and a new one must be
-   *  started. */
+  /** Called when the simulation has failed permanently and a new cluster must
+   *  be started. */
   failed(message: string): void;
 }
 

@@ -41,12 +41,13 @@ export type ToCluster =
     readonly id: number;
     /** The input up to the cursor. */
     readonly line: string;
-    /** Names of the files that were dropped in. */
+    /** The names of the files that the user has dropped onto the page. */
     readonly files: readonly string[];
   }
   | { readonly kind: 'ask-story'; readonly id: number }
   | { readonly kind: 'ask-journal'; readonly id: number }
-  /** Requests the details of a scheduling decision, by its journal index. */
+  /** Requests the details of a scheduling decision. `index` is the decision's
+   *  position in the simulation's event log. */
   | { readonly kind: 'ask-why'; readonly id: number; readonly index: number }
   /** Requests the route of a request that had finished by the displayed
    *  time. */
@@ -71,7 +72,8 @@ export interface PageUpdate {
   readonly figure?: FigureData;
   /** The commands that have run, followed by those still scheduled. */
   readonly deeds?: readonly (CommandResult | Command)[];
-  /** New event log lines, which follow the first `after` existing lines. */
+  /** New event log lines. `after` is the number of existing lines that precede
+   *  them. */
   readonly told?: {
     readonly after: number; readonly lines: readonly LogLine[];
   };
@@ -99,8 +101,8 @@ export type FromCluster =
     readonly at: number;
   }
   | { readonly kind: 'journal'; readonly id: number; readonly blob: Blob }
-  /** The reply to `ask-why`. It has no matrix if the entry was not a scheduling
-   *  decision. */
+  /** The reply to `ask-why`. `matrix` is absent if the event was not a
+   *  scheduling decision. */
   | {
     readonly kind: 'why';
     readonly id: number;

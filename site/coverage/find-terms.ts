@@ -1,5 +1,5 @@
 // Searches a lesson's prose for terms. The coverage page and its test share
-// this code, so links point to the passage that the test checked.
+// this code, so the page links to the same passage that the test checked.
 import { INSIDE } from '../build/tag-patterns.ts';
 
 const FENCE = /^```[\s\S]*?^```$/gm;
@@ -15,8 +15,8 @@ export function passagesOf(body: string): string[] {
 }
 
 /** Returns true if a passage contains `words` as whole words, so "CRI-O" does
- *  not match "CRI". A plural -s or an added initial capital is accepted, but
- *  "job" does not match "Job". */
+ *  not count as "CRI". The passage may add a plural -s or capitalize the first
+ *  letter, but "job" does not count as "Job". */
 export function speaksOf(passage: string, words: string): boolean {
   const capital = words.charAt(0).toUpperCase() + words.slice(1);
   const either = [words, capital]

@@ -1,6 +1,6 @@
-// Resolves the slugs in content/coverage/ to links. An unknown lesson or
-// exercise fails the build; tests/content checks that lessons mention the
-// terms.
+// Turns the lesson and exercise slugs in content/coverage/ into links. An
+// unknown slug fails the build. The tests in tests/content check that each
+// lesson mentions its terms.
 import { render } from 'astro:content';
 import { loadCourse, loadSteps, slugOf } from '../build/course.ts';
 import type { Step } from '../build/course.ts';
@@ -12,7 +12,8 @@ export interface Link {
   readonly href: string;
 }
 
-/** Places where a subject is taught or a statement is corrected. */
+/** The lessons, exercises and engine folders that teach a subject or correct an
+ *  outdated claim. */
 export interface Places {
   readonly lessons: readonly Link[];
   readonly exercises: readonly Link[];
@@ -46,7 +47,8 @@ function exercisesOf(slugs: readonly string[]): Promise<Link[]> {
   return Promise.all(slugs.map((slug) => stepOf('exercise', slug)));
 }
 
-/** Links each term to the first of its subject's lessons that mentions it. */
+/** Returns a link for each of a subject's terms, pointing to the first of the
+ *  subject's lessons that mentions the term. */
 export function termLinks({ terms, lessons }: Subject): Promise<Link[]> {
   return Promise.all(terms.map(async ({ name, spellings }) => {
     const sections = await Promise.all(

@@ -1,5 +1,6 @@
-// Loads content/coverage/, which lists the terms that Kubernetes introductions
-// use and their common mistakes, along with the lessons that cover each.
+// Loads content/coverage/. Those files list the terms that other introductions
+// to Kubernetes use, the mistakes that they commonly make, and the lessons that
+// cover each term and mistake.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'astro/zod';
@@ -11,8 +12,8 @@ const texts = z.array(text).min(1);
 const slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/);
 const isFilled = (record: object): boolean => Object.keys(record).length > 0;
 
-/** Limits alternative spellings. With many, almost any text would match a
- *  term. */
+/** The most alternative spellings that a term may have. With too many, almost
+ *  any text would match. */
 const SPELLINGS_MAX = 2;
 
 const subjectSchema = z.strictObject({
@@ -27,18 +28,18 @@ const subjectSchema = z.strictObject({
    *  it. */
   lessons: z.array(slug).min(1),
   exercises: z.array(slug).default([]),
-  /** Folders below engine/. */
+  /** Paths of related source folders, relative to engine/. */
   engine: z.array(z.string().regex(/^[a-z-]+(\/[a-z-]+)*$/)).default([]),
 });
 
 const correctionSchema = z.strictObject({
-  /** Statement that is outdated or wrong. */
+  /** An outdated or wrong claim that learners may read elsewhere. */
   read: text,
   /** The correct statement for the Kubernetes release that the course
    *  teaches. */
   now: text,
-  /** Maps each lesson to the key words of its correction, all of which the
-   *  lesson must contain. */
+  /** Maps each lesson that corrects the claim to keywords that the lesson must
+   *  contain. */
   lessons: z.record(slug, texts).refine(isFilled, 'expected a lesson'),
   exercises: z.array(slug).default([]),
 });

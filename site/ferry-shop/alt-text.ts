@@ -1,5 +1,6 @@
-// Describes the ferry shop illustration for screen readers: first the state in
-// the API server, then the actual state, in the order in which they are drawn.
+// Describes the ferry shop illustration for screen readers. Like the drawing,
+// the text gives the state stored in the API server first and the actual state
+// second.
 import { isSilent } from './api-server-view.ts';
 import { machineName, oneOf, seconds } from './labels.ts';
 import type { Booth, Machine, Shop } from './shop-state.ts';

@@ -10,12 +10,14 @@ import type { Layout } from './layouts.ts';
 import { machineName, oneOf, seconds } from './labels.ts';
 import type { Machine, Shop } from './shop-state.ts';
 
-/** Kubelets renew their Leases every 10 s, and up to 4 % later. */
+/** The longest normal gap between heartbeats. Kubelets renew their Leases every
+ *  10 s, with up to 4% jitter. */
 const WORD_EVERY_MS = 10_800;
 /** The duration of a heartbeat's animation. */
 const TRAVELS_MS = 900;
 
-/** Left edge of the first machine's card, and the distance to the next. */
+/** The x coordinate of the first node's card, and the distance between
+ *  cards. */
 const [CARDS_X, CARD_EVERY] = [228, 316];
 
 export function isSilent({ heardAgo = Infinity }: Machine): boolean {

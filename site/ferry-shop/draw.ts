@@ -25,7 +25,7 @@ export interface DrawOptions {
  *  pixels. */
 const BOOTH = 126;
 const BESIDE = 12;
-/** The number of passengers that each porthole of the ferry represents. */
+/** The number of passengers that one porthole of the ferry represents. */
 const A_WINDOW = 4;
 
 export interface PlacedBooth {
@@ -36,7 +36,8 @@ export interface PlacedBooth {
   readonly room: number;
 }
 
-/** Lays out a node's booths side by side, shrinking them if necessary. */
+/** Lays out a node's Pods as ticket booths side by side, shrinking the booths
+ *  if necessary. */
 export function standsIn(
   { booths }: Machine, layout: Layout, index: number,
 ): readonly PlacedBooth[] {
@@ -91,8 +92,8 @@ export function houses(
     .map((machine, index) => roomOf(machine, layout, index, look))}`;
 }
 
-/** Returns the offset of a failed request's passenger from its booth,
- *  alternating sides: 0, -1, 1, -2 and so on. */
+/** Returns how far from its booth to draw the passenger for a failed request.
+ *  Offsets alternate sides: 0, -1, 1, -2 and so on. */
 function besides(place: number): number {
   return Math.ceil(place / 2) * (place % 2 === 0 ? 1 : -1);
 }
@@ -186,7 +187,8 @@ export function layersOf(
   };
 }
 
-/** Draws the whole picture; `className` is for the page's styles. */
+/** Draws the whole illustration. `className` is a CSS class for the <svg>
+ *  element. */
 export function picture(
   shop: Shop, layout: Layout, className: string, look: DrawOptions = {},
 ): Html {

@@ -1,4 +1,4 @@
-// Labels for the ferry shop illustration, either in beginner's terms or with
+// Labels for the ferry shop illustration, either in everyday words or with
 // Kubernetes names.
 import type { Millis } from '../../engine/index.ts';
 import type { Machine } from './shop-state.ts';

@@ -1,21 +1,22 @@
-// Coordinates for the ferry shop illustration. The home page has a wide layout
-// and one for phones. The demo shown after passing an exercise defines its own.
+// Coordinates for the ferry shop illustration on the home page, in a wide
+// layout and a phone layout. The demo shown after passing an exercise defines
+// its own layouts.
 
 export interface Layout {
   readonly width: number;
   readonly height: number;
   readonly houses: readonly { readonly x: number; readonly width: number }[];
-  /** `top` is the y coordinate of the houses' tops, and `ground` that of the
-   *  quay. */
+  /** The y coordinates of the tops of the houses (`top`) and of the quay
+   *  (`ground`). */
   readonly top: number;
   readonly ground: number;
   readonly quay: {
     readonly width: number; readonly piles: readonly number[];
     readonly depth: number;
   };
-  /** The booths' placement. `scale` is a maximum, as booths shrink to fit.
-   *  `left` is the width reserved for other content in the house, such as a
-   *  kubelet. */
+  /** Where the ticket booths go inside a house. `scale` is a maximum, because
+   *  booths shrink to fit. `left` is the width reserved for other content, such
+   *  as a kubelet. */
   readonly booths: {
     readonly top: number; readonly scale: number; readonly left: number;
   };

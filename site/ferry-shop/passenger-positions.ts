@@ -1,6 +1,6 @@
-// Computes the passengers' positions at a given time. Each passenger is one
-// user request. Requests are too fast to see, so a passenger first waits in a
-// queue and then walks to the ferry.
+// Computes where the passengers in the ferry shop illustration are at a given
+// time. Each passenger represents one user request. Real requests are too fast
+// to see, so a passenger first waits in a queue and then walks to the ferry.
 import type { UserRequest, Users } from '../run-history/format.ts';
 import type { Millis } from '../../engine/index.ts';
 import type { RequestStatus } from '../art/request-icons.ts';
@@ -10,8 +10,8 @@ export interface Passenger {
    *  appearance. */
   readonly who: number;
   readonly fate: RequestStatus;
-  /** The letter of the Pod's booth that got the request, or '' if there was
-   *  none. */
+  /** The letter that labels the Pod that received the request, or '' if no Pod
+   *  did. */
   readonly booth: string;
   /** The position in the queue, which is fractional while the queue moves
    *  up. */
@@ -48,8 +48,9 @@ function share(ms: Millis, of: Millis): number {
   return Math.max(0, Math.min(1, ms / of));
 }
 
-/** Returns when a served passenger leaves the booth. That is no later than when
- *  its node loses power, because the request was answered before then. */
+/** Returns when a passenger who was served leaves the booth. The passenger
+ *  leaves by the time the Pod's node loses power, because the request was
+ *  answered before then. */
 function leavesAt(
   [sent]: UserRequest, { darkSince = Infinity }: BoothInfo,
 ): Millis {

@@ -1,8 +1,9 @@
 // The data model of the ferry shop illustration. shopAt() derives a Shop from a
-// recorded run (run-history/format.ts), draw.ts draws it, and alt-text.ts
-// describes it for screen readers.  A Shop separates the state in the API
-// server (`believes`, `heardAgo`, `sellsAt`) from the actual state (`darkFor`,
-// the booths, the passengers).
+// recorded run (run-history/format.ts). draw.ts draws the Shop, and alt-text.ts
+// describes it for screen readers.
+//
+// A Shop separates the state in the API server (`believes`, `heardAgo`,
+// `sellsAt`) from the actual state (`darkFor`, the booths, the passengers).
 import type { RunHistory, PodThing, FilmItem } from '../run-history/format.ts';
 import { countUntil, lastBeat } from '../run-history/reader.ts';
 import type { FilmReader, FilmItems } from '../run-history/reader.ts';
@@ -14,7 +15,8 @@ import type { Crowd } from './passenger-positions.ts';
 export interface Machine {
   /** The node's name, such as 'node-2'. */
   readonly node: string;
-  /** The node's position in the order of joining the cluster, starting at 1. */
+  /** The node's number. Nodes are numbered from 1 in the order in which they
+   *  joined the cluster. */
   readonly number: number;
   /** The time since the machine lost power. Absent while it is on. */
   readonly darkFor?: Millis;
@@ -36,7 +38,7 @@ export interface Booth {
   readonly state: BoothState;
   /** True while the Pod is a ready endpoint in an EndpointSlice. */
   readonly isSentTo: boolean;
-  /** The number of failed requests drawn at this Pod, which still gets
+  /** The number of failed requests to draw at this Pod while it still receives
    *  traffic. */
   readonly inVain: number;
 }

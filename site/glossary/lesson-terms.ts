@@ -7,7 +7,7 @@ import { firstMentions, termNamed } from './terms.ts';
 const SKIPPED = new Set(['heading', 'link', 'Predict', 'Answer']);
 
 type Entry = NonNullable<SatteriProcessorOptions['mdastPlugins']>[number];
-/** The object form of a plugin. Entries may also be factory functions. */
+/** A Markdown plugin given as an object, as opposed to a factory function. */
 type Plugin = Exclude<
   Extract<Entry, { readonly name: string }>, (...args: never[]) => unknown
 >;

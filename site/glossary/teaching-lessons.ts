@@ -1,5 +1,6 @@
-// Finds the lesson that teaches each glossary term: the first that lists it in
-// `terms`, or else the one named in the glossary entry.
+// Finds the lesson that teaches each glossary term. That is the first lesson
+// that lists the term in its `terms`, or else the lesson named in the glossary
+// entry.
 import { loadCourse, loadSteps, slugOf } from '../build/course.ts';
 import type { Step } from '../build/course.ts';
 import { TERMS, termNamed } from './terms.ts';

@@ -1,6 +1,7 @@
-// Opens a glossary card on hover, focus, click or tap, and closes it on Escape
-// or when the reader moves on. A term is a single tab stop; pressing Enter adds
-// the link in its card to the tab order.
+// Opens a term's glossary card on hover, focus, click or tap. Closes the card
+// on Escape or when the reader moves on. Each term is a single tab stop until
+// the reader presses Enter, which makes the link inside the card reachable with
+// Tab.
 
 // Marks this file as a module, so that its declarations are not global.
 export {};
@@ -10,7 +11,7 @@ const MARGIN = 16;
 
 /** The term whose card is open. */
 let current: Element | undefined;
-/** Whether the card stays when the mouse leaves it. */
+/** Whether the card stays open when the mouse leaves it. */
 let isKept = false;
 
 const linkOf = (term: Element) => term.firstElementChild as HTMLElement;
@@ -20,7 +21,8 @@ const termAt = ({ target }: Event) => (
   target instanceof Element ? target.closest('.term') ?? undefined : undefined
 );
 
-/** Positions the card below the word, or above it if it only fits there. */
+/** Positions the card below the term, or above the term if the card only fits
+ *  there. */
 function place(): void {
   if (!current) return;
   const card = cardOf(current);
@@ -76,7 +78,8 @@ document.addEventListener('click', (event) => {
 });
 document.addEventListener('keydown', ({ key }) => {
   if (key !== 'Escape' || !current) return;
-  // Hiding the card would lose the focus, so move it back to the term.
+  // If the focus is inside the card, move it back to the term. Hiding the card
+  // would otherwise lose the focus.
   if (cardOf(current).matches(':focus-within')) linkOf(current).focus();
   show(undefined);
 });

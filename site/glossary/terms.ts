@@ -15,7 +15,8 @@ const entrySchema = z.strictObject({
   words: z.array(z.string()).default([]),
   /** Terms to read next. */
   see: z.array(z.string()).default([]),
-  /** The lesson that teaches it, if no lesson lists it among its terms. */
+  /** The lesson that teaches this term. Used only if no lesson lists the term
+   *  in its own `terms`. */
   lesson: z.string().optional(),
   /** Set if the term is also an ordinary English word. Such terms are not
    *  matched automatically, so authors have to mark them. */
@@ -57,16 +58,17 @@ export function termNamed(text: string): Term | undefined {
   ));
 }
 
-/** As termNamed, but a term that the glossary lacks fails the build. */
+/** Like termNamed(), but throws if the term is not in the glossary, which fails
+ *  the build. */
 export function termOrThrow(text: string): Term {
   const found = termNamed(text);
   if (found !== undefined) return found;
   throw new Error(`"${text}" is not in content/glossary`);
 }
 
-/** Returns a regular expression for one form of a term. A lowercase initial
- *  also matches a capital, but a kind such as Job matches only when
- *  capitalized. */
+/** Returns a regular expression for one form of a term. If the form starts with
+ *  a lowercase letter, its capitalized version matches too. A Kubernetes kind
+ *  such as Job matches only when capitalized. */
 function patternOf(form: string): string {
   const [first = '', ...rest] = form;
   const isLower = first !== first.toUpperCase();
@@ -89,8 +91,8 @@ export interface Piece {
   readonly term?: Term;
 }
 
-/** Splits a text where it mentions terms that are not in `seen` yet, and adds
- *  them there. */
+/** Splits a text at the first mention of each glossary term that is not in
+ *  `seen`, and adds those terms to `seen`. */
 export function firstMentions(text: string, seen: Set<string>): Piece[] {
   if (FORMS.length === 0) return [{ text }];
   const pieces: Piece[] = [];

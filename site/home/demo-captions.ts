@@ -1,5 +1,5 @@
 // The captions and slider labels for each phase of the home page demo. A
-// caption says what has happened and whether Kubernetes knows about it.
+// caption says what has happened and whether Kubernetes has noticed.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { oneOf, seconds } from '../ferry-shop/labels.ts';
@@ -15,7 +15,8 @@ export interface CaptionInput {
   readonly shop: Shop;
   /** The phases before this one. */
   readonly before: readonly Chapter[];
-  /** Set if the user has switched on Kubernetes names. */
+  /** Set if the user has chosen to see Kubernetes names instead of everyday
+   *  words. */
   readonly mention?: Mention | undefined;
 }
 

@@ -1,6 +1,6 @@
-// Renders the home page demo's controls: a power switch per node and the
-// playback buttons. They stay disabled until load-demo.ts has added its
-// listeners.
+// Renders the home page demo's controls: a power switch for each node, and the
+// playback buttons. The controls stay disabled until load-demo.ts has added its
+// event listeners.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { machineName } from '../ferry-shop/labels.ts';

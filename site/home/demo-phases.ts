@@ -24,10 +24,10 @@ export interface Phase {
   readonly to: Millis;
 }
 
-/** The number of replicas in shop.txt. */
+/** The number of replicas in the demo's scenario, shop.txt. */
 const COUNTERS = 3;
-/** Shorter phases are merged into the next, because they would only flash
- *  by. */
+/** A phase shorter than this is merged into the next phase, because it would
+ *  only flash by. */
 const STRETCH_MS_MIN = 3_000;
 
 export function chapterOf({ machines, sellsAt }: Shop): Chapter {

@@ -11,13 +11,14 @@ import { Screen } from './demo-view.ts';
 import { momentAt, partsOf } from './time-slider.ts';
 import type { TrackSegment } from './time-slider.ts';
 
-/** The wall time in which a long phase is played. Shorter ones run in real
- *  time. */
+/** A long phase is sped up so that it plays in this much real time. Shorter
+ *  phases play at normal speed. */
 const STRETCH_MS = 8_000;
 /** Caps the wall time counted per frame, so that a suspended tab does not try
  *  to catch up. */
 const FRAME_MS_MAX = 100;
-/** When less than this much of the run is left, the worker simulates more. */
+/** When playback gets this close to the end of what has been simulated, the
+ *  worker simulates more. */
 const AHEAD_MS = 20_000;
 /** Playback pauses after this long without any interaction. */
 const IDLE_MS = 180_000;
@@ -38,10 +39,11 @@ export class Live {
   /** The time at which playback pauses if the user stays idle. */
   #restsAt: Millis = 0;
   #lastFrame = 0;
-  /** True while waiting for the worker to simulate the effect of a switch. */
+  /** True while the worker is simulating the effect of a power switch that the
+   *  user pressed. */
   #isWaiting = false;
-  /** The time of a forward step that is pending until more of the run
-   *  arrives. */
+  /** The time at which the user stepped forward, while that step waits for the
+   *  worker to simulate more. */
   #owesStepAt: Millis | undefined;
 
   constructor(root: HTMLElement) {

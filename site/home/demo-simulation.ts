@@ -1,5 +1,5 @@
-// Asks a web worker to simulate the home page demo with the user's power switch
-// presses, and delivers the results.
+// Asks a web worker to simulate the home page demo, including the times at
+// which the user switched nodes off or on, and delivers the results.
 import { FilmReader } from '../run-history/reader.ts';
 import { turnsOf } from '../ferry-shop/shop-state.ts';
 import { workerFailure } from '../client/load-failure.ts';
@@ -9,11 +9,11 @@ import type { Phase } from './demo-phases.ts';
 import type { Press, RunResponse, RunRequest } from './worker-messages.ts';
 import { BEGINS_MS } from './start-times.ts';
 
-/** The length of the first, partial result: long enough for Kubernetes to
- *  notice a failed node. */
+/** How much simulated time the first, partial result covers. This is long
+ *  enough for Kubernetes to notice a failed node. */
 const SOON_MS = 60_000;
-/** The length of the full result: 50 s to notice the failure, 5 minutes until
- *  eviction, and a margin. */
+/** How much simulated time the full result covers: 50 s to notice a failed
+ *  node, 5 minutes until its Pods are evicted, and a margin. */
 const LATER_MS = 400_000;
 /** How long playback continues after the last change. */
 const LAST_MS = 16_000;

@@ -26,8 +26,9 @@ export interface Scene {
   readonly hasEnded: boolean;
 }
 
-/** Above this speed, moving passengers would flicker. They are then drawn as
- *  still images, refreshed every STANDS_MS of wall time. */
+/** Above this playback speed, moving passengers would flicker, so they are
+ *  drawn as still images instead. Those are refreshed every STANDS_MS of real
+ *  time. */
 const WALKS_UP_TO = 2;
 const STANDS_MS = 700;
 /** The time that Kubernetes takes to finish the writes that follow a change. */
@@ -74,8 +75,8 @@ export class Screen {
       range.setAttribute('aria-valuetext', placeText(parts, shop.at));
     }
     this.#write(this.#part('.play'), playSign(isPlaying));
-    // Update the screen reader text only when paused. It changes too fast
-    // otherwise.
+    // Update the screen reader text only when paused, because it changes too
+    // fast during playback.
     if (!isPlaying) {
       this.#write(this.#part('.aloud'), html`${
         aloud(shop, this.#hasNames).map((line) => html`<li>${line}</li>`)}`);
@@ -95,7 +96,8 @@ export class Screen {
   /** Shows the link into the course once the demo has ended. */
   #drawOnward(hasEnded: boolean): void {
     const onward = this.#part<HTMLAnchorElement>('.onward');
-    // Copy the main course link, which points further on for returning readers.
+    // Copy the page's main course link, which takes returning readers to where
+    // they left off.
     const start = document.querySelector<HTMLAnchorElement>('[data-steps]');
     if (hasEnded && onward.hidden && start) {
       onward.href = start.href;

@@ -1,5 +1,5 @@
-// Runs the home page demo at build time to get its initial frame and, for
-// readers without JavaScript, how long a power cut goes unnoticed.
+// Runs the home page demo at build time to get its first frame. Also measures
+// how long a power cut goes unnoticed, for readers without JavaScript.
 import { parseYaml } from '../../grader/base/yaml.ts';
 import { filmOf } from '../run-history/from-journal.ts';
 import { FilmReader } from '../run-history/reader.ts';

@@ -1,5 +1,6 @@
-// Lazily loads the home page demo, once it has been in view for a moment or
-// when a control is used. Visitors who scroll past it download nothing.
+// Loads the home page demo lazily, when the demo has been in view for a moment
+// or when the visitor uses a control. Visitors who scroll past it download
+// nothing.
 import type { Live } from './demo-player.ts';
 
 const LOOK_MS = 1_500;
@@ -22,7 +23,8 @@ root.addEventListener('input', ({ target }) => {
   void load().then((shop) => shop.go(Number(value)));
 });
 
-// Enable the controls only now that listeners exist, so that no click is lost.
+// Enable the controls only after their listeners exist, so that no click is
+// lost.
 for (const control of root.querySelectorAll<HTMLButtonElement>(':disabled')) {
   control.disabled = false;
 }

@@ -9,8 +9,8 @@ import { CHAPTERS } from './demo-captions.ts';
 
 /** The maximum value of the range input. */
 export const TRACK_MAX = 1_000;
-/** The part of the slider, out of TRACK_MAX, that is used before any power
- *  switch is pressed. */
+/** How much of the slider's range (TRACK_MAX) is in use until the user presses
+ *  a power switch. */
 const SO_FAR = 200;
 /** The most phases shown at once, so that their labels fit. */
 const STRETCHES_MAX = 4;

@@ -13,7 +13,7 @@ export interface RunRequest {
   /** The request ID, echoed in every response about this run. */
   readonly id: number;
   readonly presses: readonly Press[];
-  /** The simulated times at which the worker sends the run so far. */
+  /** The simulated times at which the worker sends back its results so far. */
   readonly until: readonly Millis[];
 }
 

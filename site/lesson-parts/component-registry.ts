@@ -1,5 +1,5 @@
-// Components that lessons install to demonstrate a mistake. A scenario selects
-// one by file name, with `use slot=… file=…`.
+// Components that lessons add to a cluster to demonstrate a mistake. A scenario
+// selects a component by its file name, with the command `use slot=… file=…`.
 import type { Component } from '../../engine/realm.ts';
 import { colleague } from './colleague.ts';
 import { forgetful } from './forgetful.ts';

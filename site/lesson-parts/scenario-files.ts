@@ -1,5 +1,5 @@
-// Files that lesson scenarios can refer to by name. Other scenarios read such
-// files from disk.
+// The contents of files that lesson scenarios can refer to by name. Scenarios
+// outside of lessons read such files from disk.
 
 /** Gives the scheduler a second profile, which packs Pods. */
 const PACKING = `apiVersion: kubescheduler.config.k8s.io/v1

@@ -1,5 +1,5 @@
-// Link preview cards for failed checks in the high availability exercises.
-// failed-check-cards.ts has the cards for all other exercises.
+// Link preview cards for sharing a failed grader check in the high availability
+// exercises. failed-check-cards.ts has the cards for all other exercises.
 import { dark, idle, lit, open, opening, shut } from './scene-builders.ts';
 import type { Scene } from './draw-scene.ts';
 

@@ -34,8 +34,9 @@ export function lessonCard(
   };
 }
 
-/** Returns the type of component that an exercise implements, such as 'kubelet'
- *  for the slot 'kubelet/node-1'. */
+/** Returns the type of component that an exercise implements, given the name of
+ *  the component that it replaces. For example, 'kubelet/node-1' yields
+ *  'kubelet'. */
 function partIn(slot: string): string {
   return /kubelet|scheduler/.exec(slot)?.[0] ?? 'controller';
 }

@@ -46,8 +46,8 @@ async function load(): Promise<ReadonlyMap<string, Card>> {
 
 let cards: Promise<ReadonlyMap<string, Card>> | undefined;
 
-/** Loads the cards once per build, because some illustrations require running a
- *  simulation. */
+/** Loads the link preview cards. They are cached for the whole build, because
+ *  some illustrations require running a simulation. */
 export function loadCards(): Promise<ReadonlyMap<string, Card>> {
   return cards ??= load();
 }

@@ -1,5 +1,5 @@
-// Draws the illustration on a link preview card from a declarative Scene.
-// Machines are houses on a quay, and the learner's component stands next to
+// Draws the illustration on a link preview card from a declarative Scene. Nodes
+// are drawn as houses on a quay, with the learner's component standing next to
 // them.
 import { soldSign } from '../art/cloud.ts';
 import { tile } from '../art/container-tiles.ts';
@@ -40,14 +40,15 @@ export interface Machine {
   readonly says?: string;
 }
 
-/** What the learner's component sends to the last machine in the scene: a
+/** What the learner's component sends to the last node in the illustration: a
  *  write, a write that gets lost, or nothing. */
 export type SentMessage = 'writes' | 'lost' | 'silent';
 
 export interface Scene {
   readonly machines: readonly Machine[];
   readonly yours?: SentMessage;
-  /** The number of passengers on the ferry, which is drawn only if it fits. */
+  /** The number of passengers on the ferry. The ferry is drawn only if it
+   *  fits. */
   readonly aboard?: number;
 }
 
@@ -60,8 +61,8 @@ const HOUSE_WIDTH_MIN = 260;
  *  pixels. */
 const DESK_WIDTH = 210;
 const BERTH_WIDTH = 318;
-/** The scale factor relative to on-page illustrations, because cards are seen
- *  as thumbnails. */
+/** How much larger to draw than in on-page illustrations, because link previews
+ *  are shown as thumbnails. */
 const LARGE = 1.4;
 
 /** The smallest legible font size in pixels, given that chat apps show cards at
@@ -120,8 +121,8 @@ function row(
   });
 }
 
-/** Draws the queue of users at a machine. If they are being served, the first
- *  one holds a ticket. */
+/** Draws the queue of users in front of a node. If the users are being served,
+ *  the first one holds a ticket. */
 function people(x: number, width: number, of: Machine): readonly Html[] {
   const { crowd = 0, fate = 'waits' } = of;
   const scale = 2.2;
@@ -139,8 +140,8 @@ function people(x: number, width: number, of: Machine): readonly Html[] {
   ];
 }
 
-/** Draws a machine's label inside its house if that is empty, or else above the
- *  roof. */
+/** Draws a node's caption inside the node's house if the house is empty, or
+ *  else above the roof. */
 function saying(x: number, width: number, { holds, says = '' }: Machine): Html {
   return holds === undefined
     ? words(x + width / 2, (ROOFS + GROUND) / 2 + 9, says, 't26 mid soft')
@@ -164,8 +165,8 @@ function machine(x: number, width: number, of: Machine): Html {
   })}${people(x, width, of)}`;
 }
 
-/** Draws the learner's component at `x`, with its message to the roof at
- *  `to`. */
+/** Draws the learner's component at `x`, and its message traveling to the roof
+ *  of the house at `to`. */
 function worker(x: number, deed: SentMessage, to: number): Html {
   const [beginX, beginY, endY] = [x - 34, 424, 326];
   const way = `M${beginX} ${beginY}Q${beginX - 20} ${endY} ${to + 36} ${endY}`;

@@ -1,6 +1,7 @@
-// Link preview cards for failed checks, keyed by exercise and check. All
-// failures of a check share one card, so its text must be true for each of
-// them. Checks that are not listed use their exercise's card.
+// Link preview cards for sharing a failed grader check, keyed by exercise and
+// check. A check has only one card, so the text must hold for every way in
+// which the check can fail. Checks that are not listed use their exercise's
+// card.
 import { AVAILABILITY_FAILURES } from './availability-check-cards.ts';
 import { dark, idle, lit, open, opening, pod, shut } from './scene-builders.ts';
 import type { Scene } from './draw-scene.ts';

@@ -1,5 +1,6 @@
-// Link preview illustrations for lessons and exercises, by slug. Unlisted
-// lessons use the ferry shop, as does the course's default card.
+// Link preview illustrations for lessons and exercises, keyed by slug. Lessons
+// that are not listed use the ferry shop illustration from the course's default
+// card.
 import { dark, idle, lit, open, opening, pod, shut, sold }
   from './scene-builders.ts';
 import type { Scene } from './draw-scene.ts';

@@ -10,7 +10,8 @@ import type { Script } from '../cluster/session-script.ts';
 import { sold as emptyLot } from './scene-builders.ts';
 import type { ScenePod, Machine, Scene } from './draw-scene.ts';
 
-/** How long to run past the next command, so that its effect is visible. */
+/** How long to keep simulating after the script's next command, so that the
+ *  command's effect is visible. */
 const AFTER_MS = 2_500;
 
 function stateOf({ fill, label }: CountedPod): BoothState {
@@ -34,7 +35,8 @@ function machineOf(
   };
 }
 
-/** The taint key of control plane nodes, which the illustration omits. */
+/** The taint key that identifies control plane nodes. The illustration omits
+ *  those nodes. */
 const PLANE = 'node-role.kubernetes.io/control-plane';
 
 /** Runs the script and returns the resulting scene. `opensAt` is the simulated

@@ -18,7 +18,8 @@ export interface Card {
   readonly title: string;
   /** A subtitle, such as a lesson's question or a request for help. */
   readonly below?: string;
-  /** True if `below` is in the learner's own voice. */
+  /** True if the subtitle (`below`) is written as if the learner were saying
+   *  it. */
   readonly isYours?: boolean;
   /** The type of page, shown in the top right corner. */
   readonly aside: string;

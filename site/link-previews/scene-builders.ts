@@ -1,5 +1,4 @@
-// Shorthand constructors for the machines and Pods in link preview
-// illustrations.
+// Shorthand constructors for the nodes and Pods in link preview illustrations.
 import type { ContainerKind, ContainerState } from '../art/container-tiles.ts';
 import type { ScenePod, Machine } from './draw-scene.ts';
 
@@ -12,7 +11,8 @@ export function opening(names: string): readonly ScenePod[] {
   return [...names].map((counter) => ({ counter, state: 'opens' }));
 }
 
-/** Returns one Pod per letter that exists in the API but is not running. */
+/** Returns one Pod for each letter of `names`. The Pods exist in the API but
+ *  are not running. */
 export function shut(names: string): readonly ScenePod[] {
   return [...names].map((counter) => ({ counter, state: 'todo' }));
 }
@@ -29,17 +29,18 @@ export function lit(holds: readonly ScenePod[], served = 0): Machine {
   return { holds, crowd: served, fate: 'served' };
 }
 
-/** Returns a machine with `waiting` users whose requests are not served. */
+/** Returns a node with a queue of `waiting` users whose requests fail. */
 export function idle(holds: readonly ScenePod[], waiting = 0): Machine {
   return { holds, crowd: waiting, fate: 'in-vain' };
 }
 
-/** Returns a machine whose VM has been deleted, drawn as an empty lot. */
+/** Returns a node whose VM has been deleted, drawn as an empty lot. */
 export function sold(waiting = 0): Machine {
   return { isSold: true, crowd: waiting, fate: 'in-vain' };
 }
 
-/** Returns a powered-off machine with one unlit Pod per letter of `names`. */
+/** Returns a powered-off node with one Pod for each letter of `names`, drawn
+ *  with its lights off. */
 export function dark(names: string, waiting = 0): Machine {
   return {
     holds: [...names].map((counter) => ({ counter, state: 'dark' })),

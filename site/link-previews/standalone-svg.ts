@@ -10,7 +10,8 @@ const WORDS
 const SIGNS: Readonly<Record<string, string>> = {
   '&amp;': '&', '&lt;': '<', '&gt;': '>', '&quot;': '"',
 };
-/** The fraction of a line's width to the left of its anchor, by text-anchor. */
+/** For each value of `text-anchor`, the fraction of a line's width that lies to
+ *  the left of the anchor point. */
 const BEFORE: Readonly<Record<string, number>> = {
   start: 0, middle: 0.5, end: 1,
 };

@@ -5,8 +5,9 @@ import { create } from 'fontkit';
 import type { Font } from 'fontkit';
 import type { Family } from './theme.ts';
 
-/** Returns a font family's file for a Unicode subset. Subsets are tried in the
- *  order of ALPHABETS and loaded only when needed. */
+/** For each font family, a function that returns the font file for a Unicode
+ *  subset. Subsets are tried in the order of ALPHABETS and loaded only when
+ *  needed. */
 const FILES: Readonly<Record<Family, (alphabet: string) => string>> = {
   sans: (alphabet) => '@fontsource-variable/ibm-plex-sans/files/'
     + `ibm-plex-sans-${alphabet}-wght-normal.woff2`,

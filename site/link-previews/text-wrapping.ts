@@ -38,8 +38,8 @@ function broken(
   return lines;
 }
 
-/** Wraps to the narrowest width that adds no line, which avoids a lone word on
- *  the last line. */
+/** Wraps text as narrowly as possible without adding a line. This avoids a lone
+ *  word on the last line. */
 function balanced(
   words: readonly string[], type: FontStyle, width: number,
 ): readonly string[] | undefined {
@@ -52,8 +52,8 @@ function balanced(
   return best;
 }
 
-/** Wraps text at the first of `sizes` that fits. If none does, truncates the
- *  text at the last size. */
+/** Wraps text using the first font size in `sizes` at which it fits. If no size
+ *  fits, uses the last size and truncates the text. */
 export function wrapped(
   text: string, place: TextBox, type: Omit<FontStyle, 'size'>,
   sizes: readonly number[], leading = LEADING,

@@ -1,12 +1,13 @@
-// Plays the demo shown after passing an exercise, once, in eight seconds. With
-// reduced motion, it shows only the final frame.
+// Plays the demo that is shown after the learner passes an exercise. The demo
+// runs once and lasts eight seconds. Users who prefer reduced motion see only
+// the final frame.
 import { FilmReader } from '../run-history/reader.ts';
 import type { Millis } from '../../engine/index.ts';
 import { picture } from './draw-frame.ts';
 import type { ShopRun } from './run-result.ts';
 
 const LASTS_MS = 8_000;
-/** The fraction of the animation that passes until the component has done its
+/** The fraction of the animation that shows the learner's component doing its
  *  work. */
 const WORK = 0.55;
 const SAILS_FROM = 0.84;

@@ -15,8 +15,8 @@ interface Place {
   readonly machine: Machine;
 }
 
-/** Finds the booth and node of the Pod that an action affected, looking just
- *  before the action if it deleted the Pod. */
+/** Finds the Pod that an action affected, and the Pod's node. If the action
+ *  deleted the Pod, uses the state just before the action. */
 function placeOf(
   reel: FilmReader, { object, at }: DemoAction,
 ): Place | undefined {
@@ -46,8 +46,8 @@ function placesOf(places: readonly Place[]): string {
   return groups.join(', and ');
 }
 
-/** Counts the successful or failed requests sent from `since` on, optionally
- *  only those to the Pod `at`. */
+/** Counts the successful or failed requests sent since the time `since`. If
+ *  `at` is given, counts only requests to that Pod. */
 function asksSince(
   { film }: FilmReader, since: Millis, isAnswered: 0 | 1, at?: string,
 ): number {

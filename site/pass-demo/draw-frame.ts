@@ -54,8 +54,8 @@ function desk(x: number, y: number, half: number, isYours: boolean): Html {
   });
 }
 
-/** Draws a running node's kubelet at its desk, or its kube-proxy if that is
- *  what the learner wrote. */
+/** Draws the kubelet of a running node at its desk. Draws kube-proxy instead if
+ *  that is the component that the learner wrote. */
 function kubeletIn(
   { node, number, darkFor }: Machine, run: ShopRun, places: DemoLayout,
   dutyFor: string,
@@ -106,8 +106,8 @@ function stateAt({ changes }: ContainerShown, t: Millis): ContainerState {
  *  plane. */
 export const SHEET_MS = 700;
 
-/** Draws the learner's recent writes as sheets flying to the nodes they
- *  concern. */
+/** Draws the recent writes of the learner's component as sheets of paper that
+ *  fly to the affected nodes. */
 function sheets(
   { done }: ShopRun, shop: Shop, places: DemoLayout, speed: number,
 ): Html {
@@ -190,8 +190,8 @@ export function picture(
     sheets(run, shop, places, speed)}</svg>`;
 }
 
-/** Returns when the learner's component started: when its node was last powered
- *  on, or else 0. */
+/** Returns the time at which the learner's component started. That is when its
+ *  node was last powered on, or 0 if the node was never off. */
 function dutySince({ yours }: ShopRun, { film }: FilmReader): Millis {
   const node = yours.split('/')[1];
   return film.changes.findLast(([, name, thing]) => (

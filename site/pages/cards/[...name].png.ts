@@ -1,5 +1,5 @@
-// Serves link preview cards as PNG files. The build skips them if the site's
-// URL is not configured, because pages could not refer to them.
+// Serves link preview cards as PNG files. If the site's URL is not configured,
+// the build skips these files, because pages could not link to them.
 import type { APIRoute } from 'astro';
 import { cardSvg } from '../../link-previews/render-card.ts';
 import type { Card } from '../../link-previews/render-card.ts';

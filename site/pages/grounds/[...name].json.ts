@@ -1,5 +1,6 @@
-// Serves the exercises' sandbox programs. The build compiles every module, so
-// a page only has to link them and add the learner's file.
+// Serves the compiled code that each exercise runs in the browser's sandbox.
+// The build compiles every module, so a page only has to link the modules and
+// add the learner's file.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { APIRoute } from 'astro';
@@ -16,7 +17,8 @@ interface Props extends Record<string, unknown> {
   readonly content: ModulesFile;
 }
 
-/** Exercises come from the course's folder, and all else from this project. */
+/** Reads a source file. Exercises are read from the course's folder, and all
+ *  other files from this project. */
 function readSource(path: string): string {
   const top = path.startsWith('exercises/') ? ROOT : '.';
   return readFileSync(join(top, path), 'utf8');
