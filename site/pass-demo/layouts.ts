@@ -3,12 +3,12 @@
 import type { Layout } from '../ferry-shop/layouts.ts';
 
 export interface DemoLayout extends Layout {
-  /** The position of the kubelet's desk in its house. `x` defaults to the
-   *  center. */
+  /** The position of the kubelet's desk inside the house that represents its
+   *  node. `x` defaults to the center. */
   readonly desk: { readonly x?: number; readonly y: number };
   readonly kubelet: number;
-  /** The control plane's house, present if the learner's component runs
-   *  there. */
+  /** The house that represents the control plane. It is drawn only if the
+   *  learner's component runs in the control plane. */
   readonly office?: {
     readonly x: number; readonly y: number;
     readonly width: number; readonly height: number;
@@ -16,7 +16,7 @@ export interface DemoLayout extends Layout {
     /** Puts the name tag beside the desk instead of below it. */
     readonly isFlat: boolean;
   };
-  /** Distance that the ferry covers while it leaves. */
+  /** How far the ferry travels when it departs, in pixels. */
   readonly sails: number;
 }
 

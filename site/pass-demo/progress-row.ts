@@ -1,5 +1,5 @@
-// Shows course progress as a row of people, one per exercise. Those for passed
-// exercises wear a cap.
+// Shows course progress as a row of people, one per exercise. A person wears a
+// cap once that exercise is passed.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { person } from '../art/component-icons.ts';
@@ -26,8 +26,8 @@ function figure(whose: Whose): Html {
     path('M-28 1H28', { stroke: edge, width: 2.5 })}</svg>`;
 }
 
-/** Draws the progress row. `passed` holds the slugs of passed exercises, and
- *  `after` is the slug of the one just passed. */
+/** Draws the progress row. `passed` holds the slugs of all passed exercises,
+ *  and `after` is the slug of the exercise that was just passed. */
 export function crewView(
   members: Crew, passed: ReadonlySet<string>, after: string,
 ): Html {

@@ -30,7 +30,7 @@ export interface ShopRun {
   /** A caption about what the component did, with placeholders filled from the
    *  run. */
   readonly says: string;
-  /** The slot that the learner's component runs in, such as
+  /** The name of the component that the learner's code replaces, such as
    *  'kubelet/node-2'. */
   readonly yours: string;
   /** The simulated time at which the animation starts. */

@@ -1,5 +1,6 @@
-// After a learner passes an exercise, replaces the workbench with a full-width
-// demo of their component running the ferry shop.
+// After a learner passes an exercise, replaces the editor area with a
+// full-width demo in which the learner's component runs the example
+// application.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
@@ -23,10 +24,10 @@ export interface PassDemo {
   readonly bench: Bench;
   readonly verdict: Verdict;
   readonly play: () => Promise<ShopRun>;
-  /** True if the learner requested the demo, false if it follows a pass
-   *  automatically. */
+  /** True if the learner asked for the demo, and false if it started
+   *  automatically after the exercise was passed. */
   readonly isAsked: boolean;
-  /** Returns true if the code that passed is still the current code. */
+  /** Returns true if the learner's code has not changed since it passed. */
   readonly isCurrent: () => boolean;
 }
 
@@ -44,7 +45,8 @@ function styled(href: string): Promise<unknown> {
   });
 }
 
-/** Preloads the serif font, or the text would be rendered with a fallback. */
+/** Preloads the serif font, so that the text is not first rendered in a
+ *  fallback font. */
 async function lettered(): Promise<void> {
   await Promise.all(['', 'italic '].map((style) => (
     document.fonts.load(`${style}1em Literata`))))
@@ -78,8 +80,9 @@ function viewOf({ bench: { data }, verdict }: PassDemo, run: ShopRun): Html {
     class="shared" role="status"></p></div></div>`;
 }
 
-/** Runs and shows the demo, reporting errors in the workbench. An automatic
- *  demo is skipped if the learner has typed or clicked in the meantime. */
+/** Runs and shows the demo, and reports any error on the exercise page. A demo
+ *  that started automatically is skipped if the learner has typed or clicked in
+ *  the meantime. */
 export async function goOnDuty(triumph: PassDemo): Promise<void> {
   const { bench, play, isAsked, isCurrent } = triumph;
   if (!hasWork(bench.data)) return;
@@ -138,8 +141,8 @@ function open(triumph: PassDemo, run: ShopRun, crew: Html): void {
   region.querySelector('h1')!.focus();
 }
 
-/** Copies a link to the end of the demo. It contains no code, so recipients see
- *  their own solution or the reference one. */
+/** Copies a link to the end of the demo. The link contains no code, so
+ *  recipients see their own solution or the reference solution. */
 async function share(region: HTMLElement, run: ShopRun): Promise<void> {
   const says = region.querySelector('.shared')!;
   const address = `${location.origin}${link('/cluster/')}${run.hash}`;

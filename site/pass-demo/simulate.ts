@@ -36,8 +36,8 @@ export async function shopRun(
   };
 }
 
-/** Collects the state changes of each container on the node of the learner's
- *  kubelet. */
+/** Collects the state changes of each container on the node where the learner's
+ *  kubelet runs. */
 function containersOn(yours: string, cluster: Cluster): ContainerShown[] {
   const [slot, node] = yours.split('/');
   if (slot !== 'kubelet') return [];

@@ -1,5 +1,6 @@
-// Defers loading the glossary cards and read tracking until the first mouse
-// move, key press, touch or scroll. Until they load, terms are plain links.
+// Defers loading the scripts for glossary cards and reading progress until the
+// first mouse move, key press, touch or scroll. Until then, glossary terms are
+// plain links.
 
 import { lastPlace } from '../client/read-lessons.ts';
 
@@ -12,5 +13,5 @@ function load(): void {
 }
 
 for (const sign of SIGNS) addEventListener(sign, load);
-// For returning readers, show the read marks immediately.
+// For returning readers, immediately show which lessons they have read.
 if (lastPlace() !== undefined) void import('./read-tracking.ts');

@@ -5,8 +5,9 @@ import type { StepStates } from './step-states.ts';
 /** A lesson or exercise, as its ID, title and URL. */
 export type StepLink = readonly [step: string, title: string, href: string];
 
-/** Returns the first unfinished step at or after `place`, the step opened last.
- *  If there is none, wraps around to the first skipped step. */
+/** Returns the first unfinished lesson or exercise, starting at `place`, the
+ *  one that was opened last. If all later ones are finished, returns the first
+ *  one that was skipped. */
 export function goingOn(
   steps: readonly StepLink[], states: StepStates, place: string | undefined,
 ): StepLink | undefined {

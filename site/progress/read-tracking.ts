@@ -17,7 +17,8 @@ function showMark(slug: string): void {
 
 function watchEnd(slug: string): void {
   const set = (isRead: boolean): void => {
-    // Stop observing, so that scrolling cannot override the reader's choice.
+    // Stop observing, so that further scrolling cannot override a reader who
+    // marks the lesson as unread.
     observer.disconnect();
     markRead(slug, isRead);
     showMark(slug);

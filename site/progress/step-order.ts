@@ -1,6 +1,7 @@
-// Orders the lessons and exercises of one part of the course. Both keep their
-// numeric order, since later ones build on earlier ones. Each exercise comes
-// right after its last prerequisite lesson.
+// Merges the lessons and exercises of one part of the course into a single
+// sequence. Lessons keep their numeric order, as do exercises, because later
+// ones build on earlier ones. Each exercise comes right after its last
+// prerequisite lesson.
 
 interface OrderedLesson {
   readonly slug: string;

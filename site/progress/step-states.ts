@@ -1,10 +1,10 @@
 // Reads the progress stored in this browser (lessons read, exercises started or
-// passed) and shows it in the page's lists of steps.
+// passed) and shows it in the page's lists of lessons and exercises.
 import { readMarks } from '../client/read-lessons.ts';
 
 export type StepState = 'read' | 'passed' | 'started';
 
-/** Progress keyed by step ID, such as 'lesson/one-command' or
+/** Progress keyed by lesson or exercise ID, such as 'lesson/one-command' or
  *  'exercise/first-loop'. */
 export type StepStates = ReadonlyMap<string, StepState>;
 

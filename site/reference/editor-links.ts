@@ -1,5 +1,5 @@
-// Builds the table that links names in the editor to the API reference. It is
-// keyed by the .d.ts paths that the editor uses.
+// Builds the table that links names in the code editor to the API reference.
+// The table is keyed by the .d.ts paths that the editor uses.
 import { link } from '../client/link.ts';
 import { doorEntries } from './extract-api.ts';
 import { memberName } from './entry.ts';
@@ -7,7 +7,8 @@ import { memberName } from './entry.ts';
 /** The reference URLs for a declaration and its members. */
 export interface DocLink {
   readonly href: string;
-  /** The URL prefix for members, such as '…#ctx.' for `log`. */
+  /** The URL prefix for the declaration's members. For example, appending 'log'
+   *  to '…#ctx.' gives the URL of ctx.log. */
   readonly members: string;
   /** A function's signature as the reference shows it. */
   readonly signature?: string;

@@ -1,7 +1,8 @@
 // The data model of an entry in the API reference.
 import { HELD_AS } from './pages.ts';
 
-/** A fragment of a signature. `to` names the entry that it links to. */
+/** A fragment of a signature. `to` is the name of the reference entry that the
+ *  fragment links to. */
 export interface Piece {
   readonly text: string;
   readonly to?: string;

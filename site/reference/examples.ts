@@ -1,5 +1,5 @@
-// Extracts the API reference's examples. Each is a method in examples/ that a
-// test runs, and pages show its body.
+// Extracts the API reference's examples. Each example is a method in examples/,
+// which a test runs. The reference pages show the method's body.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
@@ -60,8 +60,8 @@ export function exampleTexts(): readonly ExampleText[] {
     .flatMap((name) => readFile(join(FOLDER, name)));
 }
 
-/** Returns a name's example. A type without one falls back to an example that
- *  mentions it. */
+/** Returns the example for an API name. A type that has no example of its own
+ *  gets an example that mentions the type. */
 export function exampleFor(name: string): ExampleText | undefined {
   const all = exampleTexts();
   const own = all.find((example) => example.name === name);

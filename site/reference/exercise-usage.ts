@@ -71,8 +71,9 @@ function namesUsedIn(
   return found;
 }
 
-/** Returns true if an entry deserves a link. Types nested in a kind do not,
- *  because readers find them from the kind's entry. */
+/** Returns true if a reference entry deserves a link. A type nested in a
+ *  Kubernetes kind does not, because readers can find it from the kind's
+ *  entry. */
 function isLookedUp(entry: Entry): boolean {
   const { name, kind, declaredAs } = entry;
   return kind !== 'type' || SERVED.has(name)
@@ -92,8 +93,8 @@ type Uses = ReadonlyMap<string, readonly string[]>;
 
 let uses: Uses | undefined;
 
-/** Returns the reference names that each exercise folder uses. All folders are
- *  analyzed on the first call, and the result is cached. */
+/** Returns the API reference names that each exercise uses. All exercise
+ *  folders are analyzed on the first call, and the result is cached. */
 export function namesUsed(folders: readonly string[]): Uses {
   return uses ??= read(folders);
 }

@@ -1,6 +1,6 @@
-// Extracts the API reference with the TypeScript compiler. It covers every
-// export of engine/realm.ts and every type that these mention, with signatures
-// and doc comments.
+// Extracts the API reference with the TypeScript compiler. The reference covers
+// the API available to learners (the exports of engine/realm.ts) and every type
+// that those exports mention, with signatures and doc comments.
 import { resolve } from 'node:path';
 import ts from 'typescript';
 import type { Entry, Member, Piece } from './entry.ts';
@@ -48,7 +48,8 @@ function declarationOf(symbol: ts.Symbol): ts.Declaration {
   return all.find(ts.isClassDeclaration) ?? all[0]!;
 }
 
-/** Adds all types that the known names mention, transitively. */
+/** Adds to `names` every type that their declarations mention, directly or
+ *  indirectly. */
 function addMentioned(names: Names, checker: ts.TypeChecker): void {
   // Iterating over a Map also visits entries that are added during the loop.
   for (const symbol of names.keys()) {

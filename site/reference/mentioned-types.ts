@@ -35,8 +35,8 @@ function isMade(node: ts.Node): boolean {
     && !ts.isArrowFunction(node.initializer);
 }
 
-/** Returns the engine types that a declaration mentions, keyed by how it spells
- *  them, such as 'v1.Pod' or 'Pod'. */
+/** Returns the engine types that a declaration mentions, keyed by their
+ *  spelling in that declaration, such as 'v1.Pod' or 'Pod'. */
 export function typesMentioned(
   declaration: ts.Node, checker: ts.TypeChecker,
 ): ReadonlyMap<string, ts.Symbol> {

@@ -1,5 +1,5 @@
-// Defines the pages of the API reference. A name is assigned to a page by the
-// file that declares it, so no list of names needs to be maintained.
+// Defines the pages of the API reference. Each API name is assigned to a page
+// according to its source file, so there is no list of names to maintain.
 
 export interface ReferencePage {
   /** The page is /reference/SLUG/. */
@@ -13,14 +13,16 @@ export interface ReferencePage {
   /** The files that the page covers, relative to engine/. Folders end in a
    *  slash. */
   readonly files: readonly string[];
-  /** Names declared in the CONTRACT file that belong on this page. */
+  /** The names from machinery/contract/component.ts that belong on this page.
+   *  That file's declarations are spread over several pages. */
   readonly names?: readonly string[];
 }
 
-/** This file declares types for several pages, so its names are assigned
- *  individually. */
+/** The path of a file whose types belong on several different pages, so its
+ *  names are assigned to pages individually. */
 const CONTRACT = 'machinery/contract/component.ts';
-/** The file that defines resources. Constants such as `pods` go on its page. */
+/** The file that defines the type of resource constants such as `pods`. Those
+ *  constants go on the same page as this file. */
 const RESOURCE = 'machinery/api/kind.ts';
 
 export const ROOMS: readonly ReferencePage[] = [
@@ -97,8 +99,9 @@ export const ROOMS: readonly ReferencePage[] = [
   },
 ];
 
-/** Returns the page for a declaration, by name or else by file. Resource
- *  constants such as `pods` go on the client's page instead of their kind's. */
+/** Returns the reference page for a declaration, chosen by its name or else by
+ *  its file. Resource constants such as `pods` go on the page about the API
+ *  client, not on the page about their kind. */
 export function roomOf(file: string, name: string): ReferencePage {
   const byFile = ROOMS.find(({ files }) => files.includes(file))
     ?? ROOMS.find(({ files }) => files.some((folder) => (
@@ -135,8 +138,8 @@ export const HELD_AS: Readonly<Record<string, string>> = {
   ApiError: 'error',
 };
 
-/** Types in component.ts that only server components use. No exercise provides
- *  them, so the reference omits them. */
+/** Types in component.ts that only server components use. No exercise makes
+ *  these types available, so the reference omits them. */
 export const NOT_GIVEN: readonly string[] = [
   'Address', 'Message', 'Network', 'Serve', 'StreamOptions', 'Stream', 'Peer',
   'ServerStream', 'ServerContext', 'Awaiting', 'Recording',

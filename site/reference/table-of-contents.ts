@@ -4,8 +4,8 @@ import { memberName } from './entry.ts';
 import { HELD_AS } from './pages.ts';
 
 /** Returns the names to list for a page: members of objects such as `ctx`,
- *  top-level exports and Kubernetes kinds. With `parts`, also includes the
- *  documented types that kinds contain. */
+ *  top-level exports and Kubernetes kinds. If `parts` is passed, also lists the
+ *  documented types that are nested in those kinds. */
 export function namesIn(room: string, parts?: 'parts'): string[] {
   return doorEntries().flatMap((entry) => {
     if (entry.room !== room || !entry.isExported) return [];

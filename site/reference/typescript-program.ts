@@ -15,8 +15,8 @@ const OPTIONS: ts.CompilerOptions = {
 
 const sources = new Map<string, ts.SourceFile | undefined>();
 
-/** Creates a program. Parsed files are cached across programs, because each
- *  consists mostly of the engine. */
+/** Creates a TypeScript program. Parsed files are cached and shared, because
+ *  all programs consist mostly of the same engine files. */
 export function componentProgram(
   files: readonly string[], overrides: ts.CompilerOptions = {},
 ): ts.Program {

@@ -1,7 +1,7 @@
-// The data format of the cluster diagram. A RunHistory describes a run in plain
-// JSON, so it can come from the build, a web worker or a grading result.
-// from-journal.ts builds a RunHistory from a journal, and reader.ts looks up
-// its state at a given time.
+// The data format of the cluster diagram. A RunHistory describes a simulation
+// run in plain JSON, so it can come from the build, a web worker or a grading
+// result. from-journal.ts builds a RunHistory from the simulation's event log,
+// and reader.ts looks up the state at a given time.
 import type { Fill, Millis } from '../../engine/index.ts';
 
 export interface NodeThing {
@@ -52,8 +52,8 @@ export interface SliceThing {
   }[];
 }
 
-/** A machine or component that a scenario has switched off, or a machine whose
- *  clock it has changed. */
+/** A machine or component that a scenario has taken down, or a machine whose
+ *  clock the scenario has skewed. */
 export interface DownThing {
   readonly kind: 'down';
   /** The kind of fault, such as 'crash', 'pause', 'partition' or 'skew'. */
@@ -71,17 +71,17 @@ export type Change =
   readonly [t: Millis, name: string, thing: FilmItem | null];
 
 /** One user request: when it was sent, when it finished, the last Pod that it
- *  was routed to ('' for none), and 1 if it succeeded. */
+ *  was routed to ('' for none), and whether it succeeded (1) or failed (0). */
 export type UserRequest =
   readonly [sent: Millis, over: Millis, pod: string, isAnswered: 0 | 1];
 
 /** A group of simulated users who send requests to one Service. */
 export interface Users {
-  /** The group's name, such as 'passengers'. */
+  /** The name of this group of users, such as 'passengers'. */
   readonly name: string;
   /** The target Service, such as 'service/web'. */
   readonly service: string;
-  /** The group's requests, sorted by send time. */
+  /** The requests that these users sent, sorted by send time. */
   readonly asks: readonly UserRequest[];
 }
 

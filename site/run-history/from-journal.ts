@@ -1,6 +1,6 @@
-// Converts a run's journal into a RunHistory, the JSON data from which the
-// cluster diagram is drawn. This file imports the engine, so only the build and
-// web workers may use it.
+// Converts a run's journal (the simulation's event log) into a RunHistory, the
+// JSON data from which the cluster diagram is drawn. This file imports the
+// engine, so only the build and web workers may use it.
 import {
   allocatable, conditionOf, isTerminating, looksOf, objectName, podRequests,
   readyStatus,
@@ -107,8 +107,8 @@ function thingOf(resource: string, object: ApiObject): FilmItem | undefined {
   }
 }
 
-/** Memoizes a function by argument identity. Journal entries are immutable, and
- *  a live run converts the same entries many times. */
+/** Memoizes a function by the identity of its argument. This helps because a
+ *  live run converts the same immutable event log entries many times. */
 function once<K extends object, V>(make: (from: K) => V): (from: K) => V {
   const made = new WeakMap<K, { readonly value: V }>();
   return (from) => {
@@ -156,8 +156,8 @@ class FilmMaker {
     };
   }
 
-  /** Returns the changes after `from`, preceded by the latest earlier change of
-   *  each object that still exists at that time. */
+  /** Returns the changes after the time `from`. They are preceded by the last
+   *  known state of each object that exists at that time. */
   #shownChanges(from: Millis): Change[] {
     const first = this.#changes.findIndex(([t]) => t > from);
     const start = first === -1 ? this.#changes.length : first;
@@ -261,15 +261,16 @@ class FilmMaker {
 
 const MINUTE_MS = 60_000;
 
-/** Returns the names to show as down after a fault. A machine represents
- *  everything that runs on it, while a group expands to its members. */
+/** Returns the names to show as down after a fault. If the fault's target is a
+ *  machine, its name stands for everything that runs on it. If the target is a
+ *  set of components, returns each affected component. */
 function namesOf(target: string, hits: readonly string[]): readonly string[] {
   const isOne = hits.length === 0 || hits.includes(`kubelet/${target}`);
   return isOne ? [target] : hits;
 }
 
-/** Builds a RunHistory from journal entries, which must be in order and begin
- *  at the start of the run. */
+/** Builds a RunHistory from the simulation's event log. The entries must be in
+ *  order and begin at the start of the run. */
 export function filmOf(
   entries: Iterable<JournalEntry>, options: FilmOptions,
 ): RunHistory {

@@ -8,12 +8,12 @@ import type { RunHistory, FilmItem, Users } from './format.ts';
 export type FilmItems = ReadonlyMap<string, FilmItem>;
 
 /** The minimum number of changes between checkpoints. A checkpoint copies every
- *  object, so the spacing also grows with the object count. That keeps the
- *  checkpoints' total size within that of the change list. */
+ *  object, so checkpoints are spaced further apart as the number of objects
+ *  grows. This keeps them from taking more memory than the list of changes. */
 const CHANGES_MIN = 64;
 
-/** Binary search: how many of `count` sorted items come before the first for
- *  which `isLater` is true. */
+/** Returns how many of `count` sorted items come before the first item for
+ *  which `isLater` is true. Uses binary search. */
 export function countUntil(
   count: number, isLater: (index: number) => boolean,
 ): number {
@@ -56,7 +56,8 @@ export class FilmReader {
     });
   }
 
-  /** Objects at time t. Returns the same map while nothing has changed. */
+  /** Returns all objects as of time t. Calls return the same Map instance as
+   *  long as no object has changed. */
   at(t: Millis): FilmItems {
     const { changes } = this.film;
     const count = countUntil(changes.length, (index) => changes[index]![0] > t);
@@ -83,7 +84,8 @@ export class FilmReader {
     return { count, things };
   }
 
-  /** Counts a group's total and failed requests that were sent before t. */
+  /** Counts the requests that a group of users sent before time t, and how many
+   *  of those failed. */
   tallyAt(users: Users, t: Millis): Tally {
     const { asks } = users;
     const asked = countUntil(asks.length, (index) => asks[index]![0] >= t);

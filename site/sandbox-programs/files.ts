@@ -1,13 +1,15 @@
-// The files under grounds/, which hold the exercises' sandbox programs. Each
-// exercise has a small file of its own. The modules from outside its folder
-// are in two shared files, so a new exercise adds only its own code.
+// Describes the JSON files under grounds/, which hold the compiled code that
+// exercises run in the browser's sandbox. Each exercise has a small file of its
+// own. Modules from outside the exercise's folder go in two shared files, so a
+// new exercise adds only its own code.
 import type { ModuleTemplates, UnlinkedGround }
   from '../../grader/sandbox/link-modules.ts';
 
 /** Modules that every exercise needs. */
 export const BASE_FILE = 'shared/base';
-/** Modules that only some exercises need, such as the kubelet's. They are
- *  twice the size of the base, so the other exercises do not wait for them. */
+/** The file of modules that only some exercises need, such as the kubelet's
+ *  modules. It is twice the size of the base file and is kept separate so that
+ *  other exercises do not have to download it. */
 export const EXTRA_FILE = 'shared/extra';
 
 export interface ModulesFile {

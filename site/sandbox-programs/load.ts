@@ -1,4 +1,5 @@
-// Fetches an exercise's sandbox program in pieces and links it.
+// Fetches the compiled modules that an exercise runs in the browser's sandbox,
+// and links them into one program.
 import { linkGround, modulePaths } from '../../grader/sandbox/link-modules.ts';
 import type { Ground } from '../../grader/sandbox/index.ts';
 import { BASE_FILE, EXTRA_FILE } from './files.ts';

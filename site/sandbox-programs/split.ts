@@ -11,7 +11,8 @@ export interface CompiledExercise extends CompiledGround {
   readonly entry: string;
 }
 
-/** Returns each file's content by its name, which has no `.json`. */
+/** Returns the content of each file, keyed by file name without the `.json`
+ *  extension. */
 export function splitGrounds(
   exercises: readonly CompiledExercise[],
 ): Map<string, ModulesFile | ExerciseFile> {

@@ -80,8 +80,9 @@ function move(by: number): void {
   stops[Math.min(stops.length - 1, Math.max(0, at + by))]?.focus();
 }
 
-/** Closes the dialog and blurs the input. Browsers otherwise keep it focused
- *  until the next paint, and a quick "/" would count as typing. */
+/** Closes the dialog and blurs the input. Browsers would otherwise keep the
+ *  input focused until the next paint, and a quick "/" would be typed into it
+ *  instead of reopening the search. */
 function close(): void {
   dialog.close();
   input.blur();
@@ -105,7 +106,8 @@ dialog.addEventListener('keydown', (event) => {
   move(by);
 });
 dialog.addEventListener('click', ({ target }) => {
-  // Also close on a result, because it may link to the current page.
+  // Also close when a result is clicked, because the result may link to the
+  // current page.
   const isDone = target === dialog
     || (target as Element).closest('a, .button') !== null;
   if (isDone) close();

@@ -7,17 +7,17 @@ import type { Section } from './index-options.ts';
 export type SearchHit = SearchResult & Section;
 
 /** Returns a query's words without stop words, such as 'tolerates' for 'what
- *  does tolerates do'. If all are stop words, keeps the last, which may be a
- *  prefix. */
+ *  does tolerates do'. If the query has only stop words, keeps the last one,
+ *  because it may be the start of a longer word. */
 function tellingWords(query: string): string[] {
   const words = wordsOf(query);
   const telling = words.filter((word) => !isStopWord(word));
   return telling.length > 0 ? telling : words.slice(-1);
 }
 
-/** Returns the sections that match all words or, failing that, any word. A
- *  glossary term that the query names ranks first, even if mistyped, followed
- *  by a page that it names. */
+/** Returns the sections that match all words of the query or, failing that, any
+ *  word. If the query is the name of a glossary term, even mistyped, that term
+ *  ranks first. A page with that name ranks next. */
 export function find(index: MiniSearch<Section>, query: string): SearchHit[] {
   const words = tellingWords(query);
   const wanted = words.join(' ');

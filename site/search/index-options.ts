@@ -14,13 +14,13 @@ export interface Section {
    *  heading. */
   readonly heading: string;
   /** The page's slug as used in URLs and the CLI, such as 'first-loop'. Set
-   *  only for its first section. */
+   *  only for the page's first section. */
   readonly name: string;
   readonly text: string;
 }
 
-/** The minimum word length for fuzzy matching. Shorter words are too
- *  similar. */
+/** The minimum word length for fuzzy matching. Shorter words would match too
+ *  many unrelated words. */
 const FUZZY_FROM = 5;
 
 /** Splits text at all punctuation, so either half of "kube-scheduler"

@@ -57,8 +57,8 @@ interface Draft {
   text: string;
 }
 
-/** Collects text into `drafts`, starting a new section at each h2 or h3 that
- *  has a new anchor, either its own id or an ancestor's. */
+/** Collects a page's text into `drafts`. A new section starts at each h2 or h3
+ *  with a new anchor. The anchor is the id of the heading or of an ancestor. */
 function collect(parent: Parent, id: string, drafts: Draft[]): void {
   for (const child of parent.childNodes) {
     if (tree.isTextNode(child)) drafts.at(-1)!.text += child.value;

@@ -1,20 +1,20 @@
 // Caches the whole course, so that it works offline after one visit.
 //
 // Each build has its own cache, and open pages keep using their build's files.
-// The browser activates the next service worker, which deletes the older
-// caches, only after the last of those pages is closed.
+// The browser activates the next service worker only after the last of those
+// pages is closed. The new worker then deletes the older caches.
 //
-// Browsers store a cached response uncompressed, however it was sent. The
-// course is mostly repetitive text, so this worker stores each file with gzip,
-// which takes about a fifth of the space.
+// Browsers store cached responses uncompressed, even if the server compressed
+// them. The course is mostly repetitive text, so this worker gzips each file,
+// which then takes about a fifth of the space.
 
 declare const self: ServiceWorkerGlobalScope;
 
 /** The build prepends the definitions of BUILD, FILES and MARKED to this
  *  file. */
 declare const BUILD: string;
-/** URLs relative to the scope. FILES lists the assets, and MARKED the pages and
- *  other files that contain the build ID. */
+/** URLs relative to the service worker's scope. FILES lists the assets. MARKED
+ *  lists the pages and other files that contain the build ID. */
 declare const FILES: readonly string[];
 declare const MARKED: readonly string[];
 
@@ -37,15 +37,17 @@ function ask(url: string): Promise<Response> {
   return fetch(url, { cache: isLasting(url) ? 'default' : 'no-cache' });
 }
 
-/** The cache key of a file's compressed copy. It must differ from the file's
- *  URL: a worker of an earlier release reads our cache while we wait to take
- *  over, and would hand the compressed bytes to a page. */
+/** Returns the cache key of a file's compressed copy. The key must differ from
+ *  the file's URL. While this service worker waits to take over, one from an
+ *  earlier release also reads this cache, and it would serve the compressed
+ *  bytes to a page. */
 function keyOf(url: string): string {
   return `${scope}gzip/${url.slice(scope.length)}`;
 }
 
-/** Passes the body through a stream. The result is never marked as redirected,
- *  which matters because a redirected response cannot answer for a page. */
+/** Pipes a response's body through a compression or decompression stream. The
+ *  new response is never marked as redirected, which matters because browsers
+ *  reject a redirected response for a page load. */
 function piped(
   { body, headers }: Response, stream: CompressionStream | DecompressionStream,
 ): Response {
@@ -73,16 +75,16 @@ function pageAt(url: string): string {
 }
 
 /** Returns true if a URL redirects. A cross-origin redirect makes fetch() fail
- *  just like a network error, so this tells the two apart. */
+ *  just like a network error, and this function tells the two cases apart. */
 async function leadsAway(url: string): Promise<boolean> {
   const { type } = await fetch(url, { redirect: 'manual' });
   return type === 'opaqueredirect';
 }
 
 /** Returns true if the response is the requested file from this build. Returns
- *  false if the server refused, asked for a login or redirected, so that only
- *  this file is skipped. Throws if a retry may succeed, because the server is
- *  busy or is serving another build. */
+ *  false if the server refused, asked for a login or redirected; the caller
+ *  then skips just this file. Throws if the server is busy or is serving
+ *  another build, because a retry may succeed. */
 async function isPage(response: Response, url: string): Promise<boolean> {
   const { ok, status } = response;
   const isBusy = status === 429 || status >= 500;
@@ -151,8 +153,8 @@ async function lasting(request: Request): Promise<Response> {
   return await copyOf(request.url) ?? fetch(request);
 }
 
-/** Redirects a short link, which is not cached, to its target page. The browser
- *  preserves the fragment. */
+/** Redirects a short link to its target page, because short links are not
+ *  cached. The browser preserves the URL fragment. */
 function ledOn(page: string): Response | undefined {
   const [, kind, exercise]
     = /^(?:(q)|x\/([^/]+))\/[^/]+\/$/.exec(page.slice(scope.length)) ?? [];

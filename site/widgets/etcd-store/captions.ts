@@ -3,7 +3,7 @@ import type { KeyValue } from '../../../engine/entry/mvcc-store.ts';
 import type { Caption } from '../panel/panel.ts';
 import type { KeyRead } from './read-key.ts';
 
-/** Returns the first value in a ConfigMap's data. */
+/** Returns the first value in a ConfigMap's `data`. */
 export function gistOf({ value }: KeyValue): string | undefined {
   const { data = {} } = value as { readonly data?: Record<string, string> };
   return Object.values(data)[0];

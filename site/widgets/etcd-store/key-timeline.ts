@@ -1,6 +1,7 @@
-// Draws a key's history as a horizontal strip with a column per revision. Each
-// value is a card that spans until the key's next change. Compacted revisions
-// are dark, and removed values are outlines.
+// Draws an etcd key's history as a horizontal strip with one column per
+// revision. Each value is a card that extends to the key's next change.
+// Compacted revisions are shaded, and values removed by compaction are drawn as
+// outlines.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { Change, EtcdKey, Revision }
@@ -13,7 +14,8 @@ export const STRIP_HEIGHT = 48;
 /** The margin at each end of the slider, in percent of the strip's width. It
  *  must match etcd-store.css. */
 const MARGIN = 4;
-/** Distance from a card's end to the middle of its outer column, in columns. */
+/** How far a card extends beyond the center of its first or last column, in
+ *  column widths. */
 const REACH = 0.45;
 
 /** Returns the x position of a possibly fractional revision, in percent. */

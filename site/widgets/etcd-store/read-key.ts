@@ -5,8 +5,8 @@ import type {
   Change, EtcdKey, KeyValue, Revision, SnapshotStore,
 } from '../../../engine/entry/mvcc-store.ts';
 
-/** Who wrote a revision and when, taken from the run's journal. etcd stores
- *  neither. */
+/** Who wrote a revision and when. etcd stores neither, so both come from the
+ *  simulation's event log. */
 export interface Write {
   readonly revision: Revision;
   /** A description, such as 'kubectl patched configmap/timetable'. */
@@ -22,7 +22,8 @@ export interface History {
   readonly last: Revision;
   /** Keys that the run has written, in etcd's order. */
   readonly keys: readonly EtcdKey[];
-  /** Values that these keys had at `first`, then their changes in order. */
+  /** The values that the keys had at revision `first`, followed by all later
+   *  changes in order. */
   readonly changes: readonly Change[];
   readonly writes: readonly Write[];
 }
@@ -72,7 +73,7 @@ export function lookInto(
   };
 }
 
-/** Finds the first revision at which the run had a value under a key. */
+/** Returns the first revision of the run at which a key had a value. */
 export function firstValueOf(
   { first, changes }: History, key: EtcdKey,
 ): Revision {

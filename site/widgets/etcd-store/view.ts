@@ -1,5 +1,6 @@
 // Renders the etcd browser widget: each key's history, the revision slider and
-// etcd's response. The build renders it first, and interaction.ts updates it.
+// etcd's response. The build renders the initial state, and interaction.ts
+// updates it in the browser.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { EtcdKey } from '../../../engine/entry/mvcc-store.ts';
@@ -63,8 +64,8 @@ export function storeFrame(history: History, key: EtcdKey): Html {
     <div class="reading">${answerView(look)}</div>`;
 }
 
-/** Renders the fallback without JavaScript: a read of an old revision, and the
- *  error that it gets after a compaction. */
+/** Renders the fallback for readers without JavaScript: a read at an old
+ *  revision, and the error that the same read returns after a compaction. */
 export function withoutScripts(history: History, key: EtcdKey): Html {
   const store = storeOf(history);
   const at = firstValueOf(history, key);

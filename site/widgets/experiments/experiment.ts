@@ -1,8 +1,9 @@
-// The data model of an experiment: a few simulation runs that differ by options
-// that the reader picks. The build computes them all and embeds them in the
-// page.
+// The data model of an experiment, a lesson widget that compares a few
+// simulation runs. The runs differ in options that the reader picks. The build
+// computes all runs and embeds them in the page.
 
-/** The state right after one event. `S` is the data for its picture. */
+/** One step of an experiment: the state right after one event. `S` is the data
+ *  needed to draw the step. */
 export interface Moment<S> {
   /** A one-sentence caption. Names are enclosed in asterisks. */
   readonly says: string;
@@ -17,7 +18,8 @@ export interface Moment<S> {
 export interface Variant<S> {
   /** Index of the chosen option, for each of the experiment's choices. */
   readonly chosen: readonly number[];
-  /** A summary of the result, short enough for an option's tile. */
+  /** A summary of the run's result, short enough to fit on the option's
+   *  button. */
   readonly outcome: string;
   readonly isTrouble: boolean;
   readonly moments: readonly Moment<S>[];
@@ -33,7 +35,8 @@ export type ExperimentName = 'turnstiles' | 'gap' | 'storm' | 'sale';
 
 export interface Experiment<S = unknown> {
   readonly name: ExperimentName;
-  /** The groups of options. The last group also shows each option's outcome. */
+  /** The groups of options from which the reader chooses. In the last group,
+   *  each option also shows the outcome of its run. */
   readonly choices: readonly Choice[];
   /** One run per combination of options. The first is selected initially. */
   readonly variants: readonly Variant<S>[];

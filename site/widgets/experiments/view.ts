@@ -1,5 +1,5 @@
 // Renders an experiment's options, caption, picture and slider. The build
-// renders it first, and the page updates it at each step.
+// renders the initial state, and the browser updates it at each step.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { trackView } from '../figure/slider-track.ts';
@@ -18,8 +18,8 @@ const PICTURES: Readonly<Record<ExperimentName, (scene: never) => Html>> = {
   sale: salePicture,
 };
 
-/** Shown on an option in place of its outcome until its run has been
- *  watched. */
+/** The text shown on an option instead of its outcome, until the reader has
+ *  watched that option's run. */
 export const UNSEEN = 'try it';
 
 export function pictureView(

@@ -1,5 +1,4 @@
-// Describes a figure as a list for screen readers, in the order in which it is
-// drawn.
+// Describes a figure's contents for screen readers, as a list in drawing order.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { cloudWords } from './cloud-view.ts';

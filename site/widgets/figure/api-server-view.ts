@@ -1,5 +1,6 @@
-// Lays out object cards on the API server. Cards changed by the current step
-// have priority, then recently changed ones, as space allows.
+// Lays out the cards that represent API objects on the drawing of the API
+// server. If not all cards fit, those changed by the current step come first,
+// followed by recently changed ones.
 import { fitted } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { card, cardWidth, counter } from '../../art/api-server.ts';
@@ -14,8 +15,9 @@ interface Laid {
   readonly fields: readonly Field[];
   readonly look: CardLook;
   readonly isChanged: boolean;
-  /** Set for a Node whose machine is down or silent. Its card has priority, so
-   *  that readers can compare the two. */
+  /** Set for a Node whose machine is down or not reporting. Such a card has
+   *  priority, so that readers can compare the Node object with the machine's
+   *  actual state. */
   readonly isDoubtful?: boolean;
   readonly resource: string;
 }
@@ -26,7 +28,7 @@ function isDoubtful({ things }: Scene, { resource, node }: Card): boolean {
 }
 
 const GAP = 10;
-/** With more nodes than this, they are summarized on one card. */
+/** If there are more nodes than this, they are summarized on one card. */
 const NODES_MAX = 3;
 const VALUE_MAX = 18;
 const MARK_MAX = 'network-unavailable'.length;
@@ -100,7 +102,8 @@ function nodesTogether(all: readonly Laid[]): readonly Laid[] {
   ];
 }
 
-/** Drops unchanged fields, last first, until the card fits in `room`. */
+/** Drops a card's unchanged fields, starting from the last, until the card fits
+ *  in the width `room`. */
 function fitting(each: Laid, room: number): Laid {
   let { fields } = each;
   while (cardWidth(fields) > room) {
@@ -112,7 +115,8 @@ function fitting(each: Laid, room: number): Laid {
   return { ...each, fields };
 }
 
-/** Picks the cards that fit in `room` and returns them in a stable order. */
+/** Picks the cards that fit in the width `room` and returns them in a stable
+ *  order. */
 function chosen(
   all: readonly Laid[], room: number,
 ): { readonly cards: readonly Laid[]; readonly rest: number } {

@@ -1,7 +1,7 @@
-// Generates a figure's captions for each kind of journal entry: a sentence of
-// at most 16 words that leads with the change, a line that says why or what
-// comes next, and labels for the message and the component. Names are enclosed
-// in asterisks.
+// Generates a figure's captions for each kind of simulation event. An event
+// gets a sentence of at most 16 words that starts with what changed, and a
+// second line that says why or what comes next. It also gets short labels for
+// the message and the component. Names are enclosed in asterisks.
 import {
   columnsOf, conditionOf, doneBy, isTerminating, objectName,
 } from '../../../engine/index.ts';
@@ -30,7 +30,8 @@ import { workloadTelling } from './workload-captions.ts';
 
 const LEASES = 'leases.coordination.k8s.io';
 
-/** Returns the values on an object's card that this write changed. */
+/** Returns those values on an object's card that differ between `before` and
+ *  `after`. */
 function newFacts(
   resource: string, before: ApiObject | undefined, after: ApiObject,
 ): readonly string[] {
@@ -44,12 +45,12 @@ function newFacts(
 
 type Stored = EntryOf<'stored'>;
 
-/** The context that a caption needs besides the journal entry. */
+/** What a caption needs to know besides the simulation event itself. */
 export interface CaptionContext {
   readonly yours?: string;
   /** The components that are currently down. */
   readonly away: ReadonlySet<string>;
-  /** True if the fault's target was paused before it. */
+  /** True if the fault's target was already paused before this fault. */
   readonly wasFrozen?: boolean;
 }
 
@@ -134,7 +135,8 @@ function refusedText(pod: v1.Pod): string | undefined {
   return scheduled?.status === 'False' ? scheduled.message : undefined;
 }
 
-/** Describes a Pod status change that its card does not show. */
+/** Describes a change in a Pod's status that is not visible on the Pod's
+ *  card. */
 function smallFact(
   before: v1.Pod | undefined, { status }: v1.Pod,
 ): string | undefined {
@@ -356,7 +358,7 @@ function heard(entry: EntryOf<'saw'>, yours?: string): Captions {
   };
 }
 
-/** Returns the captions for any journal entry. */
+/** Returns the captions for any simulation event. */
 export function tellingOf(
   entry: JournalEntry, around: CaptionContext,
 ): Captions {

@@ -1,5 +1,6 @@
-// Tracks the cloud provider's name and load balancers while a journal is read.
-// The state of its VMs is tracked in machine-state.ts.
+// Tracks the cloud provider's name and load balancers while reading the
+// simulation's event log. machine-state.ts tracks the state of the provider's
+// VMs.
 import { PROVIDERS } from '../../../engine/index.ts';
 import type { EntryOf, JournalEntry, v1 } from '../../../engine/index.ts';
 import { shortKey } from './object-cards.ts';

@@ -1,6 +1,6 @@
-// Draws the cloud provider above the figure. Its cards show the provider's own
-// view, which can differ from both the API and reality. For example, it lists a
-// crashed VM as running.
+// Draws the cloud provider above the figure. The cards show what the provider
+// believes, which can differ from both the Kubernetes API and reality. For
+// example, the provider lists a crashed VM as running.
 import { fitted, html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { BILLOW, cloud } from '../../art/cloud.ts';
@@ -48,8 +48,8 @@ function machinesOf(scene: Scene): readonly CardField[] {
   return roomsOf(scene).map(([name, room]) => [name, listed(room)]);
 }
 
-/** Picks up to `max` machines to list: the one in focus first, then those with
- *  problems. */
+/** Picks up to `max` VMs to list: first the one that the figure focuses on,
+ *  then those with problems. */
 function chosenMachines(scene: Scene, max: number): readonly string[] {
   const focus = focusOf(scene);
   const rank = ([name, room]: Named<MachineData>): number => (

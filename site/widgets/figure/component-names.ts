@@ -8,13 +8,14 @@ export function roleOf(actor: string): string {
   return RESIDENTS.includes(role) ? role : role.replace(/^kube-/, '');
 }
 
-/** The components that run on a node besides the kubelet. Instances are named
- *  ROLE/NODE. */
+/** The components that run on a node besides the kubelet. Each instance is
+ *  named after its node, as in 'kube-proxy/node-1'. */
 export const RESIDENTS: readonly string[] = [
   'kube-proxy', 'dns', 'ingress-controller', 'network-policy',
 ];
 
-/** Returns the node of a component in RESIDENTS, or undefined for any other. */
+/** Returns the node of a per-node component such as 'kube-proxy/node-1', or
+ *  undefined if the component is not listed in RESIDENTS. */
 export function homeOf(actor: string): string | undefined {
   const [role = '', node] = actor.split('/');
   return RESIDENTS.includes(role) ? node : undefined;
@@ -27,36 +28,39 @@ export const SEATS: Readonly<Record<string, string>> = {
   'kube-controller-manager': 'manager',
 };
 
-/** The actor name of the cloud provider's API. */
+/** The name that identifies the cloud provider's API in simulation events. */
 export const PROVIDER = 'cloud';
 export const CLOUD_MANAGER = 'cloud-controller-manager';
 const CLOUD_LOOP
   = /^(cloud-node(-lifecycle)?|node-route|service-lb)-controller/;
 
-/** Returns the name under which an actor is drawn. All cloud controllers appear
- *  as the cloud-controller-manager. */
+/** Returns the name under which a component is drawn. All cloud controllers
+ *  appear as the cloud-controller-manager. */
 export function deskOf(actor: string): string {
   return CLOUD_LOOP.test(actor) ? CLOUD_MANAGER : actor;
 }
 
-/** Display names for components whose role does not read well in a sentence. */
+/** Display names for components whose short name does not read well in a
+ *  sentence. */
 const TITLES: Readonly<Record<string, string>> = {
   dns: 'name server', 'network-policy': 'policy agent',
 };
 
-/** Finds the machine of a kubelet or of its runtime; undefined for others. */
+/** Returns the node of a kubelet or container runtime, such as 'node-1' for
+ *  'kubelet/node-1'. Returns undefined for other components. */
 export function machineOf(actor: string): string | undefined {
   const found = /^(?:kubelet|container-runtime|shim)\/(.+)$/.exec(actor);
   return found?.[1];
 }
 
-/** Tells whether an actor runs the learner's code. `yours` is one component,
- *  such as 'dns/node-1', or a slot such as 'dns', which covers all machines. */
+/** Returns true if the component `actor` runs the learner's code. `yours` names
+ *  either one instance, such as 'dns/node-1', or the instances on all nodes,
+ *  such as 'dns'. */
 export function runsYours(actor: string, yours?: string): boolean {
   return actor === yours || actor.split('/')[0] === yours;
 }
 
-/** Names an actor in prose, such as 'the kubelet of node-1' or 'your
+/** Names a component in prose, such as 'the kubelet of node-1' or 'your
  *  scheduler'. */
 export function called(actor: string, yours?: string): string {
   const machine = machineOf(actor);

@@ -1,12 +1,14 @@
-// Labels the slider segments of a run in which a control plane replica fails,
-// by how many replicas are left or which one holds the Lease.
+// Labels the segments of the time slider for a run in which a control plane
+// replica fails. A label says how many replicas are left, or which replica
+// holds the Lease.
 import type { FigureData, ReplicaState } from './figure-data.ts';
 import { SEATS } from './component-names.ts';
 
 type Told = Pick<FigureData, 'steps' | 'changes'>;
 
-/** Returns the first component to lose a replica. If a machine failure hits
- *  several at once, the order of SEATS decides. */
+/** Returns the first control plane component to lose a replica. If a machine
+ *  failure hits several components at once, returns the one listed first in
+ *  SEATS. */
 function slotHit({ changes }: Told): string | undefined {
   const away = changes.flatMap(([step, , thing]) => (
     thing?.kind === 'seat' && thing.isAway ? [{ step, ...thing }] : []));

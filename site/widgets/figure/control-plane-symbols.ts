@@ -1,5 +1,5 @@
-// Draws the leader dots and log bars of control plane replicas, and their
-// legend.
+// Draws the symbols for control plane replicas, and their legend: a dot that
+// marks the leader, and bars for Raft log entries.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { box, disc, INK, PAPER, TROUBLE, words } from '../../art/svg.ts';
@@ -30,9 +30,10 @@ function bar(x: number, y: number, isCommitted: boolean): Html {
   });
 }
 
-/** Draws the last entries of an etcd member's log, aligned to `end`, the
- *  longest log's last index. Committed entries are filled, uncommitted ones are
- *  hollow, and missing ones are omitted. */
+/** Draws the last entries of an etcd member's Raft log. `end` is the last index
+ *  of the longest log, which aligns the members with each other. Committed
+ *  entries are filled, uncommitted ones are hollow, and missing ones are
+ *  omitted. */
 export function bars(
   [, last, commit]: NonNullable<ReplicaState['log']>,
   end: number, right: number,

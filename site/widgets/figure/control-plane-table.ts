@@ -23,8 +23,9 @@ function lineOf({ press }: Scene): number {
   return press === undefined ? 20 : 28;
 }
 
-/** Shortens a status: 'has no leader' becomes 'no leader', and 'frozen, thinks
- *  it leads' becomes 'frozen', because the dot shows leadership. */
+/** Shortens a replica's status text. For example, 'has no leader' becomes 'no
+ *  leader'. 'frozen, thinks it leads' becomes 'frozen', because a dot already
+ *  marks the leader. */
 function brief(says: string): string {
   return says.replace(/^(is|has) |,.*/g, '');
 }
@@ -62,7 +63,7 @@ export interface Row {
   readonly houses: readonly (readonly ReplicaState[])[];
   readonly columns: number;
   readonly width: number;
-  /** The last index of the longest etcd member's log. */
+  /** The last index of the longest Raft log among the etcd members. */
   readonly end: number;
 }
 

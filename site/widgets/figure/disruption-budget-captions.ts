@@ -6,9 +6,9 @@ interface Budget {
   readonly status?: { readonly disruptionsAllowed?: number };
 }
 
-/** Returns the caption for a budget update made on behalf of kubectl's
- *  eviction. Returns undefined for other resources and for the controller's own
- *  updates. */
+/** Returns the caption for a PodDisruptionBudget update caused by an eviction
+ *  from kubectl. Returns undefined for other resources and for the disruption
+ *  controller's updates. */
 export function budgetTelling(
   { resource, before, after, by, key }: EntryOf<'stored'>,
 ): Captions | undefined {

@@ -13,7 +13,8 @@ export class Faults {
   readonly #machines: Machines;
   readonly #cut = new Set<string>();
   readonly #frozen = new Set<string>();
-  /** True if the target of the most recent fault was paused before it. */
+  /** True if the target of the most recent fault was already paused before that
+   *  fault. */
   wasFrozen = false;
 
   constructor(put: Put, machines: Machines) {
@@ -37,8 +38,8 @@ export class Faults {
       if (what === 'shut-down') {
         this.#machines.room(target, { fate: 'stopped' });
       }
-      // A machine's components follow its power state, so clear their own
-      // faults.
+      // The components on a machine go down and come up with the machine, so
+      // clear their individual faults.
       for (const name of hits) {
         if (homeOf(name) !== undefined) this.#absent(name, undefined);
       }

@@ -1,8 +1,10 @@
 // The data format of the step-by-step cluster figure. It is plain JSON, so it
-// can come from the build, a web worker or a grading result. The figure shows
-// components at the top, the API server's objects as cards in the middle, and
-// what actually runs on each machine at the bottom. from-journal.ts builds it
-// from a journal, and state-at-step.ts computes the state at a step.
+// can come from the build, a web worker or a grading result.
+//
+// The figure shows components at the top, the API server's objects as cards in
+// the middle, and what actually runs on each node at the bottom.
+// from-journal.ts builds the data from the simulation's event log, and
+// state-at-step.ts computes the state at a given step.
 import type { Millis } from '../../../engine/index.ts';
 import type { ContainerKind, ContainerState }
   from '../../art/container-tiles.ts';
@@ -26,7 +28,8 @@ export interface Card {
   readonly isTrouble?: true;
 }
 
-/** The actual state of a machine, which the figure draws as a room. */
+/** The actual state of the machine behind a node. The figure draws each machine
+ *  as a room. */
 export interface MachineData {
   readonly kind: 'room';
   readonly zone?: string;
@@ -48,7 +51,7 @@ export interface Container {
   readonly from?: Millis;
   readonly until?: Millis;
   /** The delays between each failure and the next start, in milliseconds. The
-   *  current one is last. */
+   *  last element is the current delay. */
   readonly waits?: readonly Millis[];
 }
 
@@ -60,7 +63,8 @@ export interface MachinePod {
    *  namespace. */
   readonly name: string;
   readonly containers: readonly Container[];
-  /** Set if the Pod's API object has been deleted or replaced by a new one. */
+  /** Set if the Pod's API object has been deleted, or replaced by a new object
+   *  with the same name. */
   readonly isOrphan?: true;
 }
 
@@ -104,16 +108,16 @@ export interface Provider {
 export type FigureItem =
   Card | MachineData | MachinePod | Absent | ReplicaState | Provider;
 
-/** The kind of arrow drawn for a step. 'alone' has none. 'asks' and
- *  'unanswered' point to the cloud provider, and the others to or from the API
- *  server. */
+/** The kind of arrow drawn for a step. 'alone' means no arrow. The arrows for
+ *  'asks' and 'unanswered' point to the cloud provider. All others point to or
+ *  from the API server. */
 export type ArrowKind =
   | 'writes' | 'hears' | 'refused' | 'times out' | 'lost' | 'alone' | 'fault'
   | 'asks' | 'unanswered';
 
 /** One step of the figure, which shows the state right after one event. */
 export interface Step {
-  /** The index of the event's journal entry. */
+  /** The event's index in the simulation's event log. */
   readonly index: number;
   readonly t: Millis;
   /** A one-sentence caption. Names are enclosed in asterisks. */
@@ -144,9 +148,9 @@ export type Change =
 /** Records an item's new state, or its removal if `thing` is null. */
 export type Put = (name: string, thing: FigureItem | null) => void;
 
-/** A user request: when it was sent and finished, the node that it went to (''
- *  for none), and 1 if it succeeded. With a count, it represents that many
- *  similar requests within one second. */
+/** A user request: when it was sent, when it finished, the node that it went to
+ *  ('' for none), and whether it succeeded (1) or failed (0). If `count` is
+ *  set, the entry stands for that many similar requests within one second. */
 export type UserRequest = readonly [
   sent: Millis, over: Millis, node: string, isAnswered: 0 | 1, count?: number,
 ];
@@ -165,6 +169,7 @@ export interface FigureData {
   readonly stretches: readonly Segment[];
   /** User requests, sorted by send time. Absent if the run has no traffic. */
   readonly asks?: readonly UserRequest[];
-  /** Each client's request history so far. Only set for live runs. */
+  /** Each client's request history so far. Set only for a simulation that is
+   *  still running, as on the cluster page. */
   readonly strips?: Strips;
 }

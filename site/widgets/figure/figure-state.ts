@@ -1,5 +1,5 @@
-// Tracks a figure's state while a journal is read: object cards, machines, and
-// which components are down.
+// Tracks a figure's state while reading the simulation's event log: object
+// cards, machines, and which components are down.
 import { objectName } from '../../../engine/index.ts';
 import type { EntryOf, JournalEntry, v1 } from '../../../engine/index.ts';
 import { cardOf, CONFIG_MAPS, SLICES, staysOnCounter } from './object-cards.ts';
@@ -42,11 +42,12 @@ export class FigureState {
     this.#cloud = new Cloud(changed, this.machines);
   }
 
-  /** Applies a journal entry. `isTold` is true if the entry is a step of the
-   *  figure. Returns the name of a card that is shown for this step only, if
-   *  any. */
+  /** Applies one simulation event. `isTold` is true if the figure shows the
+   *  event as a step. If a card appears for this step only, returns its
+   *  name. */
   read(entry: JournalEntry, isTold: boolean): string | undefined {
-    // Hide CoreDNS Pods on the machines, unless the figure selects its objects.
+    // Hide CoreDNS Pods on the nodes, unless the `objects` option specifies
+    // what to show.
     const isOwn = this.#objects === undefined && entry.kind === 'saw'
       && entry.key.startsWith('kube-system/coredns-');
     if (!isOwn) this.machines.read(entry);
@@ -78,13 +79,14 @@ export class FigureState {
     else this.away.delete(component);
   }
 
-  /** True if the target of the most recent fault was paused before it. */
+  /** True if the target of the most recent fault was already paused before that
+   *  fault. */
   get wasFrozen(): boolean {
     return this.#faults.wasFrozen;
   }
 
   /** Returns true for a write to a Service that has or had a cloud load
-   *  balancer. Such Services keep their card. */
+   *  balancer. The card of such a Service stays visible after the step. */
   #hasBalancer({ resource, key, after }: EntryOf<'stored'>): boolean {
     if (resource !== 'services' || !this.#cloud.provider) return false;
     return (after as v1.Service | undefined)?.spec.type === 'LoadBalancer'

@@ -1,5 +1,6 @@
-// Builds the data for a step-by-step figure from a run's journal. This file
-// imports the engine, so only the build and web workers may use it.
+// Builds the data for a step-by-step figure from a run's journal (the
+// simulation's event log). This file imports the engine, so only the build and
+// web workers may use it.
 import { withoutMachine } from '../../../engine/index.ts';
 import type {
   JournalEntry, LaneEvent, Millis,
@@ -13,10 +14,11 @@ import { stretchesOf } from './slider-segments.ts';
 import { tellingOf } from './captions.ts';
 
 export interface FigureOptions {
-  /** The timeline events that become the figure's steps. */
+  /** The simulation events that the figure shows as steps. */
   readonly events: readonly LaneEvent[];
   readonly yours?: string;
-  /** The order in which to show components. A prefix matches several. */
+  /** The order in which to show components. A name prefix can match several
+   *  components. */
   readonly actors?: readonly string[];
   /** Name prefixes of the objects that get a card on the API server. */
   readonly objects?: readonly string[];
@@ -39,8 +41,8 @@ export function isAbove(name: string): boolean {
   return (machineOf(name) ?? homeOf(name)) === undefined && !COUNTER.has(name);
 }
 
-/** Converts a journal entry to a step with its caption. `away` holds the
- *  components that are down at that time. */
+/** Converts a simulation event to a figure step with its caption. `away` holds
+ *  the components that are down at that time. */
 export function stepOf(
   entry: JournalEntry, { yours, ...rest }: Around,
 ): Step {
@@ -54,8 +56,8 @@ export function stepOf(
   };
 }
 
-/** Trims the changes to the first `count` steps, keeping only each item's last
- *  state before the first step. */
+/** Trims the list of changes to the first `count` steps. Of the changes made
+ *  before the first step, keeps only the last one for each item. */
 function shown(all: readonly Change[], count: number): readonly Change[] {
   const first = new Map<string, Change>();
   const rest: Change[] = [];
@@ -73,8 +75,8 @@ function shown(all: readonly Change[], count: number): readonly Change[] {
   return [...first.values(), ...later];
 }
 
-/** Returns the components to draw above the API server: the learner's, and
- *  those that act or fail during the run. */
+/** Returns the components to draw above the API server: the learner's
+ *  component, and any that act or fail during the run. */
 function peopleIn(
   steps: readonly Step[], changes: readonly Change[],
   { actors = [], yours }: FigureOptions,
@@ -94,8 +96,8 @@ function peopleIn(
   return [...all].sort((a, b) => order(a) - order(b));
 }
 
-/** Builds a figure from journal entries, which must be in order and begin at
- *  the start of the run. */
+/** Builds a figure from the simulation's event log. The entries must be in
+ *  order and begin at the start of the run. */
 export function figureOf(
   entries: readonly JournalEntry[], options: FigureOptions,
 ): FigureData {

@@ -1,5 +1,6 @@
-// Scans a journal in advance for image pulls and container starts. The journal
-// records an operation when it ends, but a figure has to show it in progress.
+// Scans the simulation's event log in advance for image pulls and container
+// starts. An operation is logged only when it ends, but a figure has to show it
+// while it is in progress.
 import type { JournalEntry, Millis } from '../../../engine/index.ts';
 import type { EndTimes } from './machine-state.ts';
 import { machineOf } from './component-names.ts';

@@ -1,5 +1,6 @@
-// Computes a figure's layout for wide and narrow screens. It depends on the run
-// and the acting component, so that elements do not jump between steps.
+// Computes a figure's layout for wide and narrow screens. The layout depends on
+// the run and on which component is acting, so that elements do not jump
+// between steps.
 import type { FigureData, MachineData } from './figure-data.ts';
 import { homeOf, machineOf } from './component-names.ts';
 import { absentOn } from './node-agents-view.ts';
@@ -57,8 +58,8 @@ export const FLOOR = 40;
 const STRIP = 34;
 const STRIPS_MAX = 3;
 
-/** Picks at most `max` components, preferring the acting one, the learner's and
- *  failed ones. */
+/** Picks at most `max` components to draw. Prefers the component that acts in
+ *  this step, the learner's component, and components that have failed. */
 function shownPeople(
   { people, yours }: FigureData, { step, things }: Scene, max: number,
 ): readonly string[] {
@@ -70,13 +71,15 @@ function shownPeople(
   return people.filter((name) => chosen.includes(name));
 }
 
-/** The components' x coordinates, indexed by how many are shown. */
+/** The x coordinates of the components. Element n holds the positions to use
+ *  when n components are shown. */
 const DESKS: readonly (readonly number[])[] = [
   [], [214], [214, 520], [60, 380, 700], [24, 262, 500, 738],
 ];
 
-/** Picks the machine to draw in full when not all fit: the one where the step
- *  happens, or else one with a problem, or else the first. */
+/** Picks the node to draw in full when there is not enough space for all. That
+ *  is the node where the current step happens, or else a node with a problem,
+ *  or else the first node. */
 export function focusOf(scene: Scene): string | undefined {
   const rooms = roomsOf(scene);
   const { who } = scene.step;
@@ -94,7 +97,7 @@ interface Placed {
 
 const ZONE_NAME = 18;
 
-/** Lays out machines in groups by zone, each below its label. */
+/** Lays out nodes in groups by zone, with each group below its zone's label. */
 function byZone(rooms: readonly Named<MachineData>[], spot: Rect): Placed {
   const zones = new Map<string, Named<MachineData>[]>();
   for (const each of rooms) {
@@ -213,7 +216,8 @@ export function placesOf(scene: Scene, isNarrow = false): Layout {
   const { data } = scene;
   const shown = shownPeople(data, scene, isNarrow ? 2 : 4);
   const desks = isNarrow ? [28, 206] : DESKS[shown.length]!;
-  // Interactive nameplates need more height than plain labels.
+  // In an interactive figure, component names are buttons, which need more
+  // height than plain labels.
   const narrowTop = scene.press === undefined ? 86 : 96;
   const top = data.people.length === 0 ? 6 : isNarrow ? narrowTop : 104;
   const height = isNarrow ? 100 : 68;

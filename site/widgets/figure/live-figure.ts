@@ -1,5 +1,6 @@
-// Builds the figure for a live run, showing the latest event and the current
-// state. Its cost does not grow with the length of the run.
+// Builds the figure for a simulation that is still running, showing the latest
+// event and the current state. The cost of an update does not grow with the
+// length of the run.
 import type { JournalEntry } from '../../../engine/index.ts';
 import { StripReader } from '../request-tracing/traffic-strip-reader.ts';
 import { RequestReader } from './user-requests.ts';
@@ -11,8 +12,8 @@ import { FigureState } from './figure-state.ts';
 
 /** How long user requests are kept. */
 const REMEMBERED_MS = 60_000;
-/** A live run cannot look ahead, so the ends of pulls and backoffs are
- *  unknown. */
+/** A running simulation cannot look ahead, so the end times of image pulls and
+ *  restart backoffs are unknown. */
 const UNKNOWN = {
   imageUntil: () => undefined, startAfter: () => undefined,
 };
@@ -47,8 +48,8 @@ export class LiveFigure {
     );
   }
 
-  /** Applies a journal entry. Must be called with every entry, in order.
-   *  `isTold` is true if the entry is a step of the figure. */
+  /** Applies one simulation event. Must be called with every event, in order.
+   *  `isTold` is true if the figure shows the event as a step. */
   note(entry: JournalEntry, isTold: boolean): void {
     if (isTold) this.#begin();
     this.#stripReader.read(entry);

@@ -1,5 +1,6 @@
-// Tracks what actually runs on each machine. It follows process events instead
-// of Pod statuses, because a Pod can keep running after its object is deleted.
+// Tracks what actually runs on each node. This is based on process events
+// instead of Pod statuses, because a Pod can keep running after its API object
+// is deleted.
 import { keyOf } from '../../../engine/index.ts';
 import type {
   EntryOf, JournalEntry, Millis, v1,
@@ -19,7 +20,8 @@ interface Held {
   readonly containers: readonly Running[];
 }
 
-/** Looks up when a slow operation will end, from later journal entries. */
+/** Looks ahead in the simulation's event log to find when a slow operation will
+ *  end. */
 export interface EndTimes {
   /** Returns when an image pull finishes, or undefined if it does not in this
    *  run. */
@@ -67,8 +69,8 @@ export class Machines {
   readonly #put: Put;
   readonly #ahead: EndTimes;
   readonly #rooms = new Map<string, MachineData>();
-  /** Machines whose VM and Node are both deleted. Each is drawn as an empty lot
-   *  until a new Node joins. */
+  /** Machines whose VM and Node object have both been deleted. Each is drawn as
+   *  an empty plot of land until a new Node joins. */
   readonly #lots = new Set<string>();
   /** The Pods on all machines, keyed by node and UID, such as 'node-1/5f…'. */
   readonly #held = new Map<string, Held>();
@@ -273,8 +275,8 @@ export class Machines {
     });
   }
 
-  /** Finds the newest Pod with this key on a node, which is the one that
-   *  process events refer to. */
+  /** Finds the newest Pod with this key on a node. Process events always refer
+   *  to the newest one. */
   #nameOf(node: string, key: string): string | undefined {
     return this.#named.get(key)?.findLast((name) => (
       this.#held.get(name)!.node === node));

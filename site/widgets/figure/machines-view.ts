@@ -1,5 +1,5 @@
-// Draws each machine as a room with its kubelet and Pods. Rooms show the actual
-// state, never the state in the API server.
+// Draws each node as a room with its kubelet and Pods. A room shows what is
+// actually running, never the state in the API server.
 import { html, shortTime } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { lot, shutter, soldSign } from '../../art/cloud.ts';
@@ -95,7 +95,7 @@ function walls(
     path('M31 -5V4M65 -5V4', { stroke: EDGE })}`}`;
 }
 
-/** Returns a down machine's label, such as 'no power for 31 s'. */
+/** Returns the label for a node that is down, such as 'no power for 31 s'. */
 export function darkWords(
   { darkSince, fate }: MachineData, now: number,
 ): string {
@@ -127,8 +127,8 @@ function wholeRoom(scene: Scene, placed: PlacedRoom, isNarrow: boolean): Html {
       object: `node/${name}`, name, text: name, width: plated, isMono: true,
       isOpen: scene.press.open === `node/${name}`,
     });
-  // Omit the zone in narrow powered-off rooms, where the downtime label needs
-  // the space.
+  // If a powered-off node is drawn narrow, omit its zone to leave space for the
+  // downtime label.
   const zone = room.zone !== undefined && !isNarrow && !isShared
     && !(isDark && width < WIDE / 3)
     && words(width - (scene.press ? 37 : 30) - name.length * 8.6, 25,
@@ -164,8 +164,8 @@ function wholeRoom(scene: Scene, placed: PlacedRoom, isNarrow: boolean): Html {
   ]);
 }
 
-/** Summarizes a machine's state in a few words, for when it is not drawn in
- *  full. */
+/** Summarizes a node's state in a few words, for use when the node is not drawn
+ *  in full. */
 function inShort(scene: Scene, placed: PlacedRoom): string {
   const { name, room } = placed;
   if (room.darkSince !== undefined) return room.fate ?? 'no power';
@@ -177,8 +177,8 @@ function inShort(scene: Scene, placed: PlacedRoom): string {
   return count === 0 ? 'nothing runs here' : podsText(count);
 }
 
-/** Wraps a compact machine drawing in a button, if the figure is
- *  interactive. */
+/** If the figure is interactive, wraps the small drawing of a node in a
+ *  button. */
 function maybe(
   { press }: Scene, { name }: PlacedRoom, says: string, what: Html,
 ): Html {
@@ -202,7 +202,7 @@ function strip(scene: Scene, placed: PlacedRoom): Html {
 /** Cells narrower than this show only the Pod count. */
 const NAMED = 84;
 
-/** Draws a machine as a grid cell with its Pod count and, if it fits, its
+/** Draws a node as a grid cell with its Pod count and, if there is space, its
  *  name. */
 function cell(scene: Scene, placed: PlacedRoom): Html {
   const { name, room, spot: { x, y, width, height } } = placed;

@@ -9,11 +9,11 @@ import type { Absent } from './figure-data.ts';
 import { AWAY, RESIDENTS, runsYours } from './component-names.ts';
 import type { Scene } from './state-at-step.ts';
 
-/** The x coordinate of the first component's center. The acting one goes
- *  there. */
+/** The x coordinate of the center of the first component on a node. The
+ *  component that acts in the current step is drawn there. */
 export const RESIDENT_X = 120;
-/** The widths of one component with its label and of the node's name, in
- *  pixels. */
+/** Widths in pixels: DESK for one component with its label, and NAME for the
+ *  node's name. */
 const DESK = 132;
 const NAME = 70;
 
@@ -26,8 +26,8 @@ export interface NodeAgent {
 
 const ORDER: readonly Activity[] = ['acts', 'hears', 'crashed', 'nothing'];
 
-/** Returns the components to draw on a node: the acting one, then failed ones,
- *  then idle ones. */
+/** Returns the components to draw on a node: first the one that acts in this
+ *  step, then failed ones, then idle ones. */
 export function residentsOn(
   { data, step, things }: Scene, node: string,
 ): readonly NodeAgent[] {
@@ -48,8 +48,9 @@ export function absentOn(scene: Scene, node: string): readonly NodeAgent[] {
   return residentsOn(scene, node).filter(({ doing }) => doing === 'crashed');
 }
 
-/** Draws a node's components along the top of its box, which is `width` wide.
- *  Failed ones that do not fit are counted below the kubelet. */
+/** Draws a node's components along the top of the node's box, which is `width`
+ *  wide. Failed components that do not fit are shown as a count below the
+ *  kubelet. */
 export function residentsView(
   scene: Scene, node: string, width: number,
 ): Html {

@@ -47,8 +47,8 @@ function containersText(pod: v1.Pod): string {
   }
   const running = apps.filter(({ state }) => state?.running);
   if (running.length > 0) {
-    // When a node stops responding, the controller marks its Pods as not ready
-    // but leaves their container statuses unchanged.
+    // When a node stops responding, the node lifecycle controller marks the
+    // node's Pods as not ready but leaves their container statuses unchanged.
     const isTakenBack = conditionOf(pod, 'Ready')?.status === 'False'
       && apps.every((each) => each.ready);
     if (isTakenBack) return 'not ready';

@@ -19,8 +19,8 @@ export function patch(old: Element, fresh: Element): void {
   patchInside(old, fresh);
 }
 
-/** Patches the children of `old` to match those of `fresh`, which is
- *  consumed. */
+/** Patches the children of `old` to match those of `fresh`. Nodes may be moved
+ *  out of `fresh`, so it cannot be reused. */
 export function patchInside(old: ParentNode, fresh: ParentNode): void {
   const nodes = [...fresh.childNodes];
   nodes.forEach((node, index) => {

@@ -1,5 +1,5 @@
-// Draws the Pods on a machine. A single Pod is shown with its containers in
-// start order, several get a tile each, and many are shown with a count.
+// Draws the Pods on a node. A single Pod is shown with its containers in start
+// order. Several Pods get one tile each. If there are many, a count is shown.
 import { fitted, html, shortTime } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { tile, waits } from '../../art/container-tiles.ts';

@@ -2,9 +2,9 @@
 // seconds, but a figure should only get a new step when the answer changes.
 import type { JournalEntry } from '../../../engine/index.ts';
 
-/** After a gap this long, a query about a node counts as new. The controller
- *  polls unready nodes every 5 s, so the node must have recovered in
- *  between. */
+/** After a gap this long, a query about a node no longer counts as a repeat.
+ *  The controller polls unready nodes every 5 s, so the node must have
+ *  recovered during the gap. */
 const PAUSE_MICROS = 30_000_000;
 
 export class RepeatFilter {
@@ -12,10 +12,11 @@ export class RepeatFilter {
   /** The most recent failed cloud API call. */
   #failed: JournalEntry | undefined;
 
-  /** Returns true if an entry repeats an earlier one. Must be called with every
-   *  entry of a run, in order. */
+  /** Returns true if a simulation event repeats an earlier one. Must be called
+   *  with every event of a run, in order. */
   isRepeated(entry: JournalEntry): boolean {
-    // Skip the log message about a failed call, which has its own entry.
+    // Skip the controller's log message about a failed call, because the call
+    // is already an event of its own.
     if (entry.kind === 'says') {
       const failed = this.#failed;
       return entry.at === failed?.at && entry.actor === failed.actor;

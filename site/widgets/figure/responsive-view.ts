@@ -1,5 +1,6 @@
-// Renders one step of a figure in three forms: wide, narrow (the page shows one
-// of the two) and as text for screen readers.
+// Renders one step of a figure in three forms: a wide drawing, a narrow
+// drawing, and text for screen readers. The page shows only one of the two
+// drawings.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { FigureData } from './figure-data.ts';

@@ -78,8 +78,8 @@ function absenceOf({ steps, changes }: Told): readonly string[] | undefined {
     step < from ? 'connected' : step < back ? 'cut off' : 'back'));
 }
 
-/** Labels each step of a node failure: 'all is well', 'nobody knows', 'it is
- *  known' or 'well again'. */
+/** Labels each step of a node failure by whether Kubernetes has noticed it. The
+ *  labels are 'all is well', 'nobody knows', 'it is known' and 'well again'. */
 function silenceOf({ steps, changes }: Told): readonly string[] | undefined {
   const fault = steps.findIndex(({ travel }) => travel === 'fault');
   if (fault === -1) return undefined;
@@ -118,8 +118,8 @@ function configMapLife(
   });
 }
 
-/** Labels each step of a VM's deletion, or else of the wait for a load
- *  balancer's address. */
+/** Labels each step with the progress of a VM's deletion. If no VM is deleted,
+ *  labels the wait for a load balancer's address instead. */
 function cloudLife({ steps, changes }: Told): readonly string[] | undefined {
   if (!changes.some(([, name]) => name === PROVIDER)) return undefined;
   const later = changes.filter(([step]) => step > 0);

@@ -1,5 +1,6 @@
-// Draws the track of a figure's slider. Each labeled segment is as wide as its
-// number of steps, and is filled up to the current step.
+// Draws the track of a figure's slider. The width of each labeled segment is
+// proportional to its number of steps. The track is filled up to the current
+// step.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { FigureData } from './figure-data.ts';
@@ -22,14 +23,15 @@ export function trackView(
   { stretches, steps }: Track, step: number, wrong?: number,
 ): Html {
   const last = Math.max(1, steps.length - 1);
-  // A segment starts halfway from the previous step, so that the slider's thumb
-  // is inside it at its first step.
+  // Start a segment half a step early, so that the slider's thumb is inside the
+  // segment at the segment's first step.
   const edge = (at: number): number => (at === 0 ? 0
     : Math.min(1, (at - 0.5) / last));
   const now = stretches.findLastIndex(([from]) => step >= from);
   const [nowFrom = 0, nowName = ''] = stretches[now] ?? [];
-  // A label may be wider than its segment. The current one is always shown: it
-  // is shifted to stay on the track and hides any labels that it overlaps.
+  // A label may be wider than its segment. The current segment's label is
+  // always shown. It is shifted to stay on the track, and any labels that it
+  // overlaps are hidden.
   const nowLeft = Math.max(0, Math.min(
     edge(nowFrom), 1 - nowName.length * LETTER,
   ));

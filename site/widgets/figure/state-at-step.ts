@@ -83,8 +83,8 @@ export function seatsOf(scene: Scene): readonly ReplicaState[] {
       || slots.indexOf(a.slot) - slots.indexOf(b.slot));
 }
 
-/** Returns the worker machines, sorted by name so that their positions are
- *  stable. Control plane machines are drawn in a separate band. */
+/** Returns the worker nodes, sorted by name so that their positions are stable.
+ *  Control plane machines are drawn separately, above the figure. */
 export function roomsOf(scene: Scene): readonly Named<MachineData>[] {
   return ofKind<MachineData>(scene, 'room')
     .map(([name, room]) => [name.slice('room/'.length), room] as const)

@@ -1,5 +1,6 @@
-// Draws user requests as passengers in a machine's room. Successful ones hold a
-// ticket, and failed ones wait in a queue.
+// Draws user requests as ferry passengers at the node that received them. A
+// passenger holds a ticket if the request succeeded, and waits in a queue if it
+// failed.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { passenger, QUEUE_MAX, queue } from '../../art/request-icons.ts';
@@ -26,7 +27,8 @@ interface Standing {
   readonly isDark: boolean;
 }
 
-/** Makes a passenger clickable, to trace its request. */
+/** Makes a passenger clickable, so that the reader can trace the request that
+ *  it represents. */
 function asking(fate: string, sent: number, view: Html): Html {
   return html`<g data-ask="${fate}" data-sent="${sent}">${view}</g>`;
 }

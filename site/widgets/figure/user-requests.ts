@@ -1,5 +1,5 @@
-// Extracts user requests from a journal, each with the node that it was routed
-// to.
+// Extracts user requests from the simulation's event log, each with the node
+// that it was routed to.
 import type { JournalEntry, Millis } from '../../../engine/index.ts';
 import type { v1 } from '../../../engine/index.ts';
 import type { UserRequest } from './figure-data.ts';
@@ -10,7 +10,7 @@ const BEFORE_MS = 5_000;
  *  merged. */
 const ALIKE_MS = 1_000;
 
-/** Extracts requests from journal entries, which must be passed in order. */
+/** Extracts requests from simulation events, which must be passed in order. */
 export class RequestReader {
   /** Maps each Pod's key to its node. */
   readonly #nodes = new Map<string, string>();
@@ -33,8 +33,9 @@ export class RequestReader {
   }
 }
 
-/** Merges similar requests, so that page size does not grow with the request
- *  rate. Never merges across a step, where counts must be exact. */
+/** Merges similar requests, so that the page size does not grow with the
+ *  request rate. Requests on opposite sides of a figure step are never merged,
+ *  because counts must be exact at each step. */
 function joined(
   asks: readonly UserRequest[], steps: readonly Millis[],
 ): UserRequest[] {
@@ -51,8 +52,8 @@ function joined(
   return [...alike.values()];
 }
 
-/** Returns the requests for a figure. `steps` holds its steps' times, in
- *  order. */
+/** Returns the user requests to show in a figure. `steps` holds the time of
+ *  each step, in order. */
 export function asksIn(
   entries: readonly JournalEntry[], steps: readonly Millis[],
 ): readonly UserRequest[] {

@@ -66,7 +66,8 @@ function peopleView(scene: Scene, places: Layout): readonly Html[] {
         ? `${says.slice(0, 20)}…` : isNarrow ? says : fitted(says, room),
       doing === 'crashed' ? 't13 bold trouble' : 't13 soft')}`;
   });
-  // The rightmost component's message label would overlap the idle count.
+  // Omit the count of idle components if the rightmost component's message
+  // label would overlap it.
   const isTaken = people.get(scene.step.who) === Math.max(...people.values())
     && scene.step.sheet !== undefined;
   const rest = others > 0 && !isTaken && words(width - 4, base + 32,
@@ -105,8 +106,8 @@ function travelView(scene: Scene, places: Layout): Html {
   const { from, to } = way;
   const isUp = from[1] > to[1];
   const colour = scene.step.who === scene.data.yours ? YOURS : INK;
-  // Draw the message just below the API server for a node's component, or else
-  // halfway along the arrow.
+  // If the sender runs on a node, draw the message just below the API server.
+  // Otherwise, draw it halfway along the arrow.
   const middle = isUp ? to[1] + 21 : (from[1] + to[1]) / 2 - 2;
   const said = words(from[0] + 18, middle + 5, paper.length > 34
     ? `${paper.slice(0, 33)}…` : paper, 't14 bold');
@@ -125,7 +126,8 @@ function travelView(scene: Scene, places: Layout): Html {
   }
 }
 
-/** Draws a dotted or cut line from each machine that has stopped reporting. */
+/** Draws a dotted or broken line to the API server from each node that has
+ *  stopped reporting. */
 function silences(
   { things }: Scene, { rooms, counter }: Layout,
 ): readonly Html[] {

@@ -1,5 +1,5 @@
-// The <cw-panel> element, which hosts an interactive lesson widget. Its initial
-// state is prerendered, and its script loads on first use.
+// The <cw-panel> element, which hosts an interactive lesson widget. The
+// widget's initial state is prerendered, and its script loads on first use.
 import type { Attach, Panel } from './panel.ts';
 
 const KINDS: Readonly<Record<string, () => Promise<{ attach: Attach }>>> = {

@@ -1,5 +1,5 @@
-// The interface between <cw-panel> and each widget's script, and their shared
-// rendering code.
+// The interface between the <cw-panel> element and each widget's script, plus
+// rendering code that the widgets share.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { sentenceView } from '../figure/caption-view.ts';

@@ -1,4 +1,5 @@
-// Applies the player's filters to the rows of its event table.
+// Applies the filters chosen in the timeline player to the rows of its event
+// table.
 
 export function filterRows(player: HTMLElement): void {
   const [actor = '', object = ''] = [...player

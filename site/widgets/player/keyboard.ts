@@ -1,4 +1,5 @@
-// Keyboard navigation for the player.
+// Keyboard navigation for the timeline player, which steps through a simulation
+// run.
 import type { Stop } from '../../../engine/entry/drawing.ts';
 import type { PlayerData } from './data.ts';
 

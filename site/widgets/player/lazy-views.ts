@@ -1,5 +1,5 @@
-// The player's rendering code. It is loaded on the first step, because the
-// initial frame is prerendered.
+// The timeline player's rendering code. The initial frame is prerendered, so
+// this code is loaded only when the player first moves to another step.
 export { pictureView } from '../figure/responsive-view.ts';
 export { toldView } from '../figure/caption-view.ts';
 export { trackView } from '../figure/slider-track.ts';

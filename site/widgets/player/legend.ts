@@ -1,4 +1,5 @@
-// Renders the player's legend, with only the symbols that occur in its run.
+// Renders the timeline player's legend, with only the symbols that occur in the
+// run being shown.
 import { arrow, diamond, faultMark, html }
   from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';

@@ -5,8 +5,9 @@ import type { FigureData } from '../figure/figure-data.ts';
 import type { PlayerData } from './data.ts';
 import { wrongAt } from './stage.ts';
 
-/** Returns the reference run's step to show. At the learner's mistake, that is
- *  the reference component's next action; otherwise, its latest step at that
+/** Returns which step of the reference solution's run to show. When the
+ *  learner's run is at its first mistake, that is the reference solution's next
+ *  action. Otherwise, it is the reference run's latest step as of the same
  *  time. */
 export function besideStep(
   data: PlayerData, beside: FigureData, step: number,

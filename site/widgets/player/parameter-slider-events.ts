@@ -1,12 +1,13 @@
-// Reruns a scenario with the same seed when the reader moves its parameter
-// slider (dial). Only loaded by players that have one.
+// Reruns a scenario with the same seed when the reader moves the parameter
+// slider (the "dial"). This file is loaded only for players that have such a
+// slider.
 import { runWith } from './again.ts';
 import type { PlayerData } from './data.ts';
 import { dialled } from './parameter-slider.ts';
 import type { Player } from './element.ts';
 
-/** Handles the dial's events, and stops them so that the player does not
- *  mistake them for its time slider's. */
+/** Handles the parameter slider's events. Stops their propagation, so that the
+ *  player does not mistake them for events of its time slider. */
 export function listenToDial(player: Player, data: PlayerData): void {
   player.dataset['ready'] = '';
   const { again, seed } = data;

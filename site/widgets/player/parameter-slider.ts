@@ -16,8 +16,8 @@ function numberOf({ of }: Dial): number {
   return Number(/\d+/.exec(of)?.[0]);
 }
 
-/** Throws unless the dial's text occurs exactly once in the scenario and its
- *  number is among the dial's values. */
+/** Validates a parameter slider. Throws unless `dial.of` occurs exactly once in
+ *  the scenario and the number in it is one of `dial.values`. */
 export function checkDial(dial: Dial, scenario: string): void {
   if (scenario.split(dial.of).length !== 2) {
     throw new Error(`dial: the scenario has not one "${dial.of}"`);
@@ -27,8 +27,8 @@ export function checkDial(dial: Dial, scenario: string): void {
   }
 }
 
-/** Returns the run with the dial set to `value`. Clears `pauseAt`, because the
- *  event that it names may not occur with another value. */
+/** Returns the run with its parameter slider set to `value`. Clears `pauseAt`,
+ *  because the event to pause at may not occur with the new value. */
 export function dialled(run: LessonRun, dial: Dial, value: number): LessonRun {
   const of = dial.of.replace(/\d+/, String(value));
   return {

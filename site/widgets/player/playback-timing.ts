@@ -30,9 +30,10 @@ export interface End {
   readonly ms: number;
 }
 
-/** Returns where playback ends if it ends at this step, which is the last one
- *  or the first mistake. With user traffic it continues to the end of the run.
- *  Returns undefined if another step follows. */
+/** Returns how playback ends at this step, or undefined if playback continues
+ *  with another step. Playback ends at the last step or at the learner's first
+ *  mistake. If there is user traffic, time then keeps running to the end of the
+ *  run. */
 export function endsAt(
   data: PlayerData, stops: readonly Stop[], step: number,
 ): End | undefined {
@@ -52,7 +53,8 @@ function stopsAt(
   const [here, next] = stops.slice(step, step + 2);
   if (here === undefined) return 0;
   if (next === undefined) return Math.max(here.at, wrongAt ?? 0);
-  // If the wrong step never happened, play stops where it was due.
+  // If the learner's mistake is a missing step, playback stops at the time when
+  // that step was due.
   const isMissed = wrongAt !== undefined && here.at <= wrongAt
     && next.at > wrongAt;
   if (isMissed) return wrongAt;

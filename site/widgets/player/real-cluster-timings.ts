@@ -4,12 +4,13 @@ import { html, stopsOf, timeText } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { PlayerData, RecordedStep } from './data.ts';
 
-/** The tolerance for matching times. Both come from one journal, so they differ
- *  only by rounding. */
+/** The tolerance for matching two times. Both come from the same event log, so
+ *  they differ only by rounding. */
 const SAME_MS = 1;
 
-/** Recorded steps by event index. `with` holds those that match an event, and
- *  `after` the unmatched ones that follow it. */
+/** Steps recorded on a real cluster, keyed by the index of a simulated event.
+ *  `with` holds the step that matches each event. `after` holds the steps that
+ *  follow the event and have no match. */
 export interface MatchedSteps {
   readonly with: ReadonlyMap<number, RecordedStep>;
   readonly after: ReadonlyMap<number, readonly RecordedStep[]>;

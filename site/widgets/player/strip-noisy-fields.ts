@@ -10,8 +10,8 @@ const UNTELLING = new Set([
 
 const DATE = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z$/;
 
-/** Formats a date as a time on the player's ruler, such as 'at 347 s'. The
- *  simulated clock starts at the Unix epoch, and the ruler at `from`. */
+/** Formats a date as a time on the player's time axis, such as 'at 347 s'. The
+ *  simulated clock starts at the Unix epoch, and the axis starts at `from`. */
 function momentText(date: string, from: number): string {
   return `at ${Math.round((Date.parse(date) - from) / 1000)} s`;
 }

@@ -1,5 +1,6 @@
 // Traces one request of a lesson's run. Routes are not embedded in the page, so
-// a web worker reruns the scenario and reads the route from its journal.
+// a web worker reruns the scenario and reads the route from the resulting event
+// log.
 import type { LessonRun } from '../../client/lesson-run.ts';
 import { workerFailure } from '../../client/load-failure.ts';
 import { RequestPanel, wantedBy } from '../request-tracing/panel.ts';

@@ -1,5 +1,5 @@
-// Renders the player's traffic section: a strip of requests per client, and the
-// button that traces one request.
+// Renders the timeline player's traffic section: a row of requests for each
+// client, and a button that traces one request.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { renew } from '../figure/patch-dom.ts';

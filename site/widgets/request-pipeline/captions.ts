@@ -8,7 +8,8 @@ interface Post {
   readonly name: string;
   /** The question that the stage answers, such as 'Who are you?'. */
   readonly asks: string;
-  /** The margin label for the lines that this stage adds to the object. */
+  /** The label shown in the margin next to the YAML lines that this stage adds
+   *  to the object. */
   readonly tag?: string;
 }
 

@@ -16,8 +16,8 @@ export interface Visit {
   readonly user?: string;
   /** The pipeline stages that accepted the request, in order. */
   readonly passed: readonly Guard[];
-  /** The object after the last stage that accepted it. Empty if the request was
-   *  rejected before its body was read. */
+  /** The object as it was after the last stage that accepted the request. Empty
+   *  if the request was rejected before its body was read. */
   readonly lines: readonly Line[];
   readonly code: number;
   /** The reason and message of the Status, if the request was rejected. */

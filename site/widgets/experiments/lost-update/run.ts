@@ -6,12 +6,13 @@ import type { Component, v1 } from '../../../../engine/realm.ts';
 
 export type Turnstile = 'A' | 'B';
 
-/** How a client writes. 'blind' omits the resourceVersion. The others send it;
- *  after a conflict, 'careful' reads again and 'stubborn' resends the same
- *  update. */
+/** How a client writes. 'blind' omits the resourceVersion, while the other two
+ *  modes send it. After a conflict, 'careful' reads the object again, and
+ *  'stubborn' resends the same update. */
 export type WriteMode = 'blind' | 'careful' | 'stubborn';
 
-/** Count of passengers, with the resourceVersion that goes with it. */
+/** A passenger count, with the resourceVersion of the ConfigMap that held
+ *  it. */
 export interface Count {
   readonly count: number;
   readonly version?: string;
@@ -45,8 +46,9 @@ const purser: Component = (ctx) => ctx.spawn('list', function* () {
   });
 });
 
-/** A client that reads at its first position in `order` and writes at its
- *  second. */
+/** Returns a client that reads the count and then writes it. In an `order` such
+ *  as 'ABAB', the client reads at the first occurrence of its letter and writes
+ *  at the second. */
 function turnstile(
   who: Turnstile, order: string, manner: WriteMode, deeds: Operation[],
 ): Component {

@@ -10,8 +10,8 @@ export interface TurnstileScene {
   readonly stored: Count;
   /** The value that each turnstile read most recently. */
   readonly notes: Readonly<Partial<Record<Turnstile, Count>>>;
-  /** The turnstiles whose write succeeded, so that their passenger has
-   *  boarded. */
+  /** The turnstiles (clients) whose write has succeeded and whose passenger has
+   *  therefore boarded. */
   readonly passed: readonly Turnstile[];
   readonly deed?: Operation;
 }

@@ -18,7 +18,8 @@ const BOOTH_SCALE = 0.4;
 /** The time that the chart's full width represents. */
 const SCALE_MS = 372_000;
 const MINUTES = [0, 1, 2, 3, 4, 5, 6];
-/** The shortest wait whose bar is wide enough for a label on a phone. */
+/** The shortest waiting phase whose bar is wide enough to hold a label on a
+ *  phone. */
 const NAMED_MS = 38_000;
 const ROW = 68;
 /** The fill and stroke colors for each kind of wait. */
@@ -114,7 +115,8 @@ function waitBar([name, from, until]: Wait): Html {
 
 function row({ title, waits, replaced }: Shop, now: number): Html {
   const [after = now] = replaced ?? [];
-  // Put late times to the left of the bar's end, so that they are not clipped.
+  // For long recoveries, put the time label to the left of the bar's end, so
+  // that it is not clipped.
   const isLate = after > SCALE_MS / 2;
   const time = html`<text x="${share(after)}" dx="${isLate ? 0 : 12}" y="${
     isLate ? 18 : 48}" class="${replaced ? 't20 bold ok' : 't14 soft'}${

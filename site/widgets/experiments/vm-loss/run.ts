@@ -8,7 +8,8 @@ import type { JournalEntry, Millis, v1 } from '../../../../engine/index.ts';
  *  while the provider's API is down. */
 export type Loss = 'crashed' | 'sold' | 'stopped' | 'sold unheard';
 
-/** The timeline of the recovery. Times are measured from the loss of the VM. */
+/** The milestones of the recovery. Times are measured from the loss of the
+ *  VM. */
 export interface Recovery {
   readonly loss: Loss;
   readonly provider: string;
@@ -23,7 +24,8 @@ export interface Recovery {
   /** When the Pod was deleted. `by` is the component that deleted it. */
   readonly givenUp: Millis;
   readonly by: string;
-  /** Time at which the new Pod was ready, and its node. */
+  /** When the replacement Pod became ready. `node` is the node that it runs
+   *  on. */
   readonly replaced: Millis;
   readonly node: string;
 }

@@ -1,6 +1,6 @@
-// Builds the captioned steps of the VM loss experiment. It compares two
-// clusters on one clock: in one a VM crashes, and in the other it is deleted or
-// stopped.
+// Builds the captioned steps of the VM loss experiment, which compares two
+// clusters over the same period. In the first cluster, a VM crashes. In the
+// second, the VM is deleted or stopped.
 import type { Millis } from '../../../../engine/index.ts';
 import type { Experiment, Moment, Variant } from '../experiment.ts';
 import { minutesText } from './picture.ts';
@@ -18,7 +18,8 @@ export interface Shop {
   readonly title: string;
   readonly provider: string;
   readonly machine: 'runs' | 'dark' | 'stopped' | 'gone';
-  /** The provider's answer about the VM. Absent until it has been asked. */
+  /** The cloud provider's answer about the VM. Absent until the provider has
+   *  been asked. */
   readonly answer?: Recovery['answer'];
   readonly isProviderAway: boolean;
   readonly node: 'Ready' | 'Unknown' | 'deleted';
@@ -39,8 +40,8 @@ interface Told {
   readonly says: string;
   readonly because: string;
   readonly stretch: string;
-  /** Set to show each cluster at the time of its own provider response. The two
-   *  are a few milliseconds apart. */
+  /** Set to show each cluster at the moment when its own cloud provider
+   *  responded. The two responses are a few milliseconds apart. */
   readonly isAnswer?: true;
 }
 

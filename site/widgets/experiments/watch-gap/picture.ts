@@ -12,8 +12,8 @@ import type { Change, PodVersions, GapScene } from './steps.ts';
 
 const HEIGHT = 222;
 const SHELF = 96;
-/** Each Pod has the same position on both sides, which makes them easy to
- *  compare. */
+/** The order of the Pods' cards. The API server and the cache use the same
+ *  order, so that they are easy to compare. */
 const PLACES = ['web', 'crew', 'guest', 'shop'];
 const SLIP = 61;
 const LINES: Readonly<Record<GapScene['line'], string>> = {

@@ -1,5 +1,6 @@
 // Simulates a controller that uses the engine's informer while Pods are created
-// and deleted. Its connection to the API server can be cut for ten minutes.
+// and deleted. The controller's connection to the API server can be cut for ten
+// minutes.
 import { createCluster } from '../../../../engine/index.ts';
 import type { JournalEntry } from '../../../../engine/index.ts';
 import {
@@ -15,8 +16,8 @@ export interface GapOptions {
 
 export interface GapRun {
   readonly entries: readonly JournalEntry[];
-  /** The error for a watch from the controller's last resourceVersion, if that
-   *  version has expired. */
+  /** The error returned for a watch that starts at the controller's last
+   *  resourceVersion, if that version has expired. */
   readonly refusal: Refusal | undefined;
 }
 
@@ -43,9 +44,9 @@ function pod(name: string): New<v1.Pod> {
   };
 }
 
-/** A controller that logs its handler calls, such as 'onAdd web 19'. It skips
- *  the update that marks a Pod as terminating, so that a deletion shows as one
- *  event. */
+/** A controller that logs each call of its informer handlers, such as 'onAdd
+ *  web 19'. It ignores the update that marks a Pod as terminating, so that a
+ *  deletion shows as a single event. */
 const sleeper: Component = (ctx) => {
   const log = (handler: string, { metadata }: v1.Pod): void =>
     ctx.log(`${handler} ${metadata.name} ${metadata.resourceVersion}`);
@@ -59,9 +60,9 @@ const sleeper: Component = (ctx) => {
   });
 };
 
-/** The component that modifies the Pods. The journal does not record watch
- *  ERROR events, so it also repeats the controller's watch to capture the
- *  error. */
+/** The component that modifies the Pods. It also sends the same watch request
+ *  as the controller in order to capture the error, because the simulation's
+ *  event log does not record watch ERROR events. */
 function people(flood: number, refused: (by: Refusal) => void): Component {
   return ({ client, clock, spawn }) => spawn('work', function* () {
     const change = (round: number) => client.pods.patch('default/web', {

@@ -1,6 +1,6 @@
-// Turns the watch gap experiment's journal into captioned steps that compare
-// the API server with the controller's cache before, during and after a
-// disconnection.
+// Turns the event log of the watch gap experiment into captioned steps. The
+// steps compare the API server with the controller's cache before, during and
+// after a disconnection.
 import { isTerminating } from '../../../../engine/index.ts';
 import type { EntryOf, JournalEntry } from '../../../../engine/index.ts';
 import type { Experiment, Moment, Variant } from '../experiment.ts';
@@ -33,7 +33,7 @@ export interface GapScene {
   readonly place: number;
   /** The controller's handler calls so far, such as 'onAdd web'. */
   readonly calls: readonly string[];
-  /** How many of those calls are new in this step. */
+  /** How many of the handler calls in `calls` are new in this step. */
   readonly fresh: number;
   readonly line: 'whole' | 'list' | 'watch' | 'cut' | 'expired';
 }
@@ -138,8 +138,8 @@ class Story {
   }
 
   #listed({ index }: EntryOf<'request'>): void {
-    // The journal does not record a list's resourceVersion, so take it from the
-    // watch that follows.
+    // The event log does not record a list's resourceVersion, so take it from
+    // the watch request that follows.
     const next = this.#run.entries.find((each): each is EntryOf<'request'> => (
       each.index > index && isAnswered(each, 'watch')));
     if (next === undefined) throw new Error('no watch follows the list');

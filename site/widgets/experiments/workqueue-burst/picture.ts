@@ -1,5 +1,5 @@
-// Draws the workqueue experiment: a sheet per watch event, next to the queue,
-// its two workers and a mark for each sync.
+// Draws the workqueue experiment: a sheet of paper for each watch event, the
+// queue, its two workers, and a mark for each sync.
 import { html } from '../../../../engine/entry/drawing.ts';
 import type { Html } from '../../../../engine/entry/drawing.ts';
 import { card, counter } from '../../../art/api-server.ts';

@@ -45,8 +45,8 @@ function isBusy({ hands }: StormScene): boolean {
 function after(
   scene: StormScene, now: QueueEvent, next: QueueEvent | undefined,
 ): StormScene {
-  // A queue passes an item directly to an idle worker, but show it in the queue
-  // for one step anyway.
+  // The queue hands an item directly to an idle worker. Show the item in the
+  // queue for one step anyway.
   const isHandedOn = now.what !== 'took' && next?.what === 'took'
     && next.ms === now.ms;
   const waiting = Math.max(now.length, Number(isHandedOn));
