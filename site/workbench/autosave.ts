@@ -19,7 +19,7 @@ const WAIT_MAX_MS = 2_000;
 
 type Part = Pick<Bench, 'part'>;
 
-/** Lazily loads the code that stores texts. */
+/** Lazily loads the module that saves the learner's code. */
 const texts = (): Promise<typeof import('./saved-text.ts')> => (
   import('./saved-text.ts')
 );
@@ -78,7 +78,8 @@ export class Autosave {
   /** Preloads the storage code when the learner is about to type. */
   warm(): void {
     texts().catch(() => {
-      // Every save retries the load, and keeps a draft if it fails.
+      // Ignore the error. Every save retries the import, and keeps a draft in
+      // localStorage if the import fails again.
     });
   }
 
@@ -95,7 +96,8 @@ export class Autosave {
     );
   }
 
-  /** Adds the current text to the history before it is replaced entirely. */
+  /** Adds the learner's current code to the version history, just before the
+   *  code is replaced entirely. */
   replacing(text: string): void {
     const { text: stored, savedAt } = this.#work;
     if (this.#typed === undefined && stored === undefined) return;
@@ -138,8 +140,8 @@ export class Autosave {
     void askToPersist();
   }
 
-  /** Resolves a conflict between tabs in favor of `text`. The other text goes
-   *  into the history. */
+  /** Resolves a conflict between browser tabs in favor of `text`. The other
+   *  tab's text goes into the version history. */
   async settle(text: string): Promise<void> {
     const { savedAt } = await workOn(this.#slug);
     const chosen = { text, savedAt: timeAfter(savedAt) };
@@ -161,8 +163,8 @@ export class Autosave {
     }));
   }
 
-  /** Records a verdict. `isWhole` is true if all seeds were run, so its points
-   *  count. */
+  /** Records a grading result. Its points count only if `isWhole` is true,
+   *  which means that the grader ran all random seeds. */
   async judged(
     verdict: Verdict, text: string, isWhole = true,
   ): Promise<void> {
@@ -177,7 +179,8 @@ export class Autosave {
   ): Promise<void> {
     const { text, savedAt } = this.#work;
     const now = await change(this.#slug, noted) ?? noted(this.#work);
-    // Keep this tab's own text and version until #look() handles another tab's.
+    // Keep this tab's text and version for now. If another tab has saved in the
+    // meantime, #look() handles that.
     this.#work = { ...now, text, savedAt };
   }
 
@@ -194,8 +197,8 @@ export class Autosave {
     });
   }
 
-  /** Checks whether another tab has saved, and adopts its text unless there are
-   *  local edits. */
+  /** Checks whether another tab has saved this exercise. If so, adopts that
+   *  tab's text, unless this tab has unsaved edits. */
   async #look(): Promise<void> {
     const now = await workOn(this.#slug);
     const { text, savedAt } = now;

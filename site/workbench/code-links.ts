@@ -45,8 +45,8 @@ function offer(shared: Shared, bench: Bench, running: GradingRunner): void {
   dialog.showModal();
 }
 
-/** Copies a link to the current code or, given a failed check, to the code that
- *  failed it. */
+/** Copies a link that contains the learner's current code. If `check` names a
+ *  failed check, the link contains the code that failed it. */
 export async function copyLink(
   bench: Bench, running: GradingRunner, check?: string,
 ): Promise<void> {

@@ -1,6 +1,6 @@
-// Builds the timeline lanes for one of two compared runs, the learner's or the
-// reference. They are parsed from the steps' one-line descriptions, which is
-// all that a verdict contains.
+// Builds the timeline lanes for comparing the learner's run with the reference
+// solution's run. A grading result holds only a one-line description of each
+// step, so the lanes are parsed from those descriptions.
 import type { PairedStep } from '../../grader/verdict/verdict.ts';
 import type {
   Fill, LaneEvent, MarkedLanes, ObjectBar,
@@ -10,15 +10,16 @@ export type Side = 'yours' | 'reference';
 
 const FOLD_MS = 1_500;
 const ACTORS_MAX = 5;
-/** The travel time with which messages are drawn. Steps only record arrival
- *  times. */
+/** The travel time to assume when drawing a message, because steps only record
+ *  when a message arrived. */
 const SLANT_MS = 1;
 /** How many steps to draw after the first wrong one. The table shows more. */
 const AFTER = 2;
 /** The longest object name that fits beside a lane. */
 const NAME_MAX = 15;
 
-/** The lane that receives writes, and the only one drawn as holding state. */
+/** The API server's lane. It receives all writes and is the only lane that is
+ *  drawn as holding state. */
 const STORE = 'kube-apiserver';
 
 /** Returns a lane's label as the player shows it, such as 'scheduler' or
@@ -33,7 +34,7 @@ function shortLaneName(actor: string): string {
   return laneName(actor).replace(/-controller$/, '');
 }
 
-/** Strips the leading actor name from a step's description. */
+/** Strips the component's name from the start of a step's description. */
 export function textOf({ actor }: PairedStep, text: string): string {
   return text.startsWith(`${actor} `) ? text.slice(actor.length + 1) : text;
 }
@@ -42,8 +43,8 @@ function anyTextOf(step: PairedStep): string {
   return textOf(step, step.yours ?? step.reference ?? '');
 }
 
-/** Returns a step's lane. A fault such as 'world crash node-2' goes on its
- *  target's lane. */
+/** Returns the timeline lane for a step. A fault, such as 'world crash node-2',
+ *  goes on the lane of the node or component that it hits. */
 function laneOf(step: PairedStep): string {
   if (step.kind !== 'fault') return step.actor;
   return anyTextOf(step).split(' ')[1] ?? step.actor;
@@ -161,7 +162,7 @@ function shortName(object: string): string {
       object.slice(object.indexOf('/') + 2 - NAME_MAX)}`;
 }
 
-/** An object's state from a given time on. `fill` is absent once it is
+/** An object's state from a given time on. `fill` is absent once the object is
  *  deleted. */
 interface State {
   readonly from: number;
@@ -170,7 +171,7 @@ interface State {
 }
 
 /** Parses an object's new state from a step's description. Returns an empty
- *  list if it has none. */
+ *  list if the description does not give one. */
 function stateAfter(at: number, object: string, text: string): State[] {
   const status = READY.exec(text)?.[1];
   if (objectIn(text) !== object || refusalIn(text)) return [];
@@ -206,8 +207,9 @@ function statesOf(
   return states;
 }
 
-/** Builds the state bar for the object in the first wrong step. Earlier steps
- *  supply its initial state; if they do not, that span has no label. */
+/** Builds the bar that shows the states of the object involved in the first
+ *  wrong step. The object's initial state comes from earlier steps. If they do
+ *  not mention it, that part of the bar has no label. */
 function barsOf(
   all: readonly PairedStep[], side: Side, from: number, to: number,
 ): ObjectBar[] {
@@ -231,8 +233,8 @@ function barsOf(
   return [{ object: shortName(object), spans }];
 }
 
-/** Returns the steps to draw, from the last fault before the first wrong step.
- *  Anything earlier does not help to explain the difference. */
+/** Returns the steps to draw, starting at the last fault before the first wrong
+ *  step. Anything earlier does not help to explain the difference. */
 function drawnSteps(steps: readonly PairedStep[]): readonly PairedStep[] {
   const wrong = steps.findIndex(({ isFirstWrong }) => isFirstWrong);
   if (wrong === -1) return steps;
@@ -245,8 +247,8 @@ function drawnSteps(steps: readonly PairedStep[]): readonly PairedStep[] {
   return steps.slice(Math.max(0, first), wrong + 1 + AFTER);
 }
 
-/** Finds the write that resulted from the first wrong request. It is not drawn,
- *  because the request already has an arrow. */
+/** Finds the write that resulted from the first wrong request. That write is
+ *  not drawn, because the request already has an arrow. */
 function writeOf(
   steps: readonly PairedStep[], wrong: number,
 ): PairedStep | undefined {
@@ -258,8 +260,8 @@ function writeOf(
     && step.actor === asked.actor && objectOf(step) === objectOf(asked));
 }
 
-/** Builds one run's lanes. Both runs get the same list of times, so they share
- *  a scale. */
+/** Builds the timeline lanes for one of the two compared runs. Both runs get
+ *  the same list of times, so they are drawn to the same scale. */
 export function sideLanes(
   all: readonly PairedStep[], side: Side, own: string,
 ): MarkedLanes {

@@ -1,12 +1,12 @@
-// Saves last-moment edits to localStorage when the page is closed, because an
-// asynchronous IndexedDB write may not finish. The draft is moved to the
-// database the next time that the exercise is opened.
+// Saves last-moment edits to localStorage as a draft when the page is closed,
+// because an asynchronous IndexedDB write may not finish. The draft is moved to
+// IndexedDB the next time that the exercise is opened.
 import type { PendingEdit } from './saved-text.ts';
 
 const PREFIX = 'clusterwright-draft';
 
-/** Saves a draft. `tab` is the browser tab's ID, so that tabs closed together
- *  do not overwrite each other. */
+/** Saves a draft. `tab` is the browser tab's ID, which keeps tabs that are
+ *  closed together from overwriting each other's drafts. */
 export function keepDraft(slug: string, tab: string, typed: PendingEdit): void {
   try {
     localStorage.setItem(`${PREFIX}/${slug}/${tab}`, JSON.stringify(typed));
@@ -24,8 +24,8 @@ export function dropDraft(slug: string, tab: string): void {
   }
 }
 
-/** Passes each of an exercise's drafts to `take`, and deletes it if that
- *  returns true. */
+/** Passes each of an exercise's drafts to `take`, and deletes the draft if
+ *  `take` returns true. */
 export async function takeDrafts(
   slug: string, take: (typed: PendingEdit) => Promise<boolean>,
 ): Promise<void> {

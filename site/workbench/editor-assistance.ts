@@ -10,8 +10,9 @@ import { callHelpWith } from './signature-help.ts';
 import { completionWith } from './completion.ts';
 import type { Language } from './language.ts';
 
-/** Enables the assistance. `before` is the text when loading began; if the user
- *  has since typed part of a word, completion opens immediately. */
+/** Enables bracket closing, completion and signature help. `before` is the
+ *  editor's text when this module began to load. If the user has typed part of
+ *  a word since then, the completion list opens immediately. */
 export function assist(
   view: EditorView, language: Language, before: Text,
 ): void {

@@ -1,6 +1,6 @@
-// Finds uses of globals and methods that components may not use, which
-// TypeScript accepts or does not explain. The editor flags them with the same
-// message as the runtime error.
+// Finds uses of globals and methods that the learner's components may not use.
+// TypeScript either accepts these or rejects them without explaining why. The
+// editor flags each use with the same message as the runtime error.
 import ts from 'typescript';
 import { INSTEAD, METHODS_INSTEAD } from '../../grader/sandbox/index.ts';
 
@@ -38,8 +38,8 @@ function insteadOf(
     return undefined;
   }
   const symbol = checker.getSymbolAtLocation(node);
-  // An undeclared global has no symbol and is refused. A member is refused only
-  // if it comes from the standard library.
+  // An undeclared global has no symbol and is forbidden. A method or property
+  // is forbidden only if it comes from the standard library.
   const isRefused = isLibrarys(symbol) || (symbol === undefined && !isMember);
   return isRefused ? [name, table[name]!] : undefined;
 }

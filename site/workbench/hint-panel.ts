@@ -1,5 +1,6 @@
-// The hints below the task. They are for the first failed check or, if there is
-// none, for the exercise's default check (its `witness`).
+// The panel of hints below an exercise's task. It shows the hints for the first
+// failed check. If no check has failed, it shows those for the exercise's
+// default check (the `witness` field).
 import { firstFailed } from '../../grader/verdict/verdict.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 import type { Bench } from './context.ts';
@@ -34,7 +35,8 @@ export class HintPanel {
     if (this.#failed !== undefined) this.note(0);
   }
 
-  /** Records that the learner opened a hint. Tiers are numbered from 0. */
+  /** Records that the learner opened a hint. `tier` is the hint's position,
+   *  starting at 0. */
   note(tier: number): void {
     const check = this.#check;
     const seen = this.#saving.work.hints?.[check] ?? 0;

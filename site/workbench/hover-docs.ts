@@ -20,8 +20,9 @@ export function lookUpWith(language: Language): Extension {
   const ask = (view: EditorView, at: number): Promise<Hover | undefined> => (
     language.hover(view.state.doc.toString(), at).catch(() => undefined)
   );
-  /** The result for F1. It is fetched before the tooltip is activated, because
-   *  any editor activity cancels a pending tooltip. */
+  /** The documentation that was looked up for F1. It is fetched before the
+   *  tooltip is activated, because any editor activity cancels a pending
+   *  tooltip. */
   let answer: Hover | undefined;
   const hover = hoverTooltip((view, at) => {
     if (answer !== undefined) return tooltipOf(answer);

@@ -1,5 +1,6 @@
-// Shows, below the cursor's line, the values that the line saw each time it
-// ran. This file is loaded, and the scenario is run, on demand.
+// Shows, below the cursor's line in the editor, the values of that line's
+// variables each time the line ran. This file is loaded only when the learner
+// asks for the values, and the scenario is run only then.
 import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Text } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';

@@ -1,6 +1,6 @@
-// Stores each exercise's latest verdict with the code that it graded, so that
-// it survives a reload. Verdicts stay on this device; an export only says what
-// failed.
+// Stores each exercise's latest grading result together with the graded code,
+// so that the result survives a reload. Results stay on this device. An
+// exported progress file only says what failed.
 import { clear, createStore, get, set } from 'idb-keyval';
 import type { UseStore } from 'idb-keyval';
 import { VERDICT_VERSION } from '../../grader/verdict/verdict.ts';

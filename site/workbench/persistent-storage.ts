@@ -15,8 +15,9 @@ export async function askToPersist(): Promise<void> {
   }
 }
 
-/** Returns true on WebKit, which deletes a site's storage after seven days of
- *  use without a visit, unless the site is on the home screen. */
+/** Returns true on WebKit, which deletes a site's storage if the browser is
+ *  used for seven days without a visit to the site. Sites added to the home
+ *  screen are exempt, so this returns false for them. */
 export function isDeletedAfterAWeek(): boolean {
   return navigator.vendor.startsWith('Apple')
     && !matchMedia('(display-mode: standalone)').matches;

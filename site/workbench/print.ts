@@ -1,6 +1,6 @@
-// Prepares the workbench for printing. The editor renders only the visible
+// Prepares an exercise page for printing. The editor renders only the visible
 // lines, so a plain copy of the code is printed instead. The result panel is
-// printed if it has a verdict.
+// printed only if it shows a grading result.
 import { EditorView } from '@codemirror/view';
 
 function editorText(panel: Element): string | undefined {

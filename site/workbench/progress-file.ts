@@ -34,7 +34,7 @@ export interface Imported {
 }
 
 /** Merges a progress file into the stored progress, atomically. Throws with a
- *  user-facing message if it cannot be read. */
+ *  user-facing message if the file cannot be read. */
 export async function importedFile(file: Blob): Promise<Imported> {
   const theirs = Object.entries((await progressIn(file)).exercises);
   const replaced = await opened()('readwrite', (store) => (
@@ -44,8 +44,8 @@ export async function importedFile(file: Blob): Promise<Imported> {
   return { count: theirs.length, replaced };
 }
 
-/** Merges the records, and returns the number of exercises whose local code was
- *  replaced. */
+/** Merges imported progress into the store. Returns the number of exercises
+ *  whose local code was replaced. */
 async function mergeInto(
   store: IDBObjectStore,
   theirs: readonly (readonly [string, ExerciseProgress])[],

@@ -1,5 +1,6 @@
-// Replaces the learner's code with the starter, the reference solution, or the
-// starter combined with their code from the previous stage.
+// Replaces the learner's code with the starter code, the reference solution, or
+// the starter code combined with the learner's code from the preceding
+// exercise.
 import { undoing } from './context.ts';
 import type { Bench } from './context.ts';
 import { workOn } from './store.ts';

@@ -14,11 +14,12 @@ export class ResultPanel {
   /** The panel's markup before the first run. */
   readonly #idle: string;
   #views: Views | undefined;
-  /** The checks reported as failed before the verdict arrived. */
+  /** The checks that were reported as failed before the overall grading result
+   *  arrived. */
   #failed: readonly CheckResult[] = [];
   #first: string | undefined;
-  /** The checks that were expanded automatically. If one is now collapsed, the
-   *  user collapsed it. */
+  /** The checks that were expanded automatically. If one of these is collapsed,
+   *  the user must have collapsed it. */
   readonly #opened = new Set<string>();
   #hasVerdict = false;
   #progress: Progress | undefined;
@@ -69,8 +70,8 @@ export class ResultPanel {
     return this.#first;
   }
 
-  /** Shows the checks known to fail before there is a verdict, and expands the
-   *  first. */
+  /** Shows the checks that have already failed while grading is still running,
+   *  and expands the first one. */
   failed(checks: readonly CheckResult[]): void {
     this.#failed = checks;
     this.#first ??= checks[0]?.id;
@@ -85,8 +86,9 @@ export class ResultPanel {
     const { headlineView, usedView, verdictView, afterView } = this.#views!;
     const { data } = this.#bench;
     this.#hasVerdict = true;
-    // A check that failed early may end up as not run because a prerequisite
-    // failed. In that case, expand the prerequisite instead.
+    // A check that was reported as failed during grading may end up as "not
+    // run" because one of its prerequisites failed. In that case, expand the
+    // prerequisite instead.
     const isFailed = stopsAll(verdict) || verdict.checks.some((check) => (
       check.id === this.#first && check.status !== 'pass'
       && check.status !== 'not-run'));
@@ -114,8 +116,8 @@ export class ResultPanel {
     return this.#bench.part('.result-body');
   }
 
-  /** Returns the checks to expand: those that are open now, and the first
-   *  failed one unless the user collapsed it. */
+  /** Returns the checks to expand: those that are already open, plus the first
+   *  failed check unless the user has collapsed it. */
   #shown(): { open: ReadonlySet<string>; width: number } {
     const open = new Set<string>();
     const closed = new Set<string>();
@@ -155,12 +157,13 @@ function buttonText(button: Element): string {
   return tag.outerHTML;
 }
 
-/** Matches the buttons with which the reader has expanded runs of equal
- *  rows. */
+/** Matches the buttons that the reader has clicked to expand a collapsed group
+ *  of equal rows. */
 const UNFOLDED = 'tr[hidden] [data-opens]';
 
-/** Returns true if an error or a failed gate (a precondition) prevented all
- *  checks from being graded. Early failures are then still worth showing. */
+/** Returns true if an error or a failed precondition (a gate) prevented all
+ *  checks from being graded. In that case, the failures reported during grading
+ *  are still worth showing. */
 function stopsAll({ gates, error }: Verdict): boolean {
   return error !== undefined || gates.some(({ status }) => status === 'fail');
 }

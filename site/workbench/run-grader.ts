@@ -1,6 +1,7 @@
 // Grades the code in the editor and shows results as they arrive: the first
-// failed check, a provisional verdict once each scenario has run, and then the
-// final verdict. Also replays failed trials.
+// failed check, a provisional verdict once each scenario has run once, and then
+// the final verdict. Also replays the simulation runs (trials) in which a check
+// failed.
 import type { CheckResult, Verdict } from '../../grader/verdict/verdict.ts';
 import { isLoadFailure } from '../client/load-failure.ts';
 import type { Bench } from './context.ts';
@@ -18,8 +19,9 @@ import type { Autosave } from './autosave.ts';
 import { choosePanel } from './tabs.ts';
 import type { Values } from './inline-values.ts';
 
-/** The grading phase. 'first' runs each scenario once, and 'behind' runs the
- *  remaining trials while the learner reads the provisional verdict. */
+/** The grading phase. 'first' runs each scenario once. 'behind' does the
+ *  remaining runs in the background while the learner reads the provisional
+ *  result. */
 type Round = 'none' | 'first' | 'behind';
 
 export class GradingRunner {
@@ -105,9 +107,9 @@ export class GradingRunner {
     }
   }
 
-  /** Shows the follow-ups to a pass. The ferry shop demo goes first, because
-   *  the learner is waiting for it and it shares a worker with the
-   *  comparison. */
+  /** Shows the extras that follow a passed exercise. The ferry shop demo goes
+   *  first, because the learner is waiting for it and it shares a worker with
+   *  the side-by-side comparison. */
   async #passed(text: string, isFirst: boolean): Promise<void> {
     const run = this.#run;
     if (isFirst) await this.goOnDuty(false);
@@ -146,7 +148,8 @@ export class GradingRunner {
   }
 
   /** Lazily loads the scheduler comparison. Returns undefined if the exercise
-   *  has none or if loading fails, which shows its own banner. */
+   *  has no such comparison or if loading fails. A load failure shows its own
+   *  error banner. */
   async #loadDecisions(): Promise<Decisions | undefined> {
     if (!this.#bench.root.querySelector('.decisions')) return undefined;
     const loaded = await import('./scheduler-comparison.ts')
@@ -173,8 +176,8 @@ export class GradingRunner {
     this.point();
   }
 
-  /** Highlights the line that caused a failed check: the given one, or else the
-   *  one that the learner has selected. */
+  /** Highlights the line of code that caused a check to fail. `check` defaults
+   *  to the check that the learner has selected. */
   point(check?: string): void {
     const known = [check, this.#pointing.check, this.#panel.first];
     const failed = known.map((id) => id && this.resultOf(id))
@@ -184,8 +187,8 @@ export class GradingRunner {
     this.changed(this.#bench.editor.text);
   }
 
-  /** Shows a provisional verdict. A failure is final, so it is saved; a pass is
-   *  not. */
+  /** Shows a provisional grading result. A failure is saved, because further
+   *  runs cannot undo it. A pass is not saved yet. */
   async #showProvisional(verdict: Verdict, text: string): Promise<void> {
     this.#enter('behind');
     await this.draw(verdict, text, true);
@@ -217,8 +220,8 @@ export class GradingRunner {
     try {
       await this.draw(judged.verdict, judged.text);
     } catch {
-      // The verdict is from an older version of the course, with unknown
-      // checks.
+      // The saved verdict is from an older version of the course and refers to
+      // unknown checks.
       this.#verdict = undefined;
       this.#panel.idle();
     }
@@ -258,22 +261,23 @@ export class GradingRunner {
   /** Returns a check's latest known result. */
   resultOf(check: string): CheckResult | undefined {
     const known = this.#verdict?.checks.find(({ id }) => id === check);
-    // If a failed gate left the check ungraded, use the failure reported
-    // earlier.
+    // If a failed precondition left the check ungraded, use the failure that
+    // was reported during grading.
     return known?.replay ? known
       : this.#failing.find(({ id }) => id === check) ?? known;
   }
 
-  /** Replays a check's failed trial in the player. With `isPlayed` it runs to
-   *  the first wrong step; otherwise it opens paused before it. */
+  /** Replays the simulation run in which a check failed. If `isPlayed` is true,
+   *  the player runs up to the first wrong step. Otherwise, it opens paused
+   *  just before that step. */
   async replayCheck(check: string, isPlayed: boolean): Promise<void> {
     const failed = this.resultOf(check);
     const point = failed && pointOf(failed);
     if (point) await this.replay(point, this.#judged, { failed, isPlayed });
   }
 
-  /** Toggles the display of variable values for the cursor's line. They come
-   *  from the selected check's failed run, if there is one. */
+  /** Toggles the display of variable values for the cursor's line. The values
+   *  come from the run in which the selected check failed, if there is one. */
   async toggleValues(): Promise<void> {
     const { data: { file }, editor } = this.#bench;
     const { Values } = await import('./inline-values.ts');
@@ -285,7 +289,8 @@ export class GradingRunner {
     await this.#values.toggle(replay ?? {});
   }
 
-  /** Replays one trial of the given code in the player. */
+  /** Replays one of the grader's simulation runs with the given code, in the
+   *  timeline player. */
   async replay(
     point: ReplayPoint, text: string, more: Partial<Replaying> = {},
   ): Promise<void> {
@@ -315,22 +320,24 @@ export class GradingRunner {
   #judgeForIt(): Promise<Judge> {
     const { data: { slug }, language } = this.#bench;
     this.#judge ??= Promise.resolve(this.#makeJudge!(slug, language));
-    // Forget a failed attempt, so that the next run retries.
+    // If the grader fails to start, discard it so that the next run tries
+    // again.
     this.#judge.catch(() => {
       this.#judge = undefined;
     });
     return this.#judge;
   }
 
-  /** Handles a run that failed or was stopped, restoring the previous result if
-   *  there is no provisional one. */
+  /** Handles a grading run that threw an error or was stopped. Restores the
+   *  previous result, unless a provisional result is already shown. */
   async #failed(
     error: unknown,
     before: { readonly verdict: Verdict | undefined; readonly text: string },
   ): Promise<void> {
     if (this.#round === 'behind') this.#panel.stopped();
     else if (before.verdict !== undefined) {
-      // This run's early failures do not apply to the previous verdict.
+      // The failures reported by the aborted run do not apply to the previous
+      // result.
       this.#failing = [];
       this.#panel.forget();
       await this.draw(before.verdict, before.text);

@@ -34,8 +34,8 @@ export interface TabSession {
 export interface Outcome {
   /** The exercise's stored progress after the save. */
   readonly now: ExerciseProgress;
-  /** True if another tab saved first. Its text stays current, and ours goes
-   *  into the history. */
+  /** True if another tab saved first. That tab's text stays current, and this
+   *  tab's text goes into the version history. */
   readonly isConflict: boolean;
 }
 
@@ -74,8 +74,8 @@ function isDue(
   return Date.parse(savedAt) - since >= EARLIER_EVERY_MS;
 }
 
-/** Puts a conflicting edit into the history, replacing this tab's previous one
- *  on the same base version. */
+/** Puts a conflicting edit into the version history. It replaces any earlier
+ *  conflicting edit that this tab made to the same base version. */
 function putAside(
   old: ExerciseProgress, { text, savedAt, over }: PendingEdit, tab: string,
 ): ExerciseProgress {
@@ -102,7 +102,8 @@ export function keepReplaced(
   slug: string, { text, savedAt }: Pick<Written, 'text' | 'savedAt'>,
 ): Promise<ExerciseProgress | undefined> {
   const replaced = { text, savedAt, isReplaced: true };
-  // Drop any copy saved by putAside(), which the next conflict would overwrite.
+  // Drop any copy of this text that putAside() saved, because the next conflict
+  // would overwrite that copy.
   return change(slug, (old) => {
     const others = (old.earlier ?? []).filter((one) => one.text !== text);
     return { ...old, earlier: keptOf([replaced, ...others]) };
@@ -128,8 +129,8 @@ export function absorb(
   ));
 }
 
-/** Updates an exercise's progress with a verdict. Points and passes count only
- *  if `isWhole`. */
+/** Updates an exercise's progress with a grading result. Points and a pass
+ *  count only if `isWhole` is true, which means that grading ran to the end. */
 export function withVerdict(
   old: ExerciseProgress, verdict: Verdict, isWhole: boolean,
 ): ExerciseProgress {

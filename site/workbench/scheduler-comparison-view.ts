@@ -1,6 +1,6 @@
 // Renders the comparison of the learner's scheduler with a real one. The
-// messages are the same as the CLI's and may quote the learner's code, so they
-// are always escaped.
+// messages match the CLI's. They may quote the learner's code, so they are
+// always escaped.
 import type {
   ComparisonWords, SumWords, TableProgress, TableWords,
 } from '../../grader/parity/scheduler/index.ts';
@@ -35,8 +35,9 @@ function sumView({ pods, lead, causes }: SumWords): Html {
     causes.map((cause) => html`<li>${cause}</li>`)}</ul>`;
 }
 
-/** Renders one test table's differences, collapsed unless the learner's code
- *  stopped during it. */
+/** Renders the differences for one table of recorded scheduling decisions. The
+ *  section is collapsed, unless the learner's code stopped while this table was
+ *  being compared. */
 function tableView(words: TableWords): Html {
   const { table, pods, configured, differences, ended } = words;
   return html`<details${ended !== undefined && ' open'}><summary><b>${

@@ -1,5 +1,6 @@
-// Controls the workbench section that compares the learner's scheduler with
-// decisions recorded from a real one: its button, progress and result.
+// Controls the section of the exercise page that compares the learner's
+// scheduler with decisions recorded from a real scheduler. The section has a
+// button, a progress bar and the result.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { isLoadFailure } from '../client/load-failure.ts';
@@ -36,8 +37,8 @@ export class Decisions {
     else this.stop('Stopped before all tables were compared.');
   }
 
-  /** Starts a comparison for code that has passed, unless it has been edited
-   *  since or is already compared. */
+  /** Starts a comparison for code that has just passed. Does nothing if the
+   *  code has been edited since or has already been compared. */
   async passed(text: string): Promise<void> {
     const isKnown = (this.#underWay?.text ?? this.#shown) === text;
     if (!isKnown && text === this.#bench.editor.text) await this.#compare();
@@ -95,7 +96,8 @@ export class Decisions {
 }
 
 function failureView(error: unknown): Html {
-  // Give no reason for a load failure, which already has its own banner.
+  // Omit the reason if a file failed to load, because an error banner already
+  // explains that.
   if (isLoadFailure(error)) return html`Nothing was compared.`;
   const words = error instanceof Error ? error.message : String(error);
   return html`Nothing was compared: ${words}`;

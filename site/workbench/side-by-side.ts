@@ -12,7 +12,9 @@ import { laneName } from './compared-run-lanes.ts';
 import { cell, picture } from './paired-view.ts';
 import type { PairOptions } from './paired-view.ts';
 
-/** Runs and shows both, unless a newer verdict has arrived in the meantime. */
+/** Runs the scenario with the learner's component and with the built-in one.
+ *  Shows both runs, unless a newer grading result has arrived in the
+ *  meantime. */
 export async function showSideBySide(
   bench: Bench, play: () => Promise<SideBySide>, isCurrent: () => boolean,
 ): Promise<void> {
@@ -29,7 +31,8 @@ export async function showSideBySide(
     put(both.sentence,
       bothView(both, { own: bench.data.actor, id: 'both', width }));
   } catch (error) {
-    // Give no reason for a load failure, which already has its own banner.
+    // Omit the reason if a file failed to load, because an error banner already
+    // explains that.
     const why = isLoadFailure(error) ? '.'
       : `: ${error instanceof Error ? error.message : String(error)}`;
     put(`Nothing was played${why}`);

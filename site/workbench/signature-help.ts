@@ -68,8 +68,8 @@ export function callHelpWith(language: Language): Extension {
     ViewPlugin.define((view) => ({
       update(update) {
         const isOpen = update.state.field(field) !== undefined;
-        // Ask again after every edit, because closing an inner call may put the
-        // cursor in an outer one.
+        // Request signature help again after every edit, because closing an
+        // inner call may put the cursor in an outer call.
         const isTyping = update.docChanged
           && update.startState.field(field) !== undefined;
         const isMoved = update.selectionSet && isOpen;

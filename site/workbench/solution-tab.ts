@@ -1,5 +1,6 @@
-// The tab that compares the learner's code with the reference solution. Until
-// the exercise is passed, it asks for confirmation first.
+// The tab that compares the learner's code with the reference solution. If the
+// exercise has not been passed yet, the tab asks for confirmation before it
+// reveals the solution.
 import type { Bench } from './context.ts';
 import type { Autosave } from './autosave.ts';
 import type { Comparison } from './comparison.ts';

@@ -1,7 +1,8 @@
 // Creates and formats the timestamps of saved code.
 
-/** Formats a time as '13:45' for today, or else as '3 December, 13:45', with
- *  the year if it differs. Returns '' for an invalid time. */
+/** Formats a time as '13:45' if it is today, or else as '3 December, 13:45'.
+ *  Adds the year unless it is the current year. Returns '' for an invalid
+ *  time. */
 export function whenText(savedAt: string, now = new Date()): string {
   const date = new Date(savedAt);
   if (Number.isNaN(date.getTime())) return '';
@@ -14,8 +15,9 @@ export function whenText(savedAt: string, now = new Date()): string {
   return `${day}, ${time}`;
 }
 
-/** Returns the current time, but always later than `before`, so that an edit is
- *  newer than its base even if the device's clock is wrong. */
+/** Returns the current time, adjusted if necessary to be later than `before`.
+ *  This keeps an edit newer than the version it is based on, even if the
+ *  device's clock is wrong. */
 export function timeAfter(before: string | undefined): string {
   const least = before === undefined ? NaN : Date.parse(before) + 1;
   return new Date(Math.max(Date.now(), least || 0)).toISOString();

@@ -1,5 +1,5 @@
-// The version history dialog. It compares each earlier version with the current
-// code and can restore it. Loaded on demand.
+// The version history dialog, which is loaded on demand. It compares earlier
+// versions with the current code and lets the learner restore one.
 import type { Written } from '../../grader/progress/index.ts';
 import type { Bench } from './context.ts';
 import { compareIn } from './comparison.ts';

@@ -21,7 +21,8 @@ export class Versions implements TextHost {
     const { data: { slug }, editor, replace, notice } = this.#bench;
     await this.#saving.save();
     const { text, savedAt = '', earlier = [] } = await workOn(slug);
-    // Include the stored text, which during a conflict is the other tab's.
+    // Include the stored text too. During a conflict, that is the other tab's
+    // text.
     const others = text === undefined ? earlier
       : [{ text, savedAt }, ...earlier];
     const { chooseVersion } = await import('./version-history-dialog.ts');

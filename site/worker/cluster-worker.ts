@@ -29,7 +29,8 @@ const frames = new FrameRequester(say);
 let sandboxes: FrameSandboxes | undefined;
 let projector: Playback | undefined;
 
-/** Returns the slot of the first `use` line for which code was provided. */
+/** Returns the name of the component that the learner's code replaces. It comes
+ *  from the script's first `use` line for which code was provided. */
 function yoursIn(
   uses: readonly string[], components: Components,
 ): string | undefined {
@@ -54,8 +55,8 @@ function hostWith(
       },
       async load(file) {
         const program = components[file];
-        // No code was provided for this slot, so the built-in component runs
-        // there.
+        // No learner code was provided for this component, so use the built-in
+        // implementation.
         if (program === undefined) return 'reference';
         sandboxes ??= new FrameSandboxes(frames.open);
         const sandbox = await sandboxes.open();
@@ -159,8 +160,8 @@ async function answer(message: ToCluster): Promise<void> {
     case 'forget-later': return projector.forgetLater();
     case 'complete': {
       const { id, line, files } = message;
-      // If the lazily loaded verbs fail to load, complete from those already
-      // loaded.
+      // If the remaining kubectl subcommands fail to load, offer completions
+      // from those that are already loaded.
       if (/^k(?:ubectl)?\s/.test(line)) await allVerbs().catch(verbsLoaded);
       const completions = completionsOf(line, nameable(projector, files));
       say({ kind: 'completed', id, completions });

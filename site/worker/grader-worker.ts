@@ -1,5 +1,5 @@
-// The page's handle on a grading web worker. It also creates the worker's
-// sandbox iframes for learner code, which a worker cannot do itself.
+// The page's handle on a grading web worker. It also creates the sandbox
+// iframes in which learner code runs, because a worker cannot create iframes.
 import { workerFailure } from '../client/load-failure.ts';
 import { Frames } from './frames.ts';
 import type { FromWorker, ToWorker } from './messages.ts';

@@ -23,8 +23,8 @@ export class FrameRequester {
     return { port, close: () => this.#say({ kind: 'close-frame', id }) };
   };
 
-  /** Resolves a request once the page has created the iframe. `port` connects
-   *  to it. */
+  /** Resolves a pending request once the page has created the iframe. `port` is
+   *  the message port to that iframe. */
   came(id: number, port: MessagePort): void {
     this.#awaited.get(id)?.(port);
     this.#awaited.delete(id);

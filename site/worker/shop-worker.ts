@@ -1,6 +1,7 @@
 // The web worker that simulates the home page demo. It continues the current
-// run when it can. A new switch press invalidates what was simulated ahead, so
-// the presses are replayed on a fresh cluster.
+// run when it can. When the user presses a node's power switch, everything
+// simulated past that time is invalid, so the worker replays all presses on a
+// fresh cluster.
 import { parseYaml } from '../../grader/base/yaml.ts';
 import { filmOf } from '../run-history/from-journal.ts';
 import { ScriptRunner } from '../cluster/script-runner.ts';
@@ -16,18 +17,19 @@ const SLICE_MS = 10_000;
 let wanted: RunRequest | undefined;
 let isBusy = false;
 let playing: ScriptRunner | undefined;
-/** The switch presses that `playing` has applied, as JSON. */
+/** The power switch presses that have been applied to the current simulation,
+ *  as JSON. */
 let played = '';
-/** A fresh cluster prepared in advance, so that the next press responds
- *  quickly. */
+/** A fresh cluster prepared in advance, so that the demo responds quickly to
+ *  the next press of a power switch. */
 let next: Promise<ScriptRunner> | undefined;
 
 function say(said: RunResponse): void {
   postMessage(said);
 }
 
-/** Starts a cluster and runs it to the earliest time at which a switch can be
- *  pressed. */
+/** Starts a cluster and runs it to the earliest time at which the user can
+ *  press a node's power switch. */
 async function open(): Promise<ScriptRunner> {
   const shop = await ScriptRunner.begin(readStory(SHOP), {
     parseYaml, options: { hop },

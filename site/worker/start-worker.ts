@@ -1,6 +1,6 @@
-// Starts a worker that runs the engine. This is the only place that names
-// worker.ts, because Vite bundles the whole engine again for each file that
-// names it, which costs seconds per build.
+// Starts a web worker that runs the engine. Only this file refers to worker.ts.
+// Vite bundles the whole engine again for each file that does, which adds
+// seconds to the build.
 
 /** Selects what the worker does: see JOBS in worker.ts. */
 export type WorkerName = 'judge' | 'cluster' | 'lesson' | 'requests' | 'shop';

@@ -1,6 +1,6 @@
 // The entry point of every web worker that runs the engine. The worker's name
-// selects its job. Sharing one entry point lets the browser cache the engine
-// once.
+// selects its job. With one shared entry point, the browser has to cache only
+// one copy of the engine.
 import { NOT_LOADED } from './load-error.ts';
 import type { WorkerName } from './start-worker.ts';
 

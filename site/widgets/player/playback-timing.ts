@@ -30,10 +30,10 @@ export interface End {
   readonly ms: number;
 }
 
-/** Returns how playback ends at this step, or undefined if playback continues
- *  with another step. Playback ends at the last step or at the learner's first
- *  mistake. If there is user traffic, time then keeps running to the end of the
- *  run. */
+/** Returns how playback ends at this step, or undefined if another step
+ *  follows. Playback ends at the last step or at the learner's first mistake.
+ *  In a run with user traffic and no mistake, time keeps running after the last
+ *  step until the run ends. */
 export function endsAt(
   data: PlayerData, stops: readonly Stop[], step: number,
 ): End | undefined {

@@ -74,8 +74,8 @@ export async function visit(
   };
 }
 
-/** Sends every request. The cluster is recreated after each successful one, so
- *  that requests do not affect each other. */
+/** Sends every request that the widget offers. The cluster is recreated after
+ *  each successful request, so that requests do not affect each other. */
 export async function visitsOf(scenario: string): Promise<Visits> {
   let cluster = await lessonCluster(scenario);
   const visits: Visit[][] = [];

@@ -1,6 +1,6 @@
-// Draws the API server's request pipeline as a corridor of stages with
-// barriers, ending at etcd. Barriers that the request passed are open, and a
-// sheet marks where it stopped.
+// Draws the API server's request pipeline as a corridor that ends at etcd, with
+// a barrier for each stage. The barriers that the request has passed are open.
+// A sheet of paper marks where the request stopped.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { Guard } from '../../../engine/index.ts';
@@ -48,8 +48,8 @@ function guardAt(state: State): Html {
   return html`${person(102, FLOOR, { doing })}${barrier(state)}`;
 }
 
-/** Draws one pipeline stage. `hasSheet` is true if the request is waiting
- *  there. */
+/** Draws one pipeline stage. `hasSheet` is true if the request, drawn as a
+ *  sheet of paper, is waiting at this stage. */
 function postView(
   guard: Guard, state: State, hasSheet: boolean, did: string,
 ): Html {

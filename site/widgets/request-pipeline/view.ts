@@ -1,6 +1,6 @@
 // Renders the request pipeline widget: the options, the stages, and the request
-// next to its result. The build renders it first, and interaction.ts updates
-// it.
+// next to its result. The build renders the initial state, and interaction.ts
+// updates it in the browser.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { headView } from '../panel/panel.ts';
@@ -25,8 +25,8 @@ export function sentView({ sent }: Visit): Html {
   return html`${sent.join('\n')}`;
 }
 
-/** Renders a YAML line. The first of the lines that a stage added is labeled
- *  with that stage. */
+/** Renders a line of YAML. If the line starts a group of lines that a pipeline
+ *  stage added, it is labeled with that stage. */
 function lineView({ text, by }: Line, above: Line | undefined): Html {
   if (by === undefined) return html`<span class="own">${text}</span>`;
   const tag = by !== above?.by && html`<i>${POSTS[by].tag}</i>`;
@@ -61,8 +61,8 @@ export function doorFrame(visits: Visits): Html {
     <div class="result">${resultView()}</div></div>`;
 }
 
-/** Renders the fallback without JavaScript: each distinct response, with the
- *  first request that gets it. */
+/** Renders the fallback for readers without JavaScript: each distinct response,
+ *  with the first request that produces it. */
 export function withoutScripts(visits: Visits): Html {
   const seen = new Set<string>();
   const rows = visits.flatMap((own, sender) => own.flatMap((visit, at) => {

@@ -1,5 +1,5 @@
-// The panel that shows one traced request in place of a figure, with buttons
-// for neighboring requests. Loaded on first click.
+// The panel that replaces a figure to show the route of one request. It has
+// buttons for the previous and next requests, and is loaded on first click.
 import { html } from '../../../engine/entry/drawing.ts';
 import { isLoadFailure, loadFailure } from '../../client/load-failure.ts';
 import styles from '../../styles/request-trace.css?url';
@@ -38,8 +38,9 @@ function loadStyles(): Promise<unknown> {
   });
 }
 
-/** Determines which request a click on a `[data-ask]` element refers to. The
- *  button selects the failed request closest to `now`. */
+/** Determines which request a click on a `[data-ask]` element refers to. A
+ *  click on the general trace button selects the failed request closest to
+ *  `now`. */
 export function wantedBy(
   pressed: HTMLElement | SVGElement, { clientX, clientY }: MouseEvent,
   now: number,
@@ -62,7 +63,8 @@ export class RequestPanel {
   readonly #pin = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   #follow: Follow | undefined;
   #shown: TracedRequest | undefined;
-  /** Counts lookups, so that a late response to an earlier one is ignored. */
+  /** The number of lookups so far, used to ignore a late response to an earlier
+   *  lookup. */
   #asked = 0;
 
   constructor(frame: HTMLElement) {

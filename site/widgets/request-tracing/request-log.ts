@@ -5,15 +5,15 @@ import type {
   EntryOf, JournalEntry, Millis, Trace,
 } from '../../../engine/index.ts';
 
-/** Selects a request by its journal index, or as the one sent closest to a
- *  time. */
+/** Selects a request, either by its index in the simulation's event log or as
+ *  the request sent closest to a given time. */
 export type RequestQuery =
   | { readonly index: number }
   | {
     readonly near: Millis;
     readonly client?: string;
-    /** Prefers failed requests if true and successful ones if false, if there
-     *  are any. */
+    /** If true, prefers failed requests. If false, prefers successful ones. Has
+     *  no effect if there are no such requests. */
     readonly isLost?: boolean;
   };
 
@@ -21,16 +21,17 @@ export type Neighbour = 'earlierLost' | 'laterLost' | 'earlier' | 'later';
 
 export interface TracedRequest {
   readonly client: string;
-  /** The send time: `sent` on the cluster's clock, and `clock` relative to the
-   *  figure's start. */
+  /** When the request was sent. `sent` is on the cluster's clock, and `clock`
+   *  is relative to the figure's start. */
   readonly sent: Millis;
   readonly clock: Millis;
   readonly trace: Trace;
-  /** The journal indexes of the previous and next requests, where they
+  /** The event log indexes of the previous and next requests, where they
    *  exist. */
   readonly beside: Readonly<Partial<Record<Neighbour, number>>>;
-  /** For a failed request: its 1-based position among its client's failures,
-   *  their total, and how many of them went to the same Pod. */
+  /** Set for a failed request. `count` is how many of this client's requests
+   *  failed, `number` is this one's 1-based position among them, and `alike` is
+   *  how many of them went to the same Pod. */
   readonly lost?: {
     readonly number: number;
     readonly count: number;
@@ -44,7 +45,8 @@ function isLost({ outcome }: Routed): boolean {
   return outcome !== 'ok';
 }
 
-/** Filters the requests, but returns all of them if none matches. */
+/** Returns the requests that pass the filter, or all requests if none
+ *  passes. */
 function preferred(
   all: readonly Routed[], passes: (each: Routed) => boolean,
 ): readonly Routed[] {
@@ -76,12 +78,12 @@ export class RequestLog {
     this.#origin = origin;
   }
 
-  /** The number of journal entries read so far. */
+  /** The number of simulation events read so far. */
   get length(): number {
     return this.#length;
   }
 
-  /** Reads the next journal entries. */
+  /** Reads the next entries of the simulation's event log. */
   read(entries: Iterable<JournalEntry>): void {
     for (const entry of entries) {
       this.#length += 1;

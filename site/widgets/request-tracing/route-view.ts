@@ -25,8 +25,8 @@ type Rows = readonly (readonly Placed[])[];
 const WIDE = 968;
 const NARROW = 366;
 const MARGIN = 12;
-/** The length of the final line when a request ends after its last stop, in
- *  pixels. */
+/** The length in pixels of the line drawn after the last stop, for a request
+ *  that ends beyond that stop. */
 const TAIL = 36;
 
 function across(stages: readonly Stage[]): Rows {
@@ -96,7 +96,8 @@ function die([x, y]: Point): Html {
   ]);
 }
 
-/** Draws the lines from a point to each alternative stop in a stage. */
+/** Draws a line from a point to each of the stops where the request could go
+ *  next. */
 function linesTo(
   [x, y]: Point, { taken, by }: Stage, row: readonly Placed[], isDown: boolean,
 ): Html {
@@ -133,7 +134,8 @@ function ending([x, y]: Point, isAnswered: boolean): Html {
   ]);
 }
 
-/** Labels a stop with the numbers of its steps in the accompanying list. */
+/** Labels a stop on the route with its step numbers, which refer to the list
+ *  next to the drawing. */
 function numbersView({ station: { numbers }, spot }: Placed): Html {
   if (numbers.length === 0) return html``;
   const text = numbers.length === 1 ? String(numbers[0])

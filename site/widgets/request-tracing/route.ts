@@ -1,19 +1,21 @@
-// Converts a request's trace to a drawable route: the stops (stations) that it
-// passes and, at each fork, the endpoints that it could have gone to.
+// Converts a request's trace to a route that can be drawn. The route lists the
+// stops (stations) that the request passes and, at each fork, the endpoints
+// that the request could have gone to.
 import type {
   TraceChoice, TraceDamage, TraceStep, TraceTarget,
 } from '../../../engine/index.ts';
 
 export interface Station {
-  /** 'client' is an external user, 'sign' a proxy rule or an established
-   *  connection, 'machine' a node without further detail, and 'more' a summary
-   *  of omitted stops. */
+  /** The kind of stop. 'client' is an external user. 'sign' is a proxy rule or
+   *  an established connection. 'machine' is a node without further detail.
+   *  'more' stands for omitted stops. */
   kind: 'client' | 'sign' | 'pod' | 'machine' | 'more';
   /** The label: the name of the client, Pod or rule. */
   name: string;
   node?: string;
   damage?: TraceDamage;
-  /** At a fork, the fraction of connections that the rule sends here. */
+  /** At a fork, the fraction of connections that the proxy rule sends to this
+   *  endpoint. */
   share?: number;
   /** The 1-based numbers of the trace steps that happen at this stop. */
   readonly numbers: number[];
@@ -67,8 +69,8 @@ function fork({ by, targets, chosen }: TraceChoice, abreast: number): Stage {
   return { stations: [...shown, more], taken, by };
 }
 
-/** Returns the stop for a trace step. Unknown kinds of step are drawn from
- *  their node and Pod. */
+/** Returns the stop for a trace step. A step of an unknown kind is drawn as its
+ *  Pod or node. */
 function stationOf({ hop, node, pod, rule, damage }: TraceStep): Station {
   const place = { node, damage, numbers: [] };
   if (rule !== undefined) return { ...place, kind: 'sign', name: rule };
@@ -78,8 +80,8 @@ function stationOf({ hop, node, pod, rule, damage }: TraceStep): Station {
     : { ...place, kind: 'pod', name: podName(pod) };
 }
 
-/** Returns the stop at which a step happens, appending a stage if it is a new
- *  one. */
+/** Returns the stop at which a trace step happens. If the request has moved on
+ *  to a new stop, appends that stop to `stages`. */
 function visit(stages: Stage[], here: Station, step: TraceStep): Station {
   const next = stationOf(step);
   const isThere = next.node === undefined || next.node === here.node;
@@ -96,7 +98,8 @@ function visit(stages: Stage[], here: Station, step: TraceStep): Station {
   return next;
 }
 
-/** Collapses early stages into one, so that there are at most `max`. */
+/** Collapses the early stages of a route into one, so that at most `max` stages
+ *  remain. */
 function folded(stages: Stage[], max: number): readonly Stage[] {
   if (stages.length <= max) return stages;
   const numbers = stages.splice(1, stages.length - max + 1)

@@ -1,5 +1,5 @@
-// Builds each client's request history (strip) from a journal. Requests are
-// placed at their send time.
+// Builds each client's request history, drawn as a horizontal strip, from the
+// simulation's event log. Requests are placed at their send time.
 import type { JournalEntry, Millis } from '../../../engine/index.ts';
 import { columnOf } from './traffic-strips.ts';
 import type { Mark, Strip, Strips } from './traffic-strips.ts';
@@ -7,13 +7,15 @@ import type { Mark, Strip, Strips } from './traffic-strips.ts';
 /** With up to this many requests, each gets its own mark. */
 const SINGLES_MAX = 120;
 const STRIPS_MAX = 4;
-/** The initial time span of a live run's strips. */
+/** The time span that the strips initially cover while a simulation is still
+ *  running. */
 const SPAN_MS = 60_000;
 
 type Span = Pick<Strips, 'from' | 'to'>;
 
-/** Merges the marks in each column, but never across a time in `stops`, so that
- *  counts are exact at those times. */
+/** Merges the request marks that fall in the same column of a strip. Marks on
+ *  opposite sides of a time in `stops` are never merged, so that counts are
+ *  exact at those times. */
 function joined(
   marks: readonly Mark[], span: Span, stops: readonly Millis[],
 ): Mark[] {
@@ -69,8 +71,9 @@ export class StripReader {
     };
   }
 
-  /** Returns the strips of a live run. The span doubles when it is full, so
-   *  marks rarely move and columns merge in pairs. */
+  /** Returns the strips of a simulation that is still running. The time span
+   *  doubles whenever it is full, so marks rarely move, and columns merge in
+   *  pairs when they do. */
   soFar(): Strips | undefined {
     const from = Math.floor(this.#first / 1_000) * 1_000;
     let span = SPAN_MS;

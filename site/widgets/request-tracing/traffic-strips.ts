@@ -1,10 +1,10 @@
-// Each client's requests over time, as JSON whose size does not grow with their
-// number. traffic-strip-reader.ts builds it, and traffic-strip-view.ts draws
-// it.
+// The data format for each client's requests over time. It is JSON whose size
+// does not grow with the number of requests. traffic-strip-reader.ts builds the
+// data, and traffic-strip-view.ts draws it.
 import type { Millis } from '../../../engine/index.ts';
 
-/** One or more requests in a column: the last send time, and the numbers of
- *  successes and failures. */
+/** One or more requests that are drawn together: when the last one was sent,
+ *  how many succeeded, and how many failed. */
 export type Mark = readonly [sent: Millis, answered: number, lost: number];
 
 export interface Strip {

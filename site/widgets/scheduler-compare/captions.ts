@@ -52,8 +52,8 @@ function startedLate(
   })[0]?.name;
 }
 
-/** Describes the Pods that finished since the previous step, and in which
- *  cluster if not in both. */
+/** Describes the Pods that finished since the previous step. If a Pod finished
+ *  in only one of the two clusters, says which. */
 function leavingText(
   before: readonly (readonly DayPod[])[], now: readonly (readonly DayPod[])[],
 ): Caption {
@@ -95,7 +95,8 @@ export function tellingOf({ hours }: Day, step: number): Caption {
 export interface Cost {
   /** The CPU request of the largest Pod that would still fit. */
   readonly largest: number;
-  /** The most Pods on any one node, all of which are lost if it fails. */
+  /** The highest number of Pods on a single node. All of those Pods are lost if
+   *  that node fails. */
   readonly together: number;
 }
 

@@ -31,7 +31,8 @@ export interface Day {
   readonly hours: readonly Hour[];
 }
 
-/** One hour of the day is simulated as one minute, here in microseconds. */
+/** The simulated time that stands for one hour of the day: one minute, in
+ *  microseconds. */
 const HOUR_US = 60_000_000;
 
 /** The hours at which a Pod was created, scheduled and finished in one

@@ -1,5 +1,6 @@
 // Renders the scheduler comparison: a caption, two clusters side by side and a
-// shared slider. The build renders it first, and element.ts updates it.
+// shared slider. The build renders the initial state, and element.ts updates it
+// in the browser.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { sentenceView } from '../figure/caption-view.ts';

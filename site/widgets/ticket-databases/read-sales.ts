@@ -13,11 +13,11 @@ export interface ShopPod {
   readonly name: string;
   readonly node: string;
   readonly ip: string;
-  /** The sales that the Pod's `tickets` container gets from its database.
-   *  Absent if it has no such container. */
+  /** The sales that the Pod's `tickets` container reads from its database.
+   *  Absent if the Pod has no such container. */
   readonly heard?: readonly Sale[];
-  /** The sales stored in the Pod's `db` container. Absent if it has no such
-   *  container. */
+  /** The sales stored in the Pod's `db` container. Absent if the Pod has no
+   *  such container. */
   readonly kept?: readonly Sale[];
 }
 

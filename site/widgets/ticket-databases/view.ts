@@ -1,5 +1,6 @@
-// Draws the ticket shop's Pods: a booth for each `tickets` container, a book
-// for each database, and each booth's answer to who holds one seat.
+// Draws the ticket shop's Pods: a booth for each `tickets` container and a book
+// for each database. Each booth also shows who it thinks has booked one
+// particular seat.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { booth } from '../../art/ferry-shop.ts';

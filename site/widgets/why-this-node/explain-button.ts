@@ -1,5 +1,5 @@
-// Manages the "Why node-2?" button for a scheduling decision. Its table is
-// rendered when it is opened.
+// Manages the "Why node-2?" button for a scheduling decision. The table of
+// filter and score results is rendered only when the reader opens it.
 import type { WhyMatrix } from './score-table-view.ts';
 
 /** Updates the button and its table. Returns false if this step has no decision

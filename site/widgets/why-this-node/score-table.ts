@@ -1,15 +1,15 @@
-// Builds the table of filter and score results for a scheduling decision from a
-// run's journal. This file imports the engine, so only the build and web
-// workers may use it.
+// Builds the table of filter and score results for a scheduling decision from
+// the simulation's event log. This file imports the engine, so only the build
+// and web workers may use it.
 import { explainDecisions, explainPod } from '../../../engine/index.ts';
 import type {
   ExplainedNode, JournalEntry, LaneEvent, PodExplanation, WhichAttempt,
 } from '../../../engine/index.ts';
 import type { Cell, WhyMatrix } from './score-table-view.ts';
 
-/** Returns the table for one scheduling attempt. Throws if there was none, or
- *  if the scheduler used different rules from those that the table would
- *  show. */
+/** Returns the filter and score table for one attempt to schedule a Pod. Throws
+ *  if there was no attempt, or if the scheduler used different rules from those
+ *  that the table would show. */
 export function whyMatrix(
   entries: readonly JournalEntry[], pod: string, attempt: WhichAttempt,
   config?: string,
@@ -58,8 +58,8 @@ export function matrixOf(explanation: PodExplanation): WhyMatrix {
   };
 }
 
-/** Returns the table for the journal entry at `index`, if it is a scheduling
- *  decision. */
+/** Returns the filter and score table for the simulation event at `index`, if
+ *  that event is a scheduling decision. */
 export function decisionAt(
   entries: readonly JournalEntry[], index: number, config?: string,
 ): WhyMatrix | undefined {
@@ -68,8 +68,9 @@ export function decisionAt(
     ? undefined : matrixOf(explanation);
 }
 
-/** Returns the tables for a figure's scheduling decisions, keyed by step. Omits
- *  decisions by a scheduler with different rules. */
+/** Returns the filter and score tables for a figure's scheduling decisions,
+ *  keyed by step. Omits a decision if the scheduler used different rules from
+ *  those that the table would show. */
 export function decisionsIn(
   entries: readonly JournalEntry[], events: readonly LaneEvent[],
   config?: string,
