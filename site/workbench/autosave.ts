@@ -140,8 +140,8 @@ export class Autosave {
     void askToPersist();
   }
 
-  /** Resolves a conflict between browser tabs in favor of `text`. The other
-   *  tab's text goes into the version history. */
+  /** Resolves a conflict between browser tabs in favor of `text`. The text that
+   *  was not chosen goes into the version history. */
   async settle(text: string): Promise<void> {
     const { savedAt } = await workOn(this.#slug);
     const chosen = { text, savedAt: timeAfter(savedAt) };

@@ -1,6 +1,6 @@
 // Replaces the learner's code with the starter code, the reference solution, or
-// the starter code combined with the learner's code from the preceding
-// exercise.
+// the starter code combined with the learner's code from the exercise that this
+// one builds on.
 import { undoing } from './context.ts';
 import type { Bench } from './context.ts';
 import { workOn } from './store.ts';
