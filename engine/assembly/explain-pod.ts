@@ -1,6 +1,6 @@
-// Explains a scheduler's decisions from a run's journal, using the
+// Explains a scheduler's decisions, given the simulation's event log and the
 // configuration that the scheduler ran with. This file supplies the YAML
-// parser, which the scheduler may not import.
+// parser, which the scheduler is not allowed to import.
 
 import {
   explainDecisions as explainAll, explainPod as explainOne,
@@ -25,8 +25,8 @@ export interface ExplainOptions {
   readonly config?: string | undefined;
 }
 
-/** Explains how the scheduler handled a Pod. `entries` must be the run's whole
- *  journal, as `cluster.entries()` returns it. */
+/** Explains how the scheduler handled a Pod. `entries` must be the simulation's
+ *  whole event log, as returned by `cluster.entries()`. */
 export function explainPod(
   entries: Iterable<JournalEntry>,
   pod: Key,
@@ -36,8 +36,9 @@ export function explainPod(
   return explainOne(entries, pod, attempt, options);
 }
 
-/** Explains the scheduling decisions that are reported, in a Pod or in an
- *  Event, by the journal entries at the indexes in `places`. */
+/** Explains several scheduling decisions. `places` holds indexes into
+ *  `entries`, the simulation's event log. Each index points to the Pod or Event
+ *  write that reports a decision. */
 export function explainDecisions(
   entries: Iterable<JournalEntry>,
   places: readonly number[],

@@ -1,5 +1,6 @@
-// Supplies a cluster with kubectl and its YAML parser, which cluster/ may not
-// import, and with the defaults for its other dependencies.
+// Assembles a complete cluster. Supplies kubectl and its YAML parser, which
+// engine/cluster/ is not allowed to import, and defaults for the cluster's
+// other dependencies.
 
 import { buildCluster } from '../cluster/create-cluster.ts';
 import type { Cluster, ClusterOptions } from '../cluster/options.ts';

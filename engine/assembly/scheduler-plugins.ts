@@ -7,8 +7,9 @@ import type { SchedulerPlugin }
 import { configuredScheduler } from '../control-plane/scheduler/index.ts';
 import { documentsIn } from '../kubectl/index.ts';
 
-/** Returns a component for the `kube-scheduler` slot. The configuration in its
- *  `config` flag enables the plugins by name. */
+/** Returns a replacement for the built-in kube-scheduler that includes these
+ *  plugins. To enable a plugin, name it in the configuration that the
+ *  scheduler's `config` flag holds. */
 export function schedulerWithPlugins(
   ...plugins: readonly SchedulerPlugin[]
 ): Component {

@@ -7,7 +7,7 @@ import type { ClusterOptions } from './options.ts';
 export const ADDONS = { ingress: INGRESS_MANIFEST } as const;
 
 /** Returns the manifests of the requested addons. Throws if an addon is
- *  unknown, or if addons are combined with a cold boot. */
+ *  unknown, or if addons are combined with `boot: 'cold'`. */
 export function addonManifests(
   { addons = [], boot }: ClusterOptions,
 ): readonly string[] {

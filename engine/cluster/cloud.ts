@@ -23,7 +23,8 @@ import { sightOf } from './load-balancer-view.ts';
 import { CLOUD_MANAGER, CONTROLLER_MANAGER, MASTER, part } from './slots.ts';
 import type { Part } from './slots.ts';
 
-/** The machine that runs the cloud provider's own components. */
+/** The name of the simulated machine that runs the cloud provider's own
+ *  components. */
 const PROVIDER = 'datacentre';
 
 export class Cloud {
@@ -108,8 +109,8 @@ export class Cloud {
       .some(({ endpoint }) => endpoint.nodeName === node);
   }
 
-  /** Rejects a packet for a Pod on another node unless the provider's network
-   *  has a route to that node's Pod CIDR. */
+  /** Rejects a packet for a Pod on another node unless the cloud provider's
+   *  network has a route to that node's Pod CIDR. */
   #unrouted({ address }: HostCall, phase: Phase): Interference | undefined {
     if (phase !== 'request' || !address.startsWith(ROUTE)) return undefined;
     const first = `${address.slice(ROUTE.length)}.0`;

@@ -27,7 +27,7 @@ const REPORTED_MICROS: Micros = 3 * MICROS_PER_SECOND;
 /** The node components that must be running for Pod status to be reliable. */
 const RUN_PODS = /^(kubelet|container-runtime|shim)\//;
 
-/** Recent activity that delays convergence. */
+/** Recent activity that must settle before the cluster counts as converged. */
 interface RecentActivity {
   readonly commands: readonly Command[];
   /** The last time that a component was started or reconnected. */
@@ -46,8 +46,8 @@ export class ConvergedWatch {
   readonly #servers: readonly Instance[];
   #seen = -1;
   #isMet = false;
-  /** A Pod that appears ready, and the component on its node that is down or
-   *  partitioned. */
+  /** A Pod that appears ready although a component on its node is down or
+   *  partitioned. `down` is that component. */
   #doubt: { readonly pod: v1.Pod; readonly down: Instance } | undefined;
 
   constructor(
@@ -82,12 +82,13 @@ export class ConvergedWatch {
       ? Math.min(end, this.#believedAt) : end;
   }
 
-  /** Whether every command has been answered, except those that wait or
-   *  watch. */
+  /** Whether every kubectl command has been answered, except commands that wait
+   *  or watch. */
   #areCommandsAnswered(): boolean {
     if (this.#commands.length === 0) return true;
     for (const { line, run: { result } } of this.#commands) {
-      // Commands such as diff report a result with a nonzero exit code alone.
+      // A nonzero exit code with no error message is not a failure. Commands
+      // such as `kubectl diff` report their result that way.
       if (result === undefined || result.code === 0 || result.stderr === '') {
         continue;
       }
@@ -112,8 +113,8 @@ export class ConvergedWatch {
       && pods.every((pod) => this.#isWanted(pod));
   }
 
-  /** Whether the object's controlling owner, if any, still exists. If it does
-   *  not, the garbage collector is about to delete the object. */
+  /** Returns false if the object's controlling owner no longer exists, in which
+   *  case the garbage collector is about to delete the object. */
   #isWanted(object: ApiObject): boolean {
     const owner = controllerOf(object);
     const kind = kindOf(owner);
@@ -158,8 +159,8 @@ function kindOf(owner: OwnerReference | undefined): Resource | undefined {
 }
 
 /** Whether the Pod's workload can reach its desired state without this Pod. For
- *  example, a DaemonSet wants no Pod on a dead node, but does not delete the
- *  one that is there. */
+ *  example, a DaemonSet needs no Pod on a dead node, but does not delete a Pod
+ *  that is already there. */
 function isSpared(pod: v1.Pod): boolean {
   const { workload } = kindOf(controllerOf(pod)) ?? {};
   return workload !== undefined && !workload.isScaled;

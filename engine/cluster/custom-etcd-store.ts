@@ -1,7 +1,8 @@
-// The etcd/store slot: an etcd that runs on a custom MVCC store. The built-in
-// store handles the warm boot. At t = 0 the custom store takes over the disk
-// and replays the write-ahead log.
-// Upstream: none; a real etcd's store cannot be replaced.
+// Runs etcd on a custom MVCC store, such as a learner's, in place of the
+// built-in store. The built-in store is used while the cluster is being set up.
+// At t = 0, the custom store takes over the disk and replays the write-ahead
+// log.
+// Upstream: no equivalent. A real etcd's store cannot be replaced.
 
 import { createEtcd, createStore } from '../control-plane/etcd/index.ts';
 import type { EtcdContext, MvccStore } from '../control-plane/etcd/index.ts';
@@ -9,15 +10,16 @@ import type { Component } from '../machinery/contract/component.ts';
 
 export const STORE_SLOT = 'etcd/store';
 
-/** Returns an etcd for this slot that calls `begin` for a new store each time
- *  it starts. It writes no snapshots, so the store need not support them. */
+/** Returns an etcd that calls `begin` to create a new store on every start.
+ *  This etcd writes no snapshots, so the store need not support them. */
 export function etcdWithStore(begin: () => MvccStore): Component {
   const member = createEtcd({ createStore: () => withoutSnapshots(begin()) });
   // API servers always reach the store at the address 'etcd'.
   return (ctx) => member({ ...ctx, name: 'etcd' } as unknown as EtcdContext);
 }
 
-/** An etcd for this slot that uses the built-in store. */
+/** The result of `etcdWithStore` with the built-in store in place of a custom
+ *  one. */
 export const etcdWithOwnStore: Component = etcdWithStore(() => createStore());
 
 function withoutSnapshots(store: MvccStore): MvccStore {

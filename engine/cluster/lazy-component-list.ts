@@ -46,8 +46,8 @@ const NAME_SERVER: LazyComponent = {
     .some(({ image = '' }) => imageName(image) === 'coredns'),
 };
 
-/** Returns the lazy components of a cluster with these options. Those that one
- *  write triggers start in this order. */
+/** Returns the components that start on demand in a cluster with these options.
+ *  If one API write triggers several, they start in this order. */
 export function lazyComponentsOf(
   { storage, dns }: ClusterOptions,
 ): readonly LazyComponent[] {

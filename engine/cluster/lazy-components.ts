@@ -1,5 +1,6 @@
-// Decides when lazy components start. Each starts with the first object that it
-// manages, so it costs nothing in a cluster without such objects.
+// Decides when to start the components that start on demand. Each component
+// starts when the first object that it manages is created, so it costs nothing
+// in a cluster without such objects.
 
 import type { ApiObject } from '../machinery/api/meta.ts';
 import type * as v1 from '../machinery/api/v1.ts';
@@ -22,8 +23,8 @@ export class LazyComponents {
     this.#nodes = nodes;
   }
 
-  /** Returns the components that a write triggers. Some may already be
-   *  running. */
+  /** Returns the components that should start because of this API write. Some
+   *  may already be running. */
   calledBy({ resource, after }: StoredEntry): readonly Part[] | undefined {
     let parts: Part[] | undefined;
     for (const lazy of this.#all) {
@@ -35,8 +36,8 @@ export class LazyComponents {
   }
 
   /** Returns the per-node components that a name such as 'kube-proxy' or
-   *  'kube-proxy/node-1' refers to. They must exist before they can be crashed
-   *  or replaced. */
+   *  'kube-proxy/node-1' refers to. The caller needs this because a component
+   *  must exist before it can be crashed or replaced. */
   named(name: string): readonly Part[] {
     const [slot, node] = name.split('/');
     const lazy = this.#all.find((each) => each.name === slot);

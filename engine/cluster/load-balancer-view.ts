@@ -1,5 +1,6 @@
-// Builds the view of the cluster that external traffic is routed by: the stored
-// objects, and which machines are reachable from outside.
+// Builds the view of the cluster that is used to route external traffic. The
+// view has the stored API objects and says which machines are reachable from
+// outside.
 
 import { NO_BALANCERS } from '../machinery/api/well-known.ts';
 import { nodeAddress } from '../machinery/packets/addresses.ts';

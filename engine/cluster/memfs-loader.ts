@@ -1,6 +1,6 @@
-// Waits for memfs, the library behind the machines' file systems. Node loads it
-// up front. A browser loads it when a machine first needs it, and virtual time
-// is paused meanwhile. Upstream: nothing.
+// Waits for memfs, the library behind the simulated machines' file systems.
+// Node.js loads memfs up front. A browser loads it on first use, and virtual
+// time is paused meanwhile. Upstream: no equivalent.
 
 import type { LocalCapability } from '../kernel/instance.ts';
 import type { Step } from '../kernel/sequence.ts';

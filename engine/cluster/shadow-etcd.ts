@@ -1,20 +1,22 @@
-// Checks an etcd that contains learner code against a shadow copy of the
-// built-in etcd, which receives the same inputs. Every component and the
-// journal trust etcd, so it must never output anything that the built-in one
+// Checks an etcd that contains learner code against a shadow: a built-in etcd
+// that receives the same inputs. Every component and the simulation's event log
+// trust etcd, so the learner's etcd must never output anything that the shadow
 // would not.
-// Upstream: none; etcd's members compare hashes of their stores instead.
+// Upstream: no equivalent. Real etcd members compare hashes of their stores
+// instead.
 
 import type { Effect, Input, RealmEnd, Turn } from '../kernel/protocol.ts';
 
-/** The log line of a component that is stopped for differing from its
- *  shadow. */
+/** The message that is logged when a component is stopped because it behaved
+ *  differently from its shadow (the built-in implementation). */
 export const UNLIKE_TWIN = 'stopped: it has not done what the engine\'s own '
   + 'does in its place';
 
-/** Runs `given` in lockstep with its shadow, `twin`, which must be synchronous.
- *  Like any custom component, `given` may also log, set timers and call the API
- *  server. Any other difference stops it, and discards every effect of that
- *  turn except its log lines. */
+/** Runs the custom component `given` in lockstep with its shadow, the built-in
+ *  `twin`, which must be synchronous. Like any custom component, `given` may
+ *  also log, set timers and call the API server. Any other difference stops
+ *  `given`. Everything that it did for the current input is then discarded,
+ *  except its log lines. */
 export function withShadow(given: RealmEnd, twin: RealmEnd): RealmEnd {
   const ids = new Ids();
   return {
@@ -37,9 +39,9 @@ export function withShadow(given: RealmEnd, twin: RealmEnd): RealmEnd {
   };
 }
 
-/** Returns `effects` with each one that matches the shadow's replaced by the
- *  shadow's version. Returns undefined if an effect is missing or not
- *  allowed. */
+/** Compares the custom component's `effects` with those of its shadow,
+ *  `wanted`. Returns `effects`, with each match replaced by the shadow's
+ *  version. Returns undefined if an effect is missing or not allowed. */
 function agreed(
   effects: readonly Effect[], wanted: readonly Effect[], ids: Ids,
 ): readonly Effect[] | undefined {
@@ -100,15 +102,16 @@ function namesId(effect: Effect): effect is Extract<Effect, Numbered> {
     || effect.kind === 'mayWait';
 }
 
-/** Maps call and timer IDs between the two realms. Each realm numbers its own,
- *  and the custom one can have more of them than the shadow. */
+/** Maps call and timer IDs between the custom component and its shadow. Each
+ *  assigns its own IDs, and the custom component may use more IDs than the
+ *  shadow. */
 class Ids {
-  /** The shadow's IDs, keyed by the custom realm's IDs. */
+  /** The shadow's IDs, keyed by the custom component's IDs. */
   readonly #twins = new Map<number, number>();
   #last = 0;
 
   /** Translates an input for the shadow. Returns undefined if the input
-   *  concerns only the custom realm. */
+   *  concerns only the custom component. */
   forTwin(input: Input): Input | undefined {
     if (input.kind === 'unsent') return undefined;
     if (!('id' in input) || input.kind === 'serve' || input.kind === 'hangup') {
@@ -128,7 +131,8 @@ class Ids {
     return isNew;
   }
 
-  /** Renumbers one of the shadow's effects with the ID that `given` uses. */
+  /** Renumbers the shadow's effect `ours` to use the same ID as the custom
+   *  component's effect `given`. */
   asGiven(ours: Effect, given: Effect): Effect | undefined {
     if (takesId(ours) && takesId(given)) return { ...ours, id: given.id };
     if (!namesId(ours) || !namesId(given)) return ours;

@@ -19,8 +19,9 @@ export function checkResource(name: string): void {
     name}"`);
 }
 
-/** Throws if the key lacks a namespace that the resource needs, or has one that
- *  it does not. The error suggests a key such as 'default/web' or 'node-1'. */
+/** Throws if a namespaced resource's key has no namespace, or if a
+ *  cluster-scoped resource's key has one. The error suggests a key such as
+ *  'default/web' or 'node-1'. */
 export function checkKey(resource: string, key: Key): void {
   const { namespaced = key.includes('/') } = resourceCalled(resource) ?? {};
   if (key.includes('/') === namespaced) return;

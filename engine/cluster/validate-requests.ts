@@ -6,8 +6,9 @@ import type { RegistryFault } from '../world/registry/index.ts';
 
 export type { TrafficRequest as UsersRequest } from '../world/traffic/index.ts';
 
-/** A request to 'shim/NODE': a fault in the machine's programs, or files to
- *  write to one of its folders. */
+/** A request to 'shim/NODE', the component that runs a simulated node's
+ *  programs. The request injects a fault into those programs, or writes files
+ *  to a folder on the node. */
 export type MachineRequest = FaultRequest | {
   readonly writeFolder: string;
   readonly files: Readonly<Record<string, string>>;
@@ -21,7 +22,8 @@ export type RegistryRequest = RegistryFault;
  *  allows. */
 type Forms = Readonly<Record<string, readonly string[]>>;
 
-/** The valid requests of each component, keyed by its name without the node. */
+/** The valid requests of each component, keyed by the component's name without
+ *  its '/NODE' suffix. */
 const FORMS: Readonly<Record<string, Forms>> = {
   'container-runtime': { networkPlugin: [] },
   kubelet: { delayRenewals: [] },
@@ -42,8 +44,8 @@ const FORMS: Readonly<Record<string, Forms>> = {
   },
 };
 
-/** Fields that identify requests between components. These are not validated,
- *  and callers may send them too. */
+/** Fields that identify the requests that components send to each other. Such
+ *  requests are not validated, and outside callers may send them too. */
 const OWN = new Set([
   'connect', 'cri', 'exec', 'interrupt', 'log', 'lookUp', 'method', 'pull',
   'readFolder', 'shim', 'usage',

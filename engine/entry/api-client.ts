@@ -1,6 +1,6 @@
 // The entry point for running a component against an external API server. It
-// exports a standalone realm, the request types, and the equivalents of
-// upstream's client libraries.
+// exports a standalone realm (the runtime that a component runs in), the
+// request types, and the equivalents of upstream's client libraries.
 
 export { fieldsOf, textOf } from '../cluster/untrusted.ts';
 export { patchTypeOf } from '../control-plane/apiserver/doors/media.ts';

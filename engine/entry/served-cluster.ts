@@ -1,5 +1,6 @@
-// The entry point for serving a cluster to real clients. The caller supplies
-// the token signer and an etcd, so that it can see what the store commits.
+// The entry point for serving a simulated cluster to real clients. The caller
+// supplies the token signer and the etcd. Supplying etcd lets the caller
+// observe every committed write.
 
 import { defaultDependencies } from '../assembly/full-cluster.ts';
 import { buildCluster } from '../cluster/create-cluster.ts';
@@ -31,12 +32,14 @@ export interface Host {
   readonly etcd: (ctx: EtcdContext) => void;
   /** The commands that containers can run. Defaults to BusyBox's. */
   readonly commands?: Commands;
-  /** Called with every journal entry, including those from the boot. */
+  /** Called with every entry in the simulation's event log, including the
+   *  entries written during boot. */
   readonly heard: (actor: string, entry: EntryBody) => void;
 }
 
-/** Boots a cluster like `createCluster`. In `options.slots`, the name
- *  'kube-controller-manager' applies to the slots of all its controllers. */
+/** Boots a cluster like `createCluster`. In `options.slots`, which replaces
+ *  built-in components, the key 'kube-controller-manager' stands for all of
+ *  that manager's controllers. */
 export function createServedCluster(
   options: ClusterOptions,
   host: Host,

@@ -1,6 +1,6 @@
 // The entry point for serving protobuf, OpenAPI and exec streams. It exports
-// the API schema, and what is needed to run a program in a container on a
-// client's streams. Web pages do not import it, so it adds nothing to their
+// the API schema and the code that connects a client's streams to a program in
+// a container. Web pages do not import this file, so it adds nothing to their
 // size.
 
 export { logOptionsOf } from '../control-plane/apiserver/doors/pod-logs.ts';

@@ -1,7 +1,7 @@
 // A latency that varies over time, such as that of a network connection or a
 // disk sync. The value depends only on the random source and the time, never on
-// the number of calls, so an extra message does not change the latency of
-// others.
+// the number of calls. An extra message therefore does not change the latency
+// of other messages.
 
 import type { Random } from './random.ts';
 import { MICROS_PER_SECOND } from './time.ts';

@@ -1,7 +1,8 @@
 // Answers DNS queries for cluster names. All records are derived from Services
 // and EndpointSlices, so names never have to be registered.
-// Upstream: CoreDNS's plugin kubernetes, which implements version 1.1.0 of the
-// kubernetes/dns specification. Simpler: IPv4 only, and no NS records.
+// Upstream: CoreDNS's kubernetes plugin, which implements version 1.1.0 of the
+// kubernetes/dns specification. Unlike upstream, this supports only IPv4 and
+// has no NS records.
 
 import type * as discoveryv1 from '../../machinery/api/discoveryv1.ts';
 import { isEndpointReady, serviceOf }
@@ -62,8 +63,8 @@ const SOA_TTL_MAX = 300;
 const REVERSE = /^(\d+)\.(\d+)\.(\d+)\.(\d+)\.in-addr\.arpa$/i;
 
 /** Answers a DNS query, or returns undefined if the name is outside the
- *  cluster's zone. For an alias, the reply has only the CNAME record, which the
- *  server then follows. */
+ *  cluster's zone. For an alias, the reply has only the CNAME record. The DNS
+ *  server resolves the target afterward. */
 export function answer(
   question: Question,
   zone: Zone,
@@ -131,7 +132,8 @@ function findService({ name, type }: Question, zone: Zone): NameRecords {
     return before.length > 0 ? 'NXDOMAIN'
       : [{ type: 'CNAME', data: `${withoutDot(externalName)}.` }];
   }
-  // One extra label selects an endpoint. Two select a port, as in _http._tcp.
+  // One DNS label before the Service's name selects an endpoint. Two labels
+  // select a port, as in _http._tcp.
   const hosts = clusterIP === 'None' || before.length === 1
     ? zone.slices(keyOf(service)).flatMap(readyHostsOf)
     : virtualHostsOf(service);

@@ -1,7 +1,7 @@
 // The cache of one DNS server. It returns a cached reply, including a negative
 // one, until the TTL expires, even if the records have changed.
-// Upstream: CoreDNS's plugin cache. Simpler: failures are not cached, and a
-// full cache evicts its oldest reply.
+// Upstream: CoreDNS's cache plugin. Unlike upstream, failures are not cached,
+// and a full cache evicts its oldest reply.
 
 import type { Millis } from '../../machinery/api/meta.ts';
 import { isWithin } from '../../machinery/dns/message.ts';

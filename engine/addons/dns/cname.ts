@@ -1,8 +1,8 @@
 // Follows CNAME records, so that one DNS reply contains both the CNAME and the
 // records of its target.
-// Upstream: plugin/backend_lookup.go of CoreDNS. Different: a CNAME whose
-// target does not exist is still returned inside the cluster's zone, just as it
-// is outside the zone.
+// Upstream: plugin/backend_lookup.go of CoreDNS. Unlike upstream, a CNAME is
+// returned even if its target is a nonexistent name inside the cluster's zone.
+// Names outside the zone are treated the same way.
 
 import type { Process } from '../../kernel/process.ts';
 import { withoutDot } from '../../machinery/dns/message.ts';

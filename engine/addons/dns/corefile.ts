@@ -1,9 +1,9 @@
 // Parses a Corefile, the CoreDNS configuration, into the settings that the
 // simulated DNS server supports.
 // Upstream: cmd/kubeadm/app/phases/addons/dns/manifests.go, and the setup.go of
-// each plugin. Simpler: there is one server block, and its zone is always the
-// cluster domain. Plugins other than log, kubernetes, forward, cache and
-// loadbalance are ignored.
+// each plugin. Unlike upstream, there is only one server block, and its zone is
+// always the cluster domain. Plugins other than log, kubernetes, forward, cache
+// and loadbalance are ignored.
 
 import { withoutDot } from '../../machinery/dns/message.ts';
 import type { AnswerOptions } from './answer.ts';

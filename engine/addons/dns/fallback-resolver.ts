@@ -16,7 +16,8 @@ import { WatchedZone } from './zone-informers.ts';
 const OPTIONS = { ttl: 30, hasPodNames: true };
 const UNKNOWN: Reply = { ...SERVFAIL, code: 'NXDOMAIN' };
 
-/** Starts the watches and returns the handler for a machine's DNS lookups. */
+/** Starts the watches and returns the handler for a simulated node's DNS
+ *  lookups. */
 export function builtInNames(
   ctx: ComponentContext,
 ): (request: LookUpRequest) => Process<LookUpResult> {

@@ -1,7 +1,7 @@
 // Installs the cluster DNS add-on once, as `kubeadm init` does. An object that
 // is deleted later is not recreated.
-// Upstream: cmd/kubeadm/app/phases/addons/dns. Creates the same objects, minus
-// the fields that have no effect in the simulation.
+// Upstream: cmd/kubeadm/app/phases/addons/dns. This file creates the same
+// objects, but omits the fields that have no effect in the simulation.
 
 import type { Process } from '../../kernel/process.ts';
 import { isAlreadyExists, isApiError } from '../../machinery/api/errors.ts';

@@ -1,9 +1,9 @@
 // The DNS server that does the work of all CoreDNS containers on one node. It
 // answers queries for cluster names from its watch caches and forwards the
 // rest.
-// Upstream: CoreDNS. Different: Corefile changes take effect immediately, and
-// forwarded queries are sent from the node, so the Pod's NetworkPolicies cannot
-// block them.
+// Upstream: CoreDNS. Unlike upstream, Corefile changes take effect immediately.
+// Also, forwarded queries are sent from the node, so the CoreDNS Pod's
+// NetworkPolicies cannot block them.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
@@ -28,10 +28,12 @@ import { WatchedZone } from './zone-informers.ts';
 
 /** How long the `forward` plugin waits for a reply. */
 const FORWARD_MS: Millis = 2_000;
-/** The maximum number of per-Pod caches. The oldest belong to deleted Pods. */
+/** The maximum number of reply caches, one per CoreDNS Pod. The oldest caches
+ *  belong to deleted Pods. */
 const CACHES_MAX = 16;
 
-/** Starts the DNS server, which listens on its component name. */
+/** Starts the DNS server. Its address on the simulated network is
+ *  `ctx.name`. */
 export function nameServer(ctx: ServerContext): void {
   new NameServer(ctx).start();
 }

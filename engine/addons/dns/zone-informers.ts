@@ -21,9 +21,9 @@ import type { Zone } from './answer.ts';
 
 type Slice = discoveryv1.EndpointSlice;
 
-/** The longest time that kube-proxy needs to apply a change with upstream's
- *  sync periods: the sync in progress, the pause after it, and one more
- *  sync. */
+/** The longest time that kube-proxy needs to apply a change, given upstream's
+ *  sync periods. It adds up the sync in progress, the pause after that sync,
+ *  and one more sync. */
 export const RULES_MS: Millis = 1_100;
 
 export class WatchedZone implements Zone {

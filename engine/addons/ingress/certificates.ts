@@ -1,8 +1,8 @@
-// Selects the TLS certificate for a host name: the one in a Secret that an
-// Ingress references, or else the controller's default certificate, which no
+// Selects the TLS certificate for a host name from the Secrets that Ingresses
+// reference. The fallback is the controller's default certificate, which no
 // client trusts.
-// Upstream: createServers and extractTLSSecretName of ingress-nginx. Different:
-// the certificate is not checked against the private key.
+// Upstream: createServers and extractTLSSecretName of ingress-nginx. Unlike
+// upstream, the certificate is not checked against the private key.
 
 import { fromBase64 } from '../../machinery/api/base64.ts';
 import type { Ingress } from '../../machinery/api/ingress.ts';
@@ -28,8 +28,8 @@ export class Certificates {
     this.#secrets = secrets;
   }
 
-  /** Returns the certificate from the oldest of the server's Ingresses that
-   *  configures TLS for the host. */
+  /** Returns the certificate for `host`. If several Ingresses configure TLS for
+   *  that host, the oldest Ingress wins. */
   shownFor({ ingresses, host: ruled }: Server, host: string): CertificateStep {
     for (const ingress of ruled === '' ? [] : ingresses) {
       const shown = this.#ofIngress(ingress, host);

@@ -1,8 +1,8 @@
 // The Ingress controller, which does the work of all ingress-nginx Pods on one
-// node. Their containers pass it the requests they accept, so it gets no
-// requests unless such a Pod is running.
-// Upstream: kubernetes/ingress-nginx. Different: the Pods of a node share one
-// set of informers, which needs no roles.
+// node. The Pods' containers accept requests and pass them to this controller,
+// so it gets no requests unless such a Pod is running.
+// Upstream: kubernetes/ingress-nginx. Unlike upstream, the controller Pods on a
+// node share one set of informers and need no RBAC roles.
 
 import type { Process } from '../../kernel/process.ts';
 import { keyOf } from '../../machinery/api/key.ts';
@@ -20,7 +20,8 @@ import { Router } from './router.ts';
 import { onChange, publishAddresses } from './status.ts';
 import { Upstreams } from './upstreams.ts';
 
-/** Starts the Ingress controller, which listens on its component name. */
+/** Starts the Ingress controller. Its address on the simulated network is
+ *  `ctx.name`. */
 export function ingressController(ctx: ServerContext): void {
   const node = ctx.name.slice(ctx.name.indexOf('/') + 1);
   const all = ctx.informer(ingresses);
@@ -53,7 +54,8 @@ export function ingressController(ctx: ServerContext): void {
 
   ctx.network.listen(ctx.name, function* (message): Process<Delivery> {
     const { served, pod } = message as ServedMessage;
-    // Wait for all informers, or existing routes could return 404 or 503.
+    // Wait for all informers to sync. Otherwise, a valid route could return 404
+    // or 503.
     for (const { synced } of needed) yield* synced;
     const router = routerOf(pod);
     return router === undefined

@@ -1,5 +1,5 @@
-// Error and redirect responses that the Ingress router generates itself, and
-// the trace hops that record them.
+// Builds the error and redirect responses that the Ingress router generates
+// itself, and the steps that record them in a request's trace.
 // Upstream: nginx's error pages.
 
 import type { Key } from '../../machinery/api/meta.ts';

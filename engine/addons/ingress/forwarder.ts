@@ -1,7 +1,7 @@
 // Proxies a request to a backend's endpoints in round-robin order. Requests are
 // sent from the controller Pod's IP address, through its node's network stack.
 // Upstream: nginx's proxy module, with the defaults and the balancer of
-// ingress-nginx. Different: each attempt opens a new connection.
+// ingress-nginx. Unlike upstream, each attempt opens a new connection.
 
 import type { Process } from '../../kernel/process.ts';
 import { defined } from '../../machinery/api/defined.ts';
@@ -24,8 +24,8 @@ const CONNECT_SECONDS = 5;
 const READ_SECONDS = 60;
 /** The maximum number of attempts per request (proxy-next-upstream-tries). */
 const TRIES = 3;
-/** The router gives up this long before the client's timeout and reports the
- *  hops so far, so that they are still recorded in the run's journal. */
+/** The router gives up this long before the client times out. That leaves time
+ *  to report the request's path so far to the simulation's event log. */
 const REPORT_MS: Millis = 20;
 /** Extra time after an attempt's timeout, so that the node can report where the
  *  packet was lost. */
@@ -100,9 +100,10 @@ export class Forwarder {
   }
 }
 
-/** Returns the timeout for one attempt. A single packet models both the
- *  connection and the request, so the backend's processing time is added to the
- *  connect timeout, provided that it is within nginx's read timeout. */
+/** Returns the timeout for one attempt. The simulation models the connection
+ *  and the request as a single packet. The backend's processing time is
+ *  therefore added to the connect timeout, unless the processing would exceed
+ *  nginx's read timeout. */
 function limitOf(ingress: Ingress, workMs: Millis): Millis {
   const timeOf = (text: string | undefined, seconds: number): Millis =>
     1_000 * (/^[1-9]\d{0,5}$/.test(text ?? '') ? Number(text) : seconds);

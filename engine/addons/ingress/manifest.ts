@@ -1,8 +1,9 @@
-// The manifest that the `enable ingress` command applies.
-// Upstream: minikube's addon ingress. Uses the same names and also makes the
-// IngressClass the default. Different: there are no RBAC roles and no admission
-// webhook, and traffic enters through the Service rather than through host
-// ports on minikube's single node.
+// The manifest that installs the Ingress controller. The `enable ingress`
+// command applies it to the simulated cluster.
+// Upstream: minikube's ingress addon. This manifest uses the same names and
+// also makes the IngressClass the default. Unlike upstream, it has no RBAC
+// roles and no admission webhook. Traffic enters through the Service, whereas
+// minikube uses host ports on its single node.
 
 const LABELS = `{app.kubernetes.io/name: ingress-nginx,
         app.kubernetes.io/component: controller}`;

@@ -1,7 +1,7 @@
 // Parses the flags of an Ingress controller Pod and decides which Ingresses it
 // serves.
 // Upstream: ingress-nginx's flags, and GetIngressClass of its store. The
-// defaults are the same. Other flags are ignored.
+// defaults match upstream's. Flags that are not read here are ignored.
 
 import type { ApiObject, Key } from '../../machinery/api/meta.ts';
 import type { Ingress, IngressClass } from '../../machinery/api/ingress.ts';

@@ -1,7 +1,8 @@
 // Handles the requests that one Ingress controller Pod accepts: terminates TLS,
 // finds the matching rule, and proxies the request to the backend.
-// Upstream: the nginx in ingress-nginx's Pods. Different: changes to objects
-// take effect immediately, without a reload, and there is no access log.
+// Upstream: the nginx in ingress-nginx's Pods. Unlike upstream, changes to
+// objects take effect immediately, without a reload, and there is no access
+// log.
 
 import { withoutDot } from '../../machinery/dns/message.ts';
 import type { Process } from '../../kernel/process.ts';

@@ -1,8 +1,9 @@
 // Merges the rules of all Ingresses into one routing table, which finds the
 // rule for a request's host and path.
 // Upstream: the server and location blocks that ingress-nginx writes into
-// nginx.conf. Different: ImplementationSpecific is treated as Prefix, and
-// regular expressions use JavaScript syntax. An invalid one matches nothing.
+// nginx.conf. Unlike upstream, ImplementationSpecific is treated as Prefix, and
+// regular expressions use JavaScript syntax. An invalid expression matches
+// nothing.
 
 import type { HTTPIngressPath, Ingress, IngressBackend }
   from '../../machinery/api/ingress.ts';
@@ -39,7 +40,8 @@ export class RouteTable {
         byHost.set(host, (byHost.get(host) ?? new Set<Ingress>()).add(ingress));
       }
     }
-    // Ingresses without rules take priority as the default for unknown hosts.
+    // When choosing the default backend for unknown hosts, prefer Ingresses
+    // that have no rules.
     const bare = all.filter(({ spec }) => !spec.rules?.length);
     for (const [host, found] of byHost) {
       const own = [...found];
@@ -88,8 +90,8 @@ string {
 /** Sorts a host's paths: longest first, then Exact before Prefix. Ties keep
  *  their order, so the oldest Ingress wins. */
 function pathRoutes(host: string, own: readonly Ingress[]): readonly Route[] {
-  // Either annotation on any Ingress turns all of the host's paths into regular
-  // expressions.
+  // If any Ingress sets `rewrite-target` or `use-regex`, all of the host's
+  // paths become regular expressions.
   const isRegex = own.some((each) => annotationOf(each, 'rewrite-target')
     || annotationOf(each, 'use-regex') === 'true');
   const routes = own.flatMap((ingress) => (ingress.spec.rules ?? [])

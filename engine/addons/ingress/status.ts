@@ -1,8 +1,8 @@
 // Writes the controller's addresses into the status of its Ingresses.
-// Upstream: internal/ingress/status of ingress-nginx. Different: the oldest
-// ready Pod writes the status, whereas upstream elects a leader with a Lease.
-// It writes on every change instead of once a minute, and the addresses remain
-// after the last Pod terminates.
+// Upstream: internal/ingress/status of ingress-nginx. Here, the oldest ready
+// Pod writes the status, whereas upstream elects a leader with a Lease. Also
+// unlike upstream, the status is written on every change instead of once a
+// minute, and the addresses remain after the last Pod terminates.
 
 import type { Process } from '../../kernel/process.ts';
 import { isPodReady } from '../../machinery/api/conditions.ts';

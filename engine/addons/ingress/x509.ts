@@ -1,6 +1,6 @@
 // Extracts the host names from an X.509 certificate.
-// Upstream: Go's crypto/x509, following RFC 5280. Simpler: validity dates,
-// signatures and keys are not checked.
+// Upstream: Go's crypto/x509, following RFC 5280. Unlike upstream, this does
+// not check validity dates, signatures or keys.
 
 import { fromBase64 } from '../../machinery/api/base64.ts';
 

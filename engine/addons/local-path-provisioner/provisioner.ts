@@ -1,10 +1,10 @@
 // Provisions a PersistentVolume on a node's local disk for each claim that
 // requests one, and deletes the volume after the claim is deleted.
-// Upstream: rancher.io/local-path, which kind installs, over
-// sig-storage-lib-external-provisioner. The volumes, Events and messages are
-// the same. Different: there are no helper Pods to create and remove
-// directories. The kubelet creates the directory, and it stays on the node,
-// unused, after its volume is deleted.
+// Upstream: rancher.io/local-path, which kind installs and which is built on
+// sig-storage-lib-external-provisioner. The volumes, Events and messages match
+// upstream's. Unlike upstream, there are no helper Pods to create and remove
+// directories. The kubelet creates the directory, which stays on the node,
+// unused, after the volume is deleted.
 
 import type { Process } from '../../kernel/process.ts';
 import { isAlreadyExists } from '../../machinery/api/errors.ts';
@@ -30,14 +30,14 @@ const HOSTNAME = 'kubernetes.io/hostname';
 /** How long upstream's helper Pod takes to start, create the directory and be
  *  observed as finished. */
 const FOLDER_MS = 3_000;
-/** The delay before a failed claim is retried. It doubles after each
+/** The delay before provisioning is retried. The delay doubles after each
  *  failure. */
 const RETRY_MS = 15_000;
 const RETRY_MAX_MS = 1_000_000;
 const MODES = ['ReadWriteOnce', 'ReadWriteOncePod'];
 
-/** The provisioner component. It starts when the first StorageClass names
- *  it. */
+/** The provisioner component, which starts only once a StorageClass names it as
+ *  its provisioner. */
 export const localPathProvisioner = {
   name: 'local-path-provisioner',
   component: ((ctx) => new LocalPathProvisioner(ctx).start()) as Component,

@@ -1,9 +1,9 @@
 // Serves node and Pod resource usage for `kubectl top` and autoscalers. The API
 // server proxies metrics.k8s.io requests to this component.
-// Upstream: kubernetes-sigs/metrics-server. The responses are the same.
-// Different: kubelets are scraped on demand and report the last complete
-// window. Metrics therefore cost nothing until they are requested, and the
-// first response needs no warm-up.
+// Upstream: kubernetes-sigs/metrics-server. The responses match upstream's.
+// Unlike upstream, kubelets are scraped on demand and report the last complete
+// measurement window. Metrics therefore cost nothing until they are requested,
+// and the first response needs no warm-up.
 
 import { all } from '../../kernel/call.ts';
 import type { Process } from '../../kernel/process.ts';
@@ -32,8 +32,8 @@ interface MetricsRequest {
 /** Overrides that the calling code sends to replace the real measurements.
  *  Omitted fields keep their previous values. */
 interface Overrides {
-  /** The total CPU to report across the Pods of each request, such as
-   *  '900m'. */
+  /** A fake total CPU usage, such as '900m', to divide among the Pods in each
+   *  response. */
   readonly load?: string;
   /** An error message to fail every request with. '' turns the failures off. */
   readonly fails?: string;
@@ -41,7 +41,8 @@ interface Overrides {
 
 const KUBELET_TIMEOUT_MS: Millis = 10_000;
 
-/** Starts the metrics server, which listens on its component name. */
+/** Starts the metrics server. Its address on the simulated network is
+ *  `ctx.name`. */
 export function metricsServer(ctx: ServerContext): void {
   const server = new MetricsServer(ctx);
   ctx.network.listen(ctx.name, (message) =>

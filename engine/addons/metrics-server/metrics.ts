@@ -1,6 +1,6 @@
 // Converts the kubelets' container stats into metrics.k8s.io objects.
-// Upstream: metrics-server's pkg/storage. Uses the same windows: a new
-// container has metrics after 10 s.
+// Upstream: metrics-server's pkg/storage. As upstream, a new container has
+// metrics after 10 s, and the measurement windows have the same length.
 
 import { formatDuration } from '../../machinery/api/duration.ts';
 import type { Millis, ObjectMeta, ResourceList }

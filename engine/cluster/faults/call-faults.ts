@@ -17,7 +17,8 @@ interface CrashTrigger {
   readonly method: string;
 }
 
-/** Calls `crash` once, with the component that makes the next matching call. */
+/** Waits for the next call that matches the trigger, then calls `crash` once
+ *  with the name of the calling component. */
 export function crashAtCall(
   builder: Builder,
   { name, when, method }: CrashTrigger,

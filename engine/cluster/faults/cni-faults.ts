@@ -1,4 +1,5 @@
-// Validates faults of a node's CNI plugin, and names them for the journal.
+// Validates the faults that can be injected into a node's CNI plugin, and names
+// them for the simulation's event log.
 
 import { fieldsOf } from '../untrusted.ts';
 
@@ -7,8 +8,9 @@ const NAMES = new Map<unknown, string>([
   ['back', 'restore-plugin'],
 ]);
 
-/** Returns the name of the CNI fault that a request to the container runtime
- *  injects, or undefined if it injects none. Throws if the fault is invalid. */
+/** Returns the name of the CNI fault in a request to the container runtime, or
+ *  undefined if the request contains no such fault. Throws if the fault is
+ *  invalid. */
 export function pluginFaultIn(request: unknown): string | undefined {
   const { networkPlugin: fault } = fieldsOf(request);
   if (fault === undefined || NAMES.has(fault)) return NAMES.get(fault);

@@ -1,5 +1,5 @@
-// Faults that slow down or corrupt the disks of etcd members. Upstream:
-// nothing; etcd's own robustness tests use a file system that loses writes.
+// Faults that slow down or corrupt the disks of etcd members. Upstream: no
+// equivalent. etcd's own robustness tests use a file system that loses writes.
 
 import type { Micros } from '../../kernel/time.ts';
 import type { Builder } from '../create-cluster.ts';

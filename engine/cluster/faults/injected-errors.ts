@@ -1,5 +1,5 @@
-// Builds the error that a fault returns in place of the server's response: a
-// conflict, throttling, an internal error or unavailability. Unlike a real API
+// Builds the error that an injected fault returns in place of the server's
+// response: 409 (conflict), 429 (throttled), 500 or 503. Unlike a real API
 // server, a fault can fail any method with any of these codes.
 
 import type { HostCall, Outcome } from '../../kernel/host-call.ts';

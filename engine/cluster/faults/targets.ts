@@ -1,5 +1,6 @@
-// Resolves the target of a fault to components. A target can name a component,
-// all replicas of a slot, a group, a machine, or a leader or follower.
+// Finds the components that an injected fault applies to. The target can be one
+// component, all of a component's replicas, a group of components (such as the
+// controller manager's controllers), a machine, or a leader or follower.
 
 import type { Endpoint } from '../../kernel/network.ts';
 import type { Builder } from '../create-cluster.ts';
@@ -10,9 +11,10 @@ const ELECTED = [
   'cloud-controller-manager',
 ];
 
-/** Resolves 'leader of SLOT' or 'follower of SLOT' to the replica that has that
- *  role now, and the cloud provider's name to its API component. Returns other
- *  names unchanged. Throws if no replica has the role. */
+/** Resolves a name such as 'leader of etcd' or 'follower of etcd' to the
+ *  replica that currently has that role, and throws if no replica does.
+ *  Resolves the cloud provider's name to the component that serves its API.
+ *  Returns other names unchanged. */
 export function resolved(builder: Builder, name: string): string {
   const { cloud } = builder.options;
   if (cloud !== undefined && [cloud, 'provider'].includes(name)) return 'cloud';
@@ -34,8 +36,8 @@ export function resolved(builder: Builder, name: string): string {
   throw new Error(`expected a ${role} of ${slot}, found none at this moment`);
 }
 
-/** Returns the components that `name` refers to, after starting any lazy ones
- *  that it names. Throws if there are none. */
+/** Returns the components that `name` refers to, first starting any that only
+ *  start on demand. Throws if no component matches. */
 export function partsNamed(builder: Builder, name: string): string[] {
   for (const part of builder.wake(builder.lazy.named(name))) {
     void builder.kernel.start(part.name);
@@ -49,7 +51,8 @@ export function partsNamed(builder: Builder, name: string): string[] {
   throw unknownName(builder, name);
 }
 
-/** Returns a predicate for one side of a network partition. It also matches
+/** Returns a predicate that tests whether a component is on the side of a
+ *  network partition that `names` describes. The predicate also matches
  *  components that start later. */
 export function among(
   builder: Builder,

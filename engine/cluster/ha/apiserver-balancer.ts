@@ -22,11 +22,12 @@ const READYZ = { http: { method: 'GET', path: '/readyz' } };
 
 interface Session {
   readonly server: Instance;
-  /** The run numbers of both ends when they connected. A restart changes
-   *  them. */
+  /** How many times the server and the client had been started when they
+   *  connected. A different count means that one of them has restarted. */
   readonly serverRun: number;
   readonly clientRun: number;
-  /** When a network partition first separated the two ends, if one does now. */
+  /** When the current network partition separated the client from the server,
+   *  or undefined if they are not partitioned. */
   cutSince: Micros | undefined;
 }
 

@@ -14,12 +14,12 @@ export interface ControlPlaneSpec {
   /** The number of schedulers and of controller managers, starting at cp-1.
    *  Defaults to 2, or to 1 if there is only one machine. */
   readonly managers?: number;
-  /** If false, the machines are not Nodes, so no kubelet restarts a component
-   *  that exits there. */
+  /** If false, the machines are not registered as Nodes and have no kubelets. A
+   *  component that exits is then never restarted. */
   readonly kubelets?: boolean;
-  /** Maps a client's machine to the machine of the only API server that it
-   *  uses. All other clients go through the load balancer. kubectl's machine is
-   *  named 'outside'. */
+  /** Pins clients to one API server. Each key is a client's machine, and each
+   *  value is the API server's machine. All other clients go through the load
+   *  balancer. kubectl's machine is named 'outside'. */
   readonly pinned?: Readonly<Record<string, string>>;
 }
 

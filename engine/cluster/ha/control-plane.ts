@@ -32,7 +32,8 @@ export class ControlPlane {
   readonly #dependencies: ClusterDependencies;
   readonly #spec: Required<ControlPlaneSpec>;
   readonly #balancer: Balancer;
-  /** The latest revision in the journal, and the keys that changed in it. */
+  /** The latest etcd revision in the simulation's event log, and the keys that
+   *  changed in that revision. */
   #revision = 0;
   readonly #keys = new Set<string>();
   /** The etcd members whose last reported role is leader, with their terms. */
@@ -63,7 +64,7 @@ export class ControlPlane {
   }
 
   /** The controller manager processes. A non-HA control plane has none, because
-   *  its controllers run on their own. */
+   *  each of its controllers runs as a separate process. */
   get managers(): readonly Part[] {
     const names = this.#builder.cloud === undefined
       ? [CONTROLLER_MANAGER] : [CONTROLLER_MANAGER, CLOUD_MANAGER];
@@ -73,8 +74,7 @@ export class ControlPlane {
     }, this.#spec.managers, () => ({ isElected: true })));
   }
 
-  /** Returns the replicas that replace one component of a non-HA control
-   *  plane. */
+  /** Given a component of a non-HA control plane, returns its HA replicas. */
   replicasOf(part: Part): readonly Part[] {
     const { machines, apiServers, managers } = this.#spec;
     const members = replicaNames('etcd', machines);
@@ -89,7 +89,8 @@ export class ControlPlane {
     }
     if (part.name === SCHEDULER) {
       const work = part.component as Component;
-      // Copy `checkFlags`, so that a bad configuration is still rejected early.
+      // Keep the component's `checkFlags` property on the wrapper, so that a
+      // bad configuration is still rejected early.
       const component = Object.assign(elected(work), work);
       return replicas(part, managers, () => ({ component, isElected: true }));
     }
@@ -98,8 +99,8 @@ export class ControlPlane {
       ({ within: `${part.group}/${machine}` }));
   }
 
-  /** Returns the connections that replace or add to a component's own
-   *  wiring. */
+  /** Returns what a component connects to in an HA cluster, such as the load
+   *  balancer. These connections override or extend its usual ones. */
   wiringOf({ name, machine, wiring, isElected }: Part): InstanceSpec['wiring'] {
     const { pinned } = this.#spec;
     const api = Object.hasOwn(pinned, machine)
@@ -114,9 +115,9 @@ export class ControlPlane {
     this.#balancer.start();
   }
 
-  /** Whether a component's record belongs in the journal. Every etcd member
-   *  records each write, in the same order, and only the first record is
-   *  kept. */
+  /** Whether to keep a record in the simulation's event log. Every etcd member
+   *  records each write, in the same order, so only the first record of a write
+   *  is kept. */
   admits(actor: string, body: RecordedBody): boolean {
     if (body.kind === 'raft') {
       if (body.role === 'leader') this.#terms.set(actor, body.term);
@@ -130,8 +131,9 @@ export class ControlPlane {
     return !this.#keys.has(key) && this.#keys.add(key).has(key);
   }
 
-  /** Returns the live leader of a slot: for etcd the leader with the highest
-   *  term, and otherwise the holder of the Lease. */
+  /** Returns the running leader among a component's replicas. For etcd, this is
+   *  the leader with the highest term. For other components, it is the holder
+   *  of the Lease. */
   leaderOf(slot: string): string | undefined {
     const { kernel, state } = this.#builder;
     const isAlive = (name: string): boolean =>

@@ -1,8 +1,8 @@
-// Manages the processes of leader-elected replicas. Controllers run inside
-// their controller manager: they start when it becomes the leader, and pause
-// and exit with it. The machine's kubelet restarts a replica that exits, like a
-// static Pod. Unlike upstream, there is no mirror Pod, and each controller has
-// its own informers.
+// Manages the processes of replicas that use leader election. Controllers run
+// inside their controller manager. They start when the manager becomes the
+// leader, and they pause and exit with the manager. The machine's kubelet
+// restarts a replica that exits, as it would a static Pod. Unlike upstream,
+// there is no mirror Pod, and each controller has its own informers.
 
 import type { LocalCapability } from '../../kernel/instance.ts';
 import { inOrder } from '../../kernel/sequence.ts';
@@ -56,8 +56,8 @@ export class ElectedProcesses {
       && this.#builder.kernel.instance(name).state === 'running';
   }
 
-  /** Starts the controllers that a leading manager has not started yet. With
-   *  `thaws`, it also resumes the paused ones. */
+  /** Starts any controllers that the leading controller manager has not started
+   *  yet. If `thaws` is true, also resumes paused controllers. */
   startWithin(manager: string, thaws = false): void {
     const { kernel } = this.#builder;
     const { cause } = kernel;
@@ -99,8 +99,8 @@ export class ElectedProcesses {
     this.#restart(name, kernel.instance(name).run, wait + RELIST_MICROS);
   }
 
-  /** Restarts a replica after a delay. If the machine's kubelet is not running
-   *  by then, keeps waiting until it is. */
+  /** Restarts a replica after a delay. If the machine's kubelet is down by
+   *  then, the restart waits for the kubelet. */
   #restart(name: string, run: number, after: Micros): void {
     const { kernel } = this.#builder;
     const instance = kernel.instance(name);

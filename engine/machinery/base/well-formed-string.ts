@@ -1,6 +1,6 @@
-// Makes strings safe to encode as UTF-8, in which they are sent and stored.
-// Upstream: encoding/json, which replaces a lone surrogate with the same
-// character.
+// Makes strings safe to encode as UTF-8, the encoding used to send and store
+// them.
+// Upstream: encoding/json, which also replaces a lone surrogate with U+FFFD.
 
 /** Replaces lone surrogates, which UTF-8 cannot represent, with U+FFFD. */
 export function wellFormed(text: string): string {

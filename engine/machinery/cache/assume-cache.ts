@@ -1,7 +1,7 @@
 // Overlays an informer's cache with the component's own writes, so that a write
 // is visible at once, before its watch event arrives.
-// Upstream: pkg/scheduler/util/assumecache and storeObjectUpdate of pkg/
-// controller/volume/persistentvolume. Same rules.
+// Upstream: pkg/scheduler/util/assumecache, and storeObjectUpdate in
+// pkg/controller/volume/persistentvolume. The rules match upstream's.
 
 import { keyOf } from '../api/key.ts';
 import type { ApiObject, Key } from '../api/meta.ts';
@@ -30,12 +30,12 @@ export class AssumeCache<T extends ApiObject> {
     return seen.map((object) => this.get(keyOf(object))!);
   }
 
-  /** Assumes this version of the object until the informer sees a newer one. */
+  /** Caches this version of the object until the informer sees a newer one. */
   put(object: T): void {
     this.#ahead.set(keyOf(object), object);
   }
 
-  /** Drops an assumed object because it was not written after all. */
+  /** Undoes `put` for an object that was not written after all. */
   takeBack(object: T): void {
     const key = keyOf(object);
     if (this.#ahead.get(key) === object) this.#ahead.delete(key);

@@ -16,12 +16,14 @@ import type { Informer } from '../cache/informer.ts';
 
 /** The state of one informer that the custom code has to maintain. */
 export interface CustomInformerSpec<T extends ApiObject> {
-  /** The informer's name in the journal, such as 'pods' or 'pods in ferry'. */
+  /** The informer's name in the simulation's event log, such as 'pods' or 'pods
+   *  in ferry'. */
   readonly name: string;
   readonly resource: Resource<T>;
   readonly options: ListOptions;
   readonly cache: Map<Key, T>;
-  /** Callbacks that notify the component. Its workers wait for `onSynced`. */
+  /** Callbacks that notify the component. The component's workers do not start
+   *  until `onSynced` is called. */
   readonly handlers: {
     readonly onAdd: (object: T) => void;
     readonly onUpdate: (before: T, after: T) => void;
@@ -89,7 +91,8 @@ class CustomInformer<T extends ApiObject> implements Informer<T> {
     return this.synced.isSettled;
   }
 
-  /** Does nothing, because calling handlers without delay is always correct. */
+  /** Does nothing. `mayWait` only permits delaying the handlers, and calling
+   *  them without delay is always correct. */
   mayWait(): void {}
 
   get(key: Key): T | undefined {

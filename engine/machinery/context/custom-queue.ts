@@ -1,5 +1,5 @@
-// A context with custom work queues, such as a learner's, so that a built-in
-// controller can run on them unchanged.
+// Builds a component context with custom work queues, such as a learner's, so
+// that a built-in controller can use those queues unchanged.
 // Upstream: client-go/util/workqueue, whose controllers also depend only on the
 // queue's interface. Here, a custom queue has no `length` or `failures`.
 
@@ -32,8 +32,8 @@ const AT_ONCE: ResumeQueue = { resume: (run) => run(), failed: () => {} };
 function adapted(
   { clock, spawn }: ComponentContext, name: string, make: MakeQueue,
 ): Workqueue & { readonly name: string } {
-  /** The options of the running `addAfter` call, for the timers that it
-   *  sets. */
+  /** The options of the `addAfter` call in progress. They are applied to any
+   *  timer that the custom queue sets during that call. */
   let waitOptions: WaitOptions | undefined;
   const given = make({
     now: () => clock.now(),
@@ -55,8 +55,9 @@ function adapted(
     done: (key) => given.done(key),
     get() {
       const call = new Pending<Key>(AT_ONCE);
-      // Spawning makes the realm wait for the custom queue's promises in each
-      // turn, and stops the component if `get` fails.
+      // Run `get` as a spawned task. The simulation then waits for the custom
+      // queue's promises before it moves on, and stops the component if `get`
+      // fails.
       spawn(name, () => given.get().then((key) => call.settle(key)) as never);
       return call;
     },

@@ -1,5 +1,5 @@
-// Resource usage statistics for containers, which the kubelet passes from the
-// machine to the metrics server.
+// Resource usage statistics for containers. The kubelet reads them from the
+// simulated node and passes them to the metrics server.
 // Upstream: the kubelet's /metrics/resource. Here, CPU time covers the last
 // complete window instead of accumulating from the container's start.
 

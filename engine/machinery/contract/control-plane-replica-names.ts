@@ -1,5 +1,5 @@
 // The names and log lines that identify the replicas of a highly available
-// control plane in a journal. The log lines match upstream's.
+// control plane in the simulation's event log. The log lines match upstream's.
 
 import type { ComponentName } from './component.ts';
 
@@ -11,8 +11,8 @@ export const SAID = {
   lost: 'leaderelection lost',
 } as const;
 
-/** Slots that are not replicated, although they can run on a control plane
- *  node. */
+/** Components that can run on a control plane node but are not control plane
+ *  replicas. */
 const ON_NODES = [
   'kubelet', 'container-runtime', 'shim', 'kube-proxy', 'network-policy', 'dns',
   'ingress-controller', 'controllers',

@@ -1,8 +1,10 @@
-// What the Ingress controller shares with the API server, the nodes and the
-// external traffic router: its image, its annotations, and host matching.
+// Definitions that the Ingress controller shares with the API server, the nodes
+// and the external traffic router: the controller's image, its annotations, and
+// host matching.
 // Upstream: api/networking/v1 and the documentation of ingress-nginx.
 
-/** The slot of the component that acts for the controller's Pods on a node. */
+/** The name of the component that does the work of the Ingress controller's
+ *  Pods on one node. */
 export const INGRESS_CONTROLLER = 'ingress-controller';
 
 /** The annotation that set an Ingress's class before `ingressClassName`

@@ -6,8 +6,8 @@ import type { Millis } from '../api/meta.ts';
 
 /** The cluster's DNS domain. */
 export const CLUSTER_DOMAIN = 'cluster.local';
-/** The cluster IP of kube-dns: as with kubeadm, the tenth in the Service
- *  range. */
+/** The cluster IP of kube-dns. As with kubeadm, it is the tenth address in the
+ *  Service CIDR. */
 export const CLUSTER_DNS = '10.96.0.10';
 /** The address of the name server that the nodes themselves use, as in kind. */
 export const NODE_DNS = '172.18.0.1';

@@ -1,7 +1,7 @@
 // Parses CronJob schedules, such as '*/5 * * * *', '@daily' or '@every 1h', and
 // computes when they are next due.
-// Upstream: github.com/robfig/cron/v3, ParseStandard. Same rules and error
-// messages.
+// Upstream: github.com/robfig/cron/v3, ParseStandard. The rules and error
+// messages match upstream's.
 
 import type { Millis } from '../../kernel/time.ts';
 import { parseDuration } from '../api/duration.ts';
@@ -56,7 +56,8 @@ const SECOND_MS: Millis = 1_000;
 const MINUTE_MS: Millis = 60_000;
 const HOUR_MS: Millis = 60 * MINUTE_MS;
 const DAY_MS: Millis = 24 * HOUR_MS;
-/** The search limit. Leap days are at most eight years apart. */
+/** How many days ahead to search for the next run. This is enough even for
+ *  February 29, because leap days are at most eight years apart. */
 const DAYS_MAX = 366 * 8;
 
 /** Returns the schedule, or an error message if the text is invalid. */
@@ -152,10 +153,10 @@ function numberOf(text: string, { names = [] }: Field): number | string {
     + 'invalid syntax';
 }
 
-/** Returns the first time after `after` that matches in the given time zone, in
- *  ms since 1970, or undefined if there is none, as for February 31. An hour
- *  that daylight saving time skips never matches, and a repeated hour matches
- *  twice. */
+/** Returns the schedule's first run after `after` in the given time zone, in ms
+ *  since 1970. Returns undefined if the schedule never runs, as for February
+ *  31. An hour that daylight saving time skips never matches, and a repeated
+ *  hour matches twice. */
 export function nextTime(
   schedule: Schedule,
   after: Millis,

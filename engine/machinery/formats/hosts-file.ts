@@ -1,5 +1,5 @@
 // Generates a container's /etc/hosts file.
-// Upstream: managedHostsFileContent of pkg/kubelet/kubelet_pods.go. Same.
+// Upstream: managedHostsFileContent of pkg/kubelet/kubelet_pods.go.
 
 import type * as v1 from '../api/v1.ts';
 

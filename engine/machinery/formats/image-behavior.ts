@@ -1,6 +1,6 @@
-// Parses the short YAML description that tells the simulator how the program in
-// an image behaves, since it cannot run real images.
-// Upstream: nothing; a real image contains a real program.
+// Parses the short YAML description of how the program in an image behaves. The
+// simulator needs this description because it cannot run real images.
+// Upstream: no equivalent. A real image contains a real program.
 
 import { parseDuration } from '../api/duration.ts';
 import type { Millis } from '../api/meta.ts';

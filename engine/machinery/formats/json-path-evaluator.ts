@@ -1,7 +1,7 @@
 // Evaluates a parsed JSONPath template against a value.
-// Upstream: client-go/util/jsonpath/jsonpath.go with missing keys allowed. Same
-// results and errors, except that map fields are sorted by name, where
-// upstream's order is random.
+// Upstream: client-go/util/jsonpath/jsonpath.go with missing keys allowed. The
+// results and errors match upstream's, except that map fields are sorted by
+// name. Upstream's order is random.
 
 import { UsageError } from '../base/usage-error.ts';
 import type { Part, Path, Slice, Step } from './json-path.ts';

@@ -1,7 +1,8 @@
 // Parses the JSONPath templates of kubectl and of custom resource columns: text
 // with paths in braces, ranges, filters and slices.
-// Upstream: client-go/util/jsonpath/parser.go. Same grammar and errors. Here,
-// the parser nests a range's body inside the range.
+// Upstream: client-go/util/jsonpath/parser.go. The grammar and errors match
+// upstream's. Unlike upstream, this parser stores the body of a `{range}`
+// inside the range's node.
 
 import { UsageError } from '../base/usage-error.ts';
 

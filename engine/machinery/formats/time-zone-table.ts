@@ -3,11 +3,14 @@
 // the rules that apply from November 2026. Upstream uses the same zone names.
 // tests/unit/machinery/time-zone.test.ts compares this table with Node's copy.
 
-/** Each rule starts with '=' and is followed by the zones that use it. A word
- *  that ends with a slash is the prefix of the names after it. A rule has the
- *  standard UTC offset and, optionally, the daylight saving offset with its
- *  start and end. Those are written as month.week.weekday/hour, where week 5 is
- *  the last and the hour is in the local time before the change. */
+/** Each rule starts with '=' and is followed by the zones that use the rule. A
+ *  word that ends with a slash, such as 'Pacific/', is a prefix for the names
+ *  after it.
+ *
+ *  A rule has the standard UTC offset and, optionally, the daylight saving
+ *  offset with its start and end. The start and end are written as
+ *  month.week.weekday/hour. Week 5 is the last week, and the hour is in the
+ *  local time before the change. */
 export const ZONES = `
 = -12:00
 Etc/ GMT+12

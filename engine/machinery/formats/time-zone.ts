@@ -1,8 +1,8 @@
 // Computes a time zone's UTC offset and its daylight saving transitions.
-// Upstream: Go's time.LoadLocation. Same names and offsets, except that today's
-// rules apply to all years. Intl is not used, because browsers and Node update
-// their tz databases at different times, so the same scenario could give
-// different results. The rules are in ZONES instead.
+// Upstream: Go's time.LoadLocation. The names and offsets match upstream's,
+// except that today's rules apply to all years. The rules come from ZONES
+// instead of Intl. Browsers and Node.js update their tz databases at different
+// times, so with Intl the same simulation could give different results.
 
 import type { Millis } from '../../kernel/time.ts';
 import { dateOf, daysOf, formatTime } from '../api/time.ts';

@@ -1,7 +1,7 @@
-// Runs a component only while it holds a Lease, and exits its process when it
-// loses the Lease. Upstream: the Run functions of cmd/kube-scheduler and
-// cmd/kube-controller-manager. Here, a standby scheduler does not start its
-// informers.
+// Runs a component only while the component holds a Lease, and exits the
+// process if the Lease is lost. Upstream: the Run functions of
+// cmd/kube-scheduler and cmd/kube-controller-manager. Unlike upstream, a
+// standby scheduler does not start its informers.
 
 import type { Process } from '../../kernel/process.ts';
 import type { Work } from '../../kernel/realm.ts';
@@ -27,7 +27,8 @@ export type ReplicaContext = ComponentContext & Awaiting & {
 export interface Candidacy {
   /** The key of the Lease, such as 'kube-system/kube-scheduler'. */
   readonly lease: Key;
-  /** The holder identity: the machine's name plus a random suffix per start. */
+  /** The Lease's holder identity: the machine's name plus a random suffix that
+   *  changes on every start. */
   readonly identity: string;
   /** True if the replica releases the Lease on a graceful shutdown. */
   readonly releases: boolean;
@@ -49,9 +50,9 @@ export function* electByLease(
   yield* elector.run();
 }
 
-/** Creates a replica that starts `work` once it is the leader. The Lease is
- *  named after the replica's slot. Only the scheduler releases its Lease on
- *  shutdown. */
+/** Creates a replica that starts `work` after winning the election. The Lease
+ *  is named after the component, such as 'kube-scheduler'. Only the scheduler
+ *  releases its Lease on shutdown. */
 export function elected(
   work: Component,
   elect: Elect = electByLease,

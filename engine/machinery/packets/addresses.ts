@@ -1,13 +1,14 @@
 // The IP addresses of the cluster's nodes and Pods.
-// Upstream: the cluster's administrator chooses these. They match the real
-// cluster in the recordings, whose Pods use flannel's 10.244.0.0/16.
+// Upstream: the cluster's administrator chooses these addresses. They match the
+// real cluster that the project's reference output was recorded on, where Pods
+// use flannel's 10.244.0.0/16.
 
 import { isInRange } from './address-range.ts';
 
 /** The cluster's Pod CIDR, as in kube-proxy's --cluster-cidr. */
 export const CLUSTER_CIDR = '10.244.0.0/16';
-/** The range that holds the Pod CIDRs of up to 8,192 nodes. Those of the first
- *  255 nodes are within CLUSTER_CIDR. */
+/** The address range that holds the Pod CIDRs of up to 8,192 nodes. The first
+ *  255 nodes get Pod CIDRs within CLUSTER_CIDR. */
 const POD_RANGES = '10.224.0.0/11';
 
 /** The range of the container runtime's default bridge. It is the same on every
@@ -35,7 +36,8 @@ export function isPodAddress(ip: string): boolean {
 export const ROUTE = 'route/';
 
 /** Returns the simulated network address of the node that receives packets for
- *  `ip`: the node with that address, or with the Pod CIDR that contains it. */
+ *  `ip`. That node either has `ip` as its own address or has a Pod CIDR that
+ *  contains `ip`. */
 export function routeTo(ip: string): string {
   return ROUTE + (isPodAddress(ip) ? ip.slice(0, ip.lastIndexOf('.')) : ip);
 }

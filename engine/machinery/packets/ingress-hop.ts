@@ -1,6 +1,6 @@
 // The steps of a request inside the Ingress controller's proxy.
-// Upstream: nothing; on a real cluster, this takes reading nginx.conf and the
-// controller's log.
+// Upstream: no equivalent. On a real cluster, you would need to read nginx.conf
+// and the controller's log.
 
 import type { Key } from '../api/meta.ts';
 
@@ -71,8 +71,8 @@ export type IngressStep = {
   /** The number of this attempt, starting at 1. */
   readonly attempt: number;
 } | {
-  /** The proxy gives up on the backend. nginx logs the status 499 when the
-   *  client stopped waiting, so no client ever receives it. */
+  /** The proxy gives up on the backend. 499 is the status that nginx logs when
+   *  the client has stopped waiting, so no client ever receives a 499. */
   readonly what: 'no answer';
   readonly status: 499 | 502 | 504;
 };

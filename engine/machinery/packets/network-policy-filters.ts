@@ -1,6 +1,6 @@
 // Packet filters: NetworkPolicies compiled to addresses and ports for one
-// node's Pods. The CNI plugin's agent writes them, and the node's kernel
-// enforces them.
+// node's Pods. The CNI plugin's agent writes the filters, and the node's Linux
+// kernel enforces them.
 // Upstream: each plugin's own chains and sets, such as Calico's.
 
 import type { Key } from '../api/meta.ts';

@@ -1,6 +1,7 @@
 // The packets that nodes exchange on behalf of their Pods, and the responses.
-// Upstream: IP, TCP and UDP. Here, one message represents a connection with its
-// request, and one reply holds everything that the client learns.
+// Upstream: IP, TCP and UDP. In the simulation, a single message stands for
+// both the connection and its request, and a single reply carries the whole
+// outcome.
 
 import type { Key, Millis, Protocol } from '../api/meta.ts';
 import type { Message } from '../contract/component.ts';
@@ -20,13 +21,13 @@ export interface Packet {
   /** How long the sender waits for a response. */
   readonly timeoutMs: Millis;
   /** A random number in [0, 1) that Service rules use to pick an endpoint. The
-   *  sender supplies it, so that one extra connection does not change how all
-   *  the others are routed. */
+   *  sender supplies the number, so that one extra connection does not change
+   *  how other connections are routed. */
   readonly luck: number;
-  /** How long the program takes to respond. Defaults to no time. */
+  /** How long the receiving program takes to respond. Defaults to 0. */
   readonly workMs?: Millis;
-  /** The established connection, if any. Rules are not evaluated again for
-   *  it. */
+  /** The established connection that this packet belongs to, if any. Service
+   *  rules are not evaluated again for such a packet. */
   readonly standing?: OpenConnection;
 }
 
@@ -82,7 +83,7 @@ export interface PacketMessage {
 }
 
 /** Carries a packet from a node to the component that implements a container's
- *  program, which replies with a Delivery. */
+ *  program. That component replies with a Delivery. */
 export interface ServedMessage {
   readonly served: Packet;
   /** The Pod whose container accepted the packet. */

@@ -1,7 +1,7 @@
 // Holds one node's Service rules, and finds the rule that matches a packet.
 // Upstream: KUBE-SERVICES, KUBE-NODEPORTS, KUBE-EXT-… and KUBE-FW-… of
-// pkg/proxy/iptables. The decisions are the same, but every mode looks rules up
-// in a map, so a large table does not slow packets down.
+// pkg/proxy/iptables. The routing decisions match upstream's. Here, every proxy
+// mode looks rules up in a map, so a large table does not slow packets down.
 
 import { isInRange } from './address-range.ts';
 import { isPodAddress } from './addresses.ts';
@@ -18,9 +18,10 @@ export type Via = 'cluster IP' | 'node port' | 'external IP'
 export interface Match {
   readonly rules: ServiceRules;
   readonly via: Via;
-  /** What decides the packet's fate: the action for a traffic policy, the
-   *  source ranges ('firewall'), or the rejection of a port that the Service
-   *  lacks. */
+  /** The part of the rules that applies to the packet. 'cluster' and 'local'
+   *  are the actions for the two traffic policies. 'firewall' means that the
+   *  source ranges exclude the client. 'other port' rejects a port that the
+   *  Service does not have. */
   readonly part: 'cluster' | 'local' | 'firewall' | 'other port';
 }
 

@@ -1,5 +1,5 @@
-// Service rules, which kube-proxy writes, the node's kernel applies and the
-// journal records.
+// The types for Service rules. kube-proxy writes the rules, the node's Linux
+// kernel applies them, and the simulation's event log records them.
 // Upstream: the chains of pkg/proxy/iptables and the maps of
 // pkg/proxy/nftables. Here, one record for each Service port replaces all of
 // its chains.
@@ -65,10 +65,10 @@ export function ruleName({ service, portName }: ServiceRules): string {
   return portName === '' ? service : `${service}:${portName}`;
 }
 
-/** Returns the random number that a connection draws at each target, up to the
- *  first one that is below the target's `chance`. All of them derive from
- *  `luck`: after a miss, the remainder is rescaled to [0, 1), where it is as
- *  uniform as a new draw. */
+/** Returns the random number that a connection draws for each target, stopping
+ *  at the first number that is below its target's `chance`. All the numbers
+ *  derive from `luck`. After a miss, the unused part of the range is rescaled
+ *  to [0, 1), so the next number is as uniform as a fresh draw. */
 export function drawsOf(
   targets: readonly Target[],
   luck: number,

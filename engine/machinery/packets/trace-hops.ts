@@ -1,6 +1,7 @@
-// Hops: the steps of one request through the network, as the journal records
-// them. timeline/trace/ turns them into text. Upstream: nothing; on a real
-// cluster, this takes `nft monitor trace` and packet captures on each node.
+// The types for hops, which are the steps of one request through the network.
+// The simulation's event log records hops, and timeline/trace/ turns them into
+// text. Upstream: no equivalent. On a real cluster, you would need `nft monitor
+// trace` and packet captures on each node.
 
 import type { Key, Millis } from '../api/meta.ts';
 import type { Question, Reply } from '../dns/message.ts';
@@ -33,7 +34,7 @@ export interface AsksHop {
   /** The DNS questions in the order in which they were sent. Absent in a
    *  cluster without DNS Pods. */
   readonly questions?: readonly AskedQuestion[];
-  /** The hops of the packet that carried the last questions. */
+  /** The hops taken by the packet that carried the last DNS query. */
   readonly way?: readonly NetworkHop[];
 }
 
@@ -57,8 +58,8 @@ export interface RuleHop extends Match {
   readonly since: Millis;
   /** The index of the chosen endpoint. Absent if none was chosen. */
   readonly chosen?: number;
-  /** The connection's random number if the endpoint was chosen at random.
-   *  Otherwise, 'affinity' for session affinity or 'turn' for round-robin. */
+  /** How the endpoint was chosen: the connection's random number for a random
+   *  choice, 'affinity' for session affinity, or 'turn' for round-robin. */
   readonly by?: number | 'affinity' | 'turn';
 }
 
@@ -82,8 +83,8 @@ export interface PolicyHop {
   readonly peer: string;
   readonly port: number;
   readonly protocol: string;
-  /** The policies that select the Pod. Empty if the agent does not know the
-   *  Pod. */
+  /** The NetworkPolicies that select the Pod. Empty if the node's network
+   *  policy agent does not know about the Pod. */
   readonly policies: readonly string[];
   /** The name of the policy that allows the connection. Absent if none does. */
   readonly allowedBy?: string;
@@ -118,7 +119,8 @@ export interface ArrivesHop {
 /** The packet is dropped without notifying the sender. */
 export interface LostHop {
   readonly hop: 'lost';
-  /** The unresponsive machine, if the address does not identify it. */
+  /** The name of the machine that did not respond. Set only if `ip` does not
+   *  identify that machine. */
   readonly silent?: string;
   /** The last node that handled the packet, or '' if it reached none. */
   readonly node: string;

@@ -1,6 +1,6 @@
 // Matches PersistentVolumeClaims with PersistentVolumes. The volume binder and
 // the scheduler share these rules.
-// Upstream: component-helpers/storage/volume/{helpers,pv_helpers}.go. Same.
+// Upstream: component-helpers/storage/volume/{helpers,pv_helpers}.go.
 
 import { matchesNodeSelector } from '../api/node-affinity.ts';
 import { compareQuantities } from '../api/quantity.ts';
@@ -90,8 +90,8 @@ export function isFor(
     && (!claimRef.uid || claimRef.uid === metadata.uid);
 }
 
-/** Returns the volume bound to the claim, or the same object if it already
- *  is. */
+/** Returns a copy of the volume that is bound to the claim. If the volume is
+ *  already bound to the claim, returns it unchanged. */
 export function givenTo(
   volume: v1.PersistentVolume,
   claim: v1.PersistentVolumeClaim,

@@ -1,5 +1,5 @@
 // Runs a sync function on request, with a minimum interval between runs.
-// Upstream: pkg/proxy/runner/bounded_frequency_runner.go. As there, the
+// Upstream: pkg/proxy/runner/bounded_frequency_runner.go. As in upstream, the
 // interval starts when a sync ends. Upstream's hourly periodic sync is omitted.
 
 import type { Process } from '../../kernel/process.ts';
@@ -19,15 +19,15 @@ export class BoundedFrequencyRunner {
     this.#minMs = minMs;
   }
 
-  /** Requests a sync. All requests made before it starts share the same
-   *  sync. */
+  /** Requests a sync. Requests that arrive before the sync starts are merged
+   *  into one. */
   ask(): void {
     this.#isAsked = true;
     this.#wake.fire();
   }
 
-  /** Syncs once right away, and then on request, once the interval has
-   *  passed. */
+  /** Syncs once right away. After that, syncs on request, waiting at least the
+   *  minimum interval between syncs. */
   *loop(sync: () => Process): Process<never> {
     for (;;) {
       this.#isAsked = false;

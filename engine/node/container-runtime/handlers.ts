@@ -2,8 +2,9 @@
 // Pod's containers. runc and crun create Linux namespaces. gVisor's runsc
 // starts a user-space kernel for each Pod, and Kata Containers starts a VM for
 // each Pod.
-// Upstream: runc, crun, gVisor, kata-containers. Different: all of them run the
-// same programs in the same way, and differ in the cost of a sandbox.
+// Upstream: runc, crun, gVisor, kata-containers. In the simulation, all
+// handlers run the same programs in the same way. They differ in how long it
+// takes to create a Pod sandbox.
 
 import type { RuntimeHandler } from '../kubelet/cri.ts';
 import type { Range } from './profiles/index.ts';
@@ -26,8 +27,9 @@ export const HANDLERS: Readonly<Record<string, Handler>> = {
   kata: { features: NONE, sandboxMs: [570, 670] },
 };
 
-/** Returns the handlers as a runtime lists them in its CRI status. The first of
- *  `names` is the default, so it is also listed with an empty name. */
+/** Returns the handlers as a runtime lists them in its CRI status. The first
+ *  handler in `names` is the default, so it is listed a second time with an
+ *  empty name. */
 export function described(
   names: readonly [string, ...string[]],
 ): readonly RuntimeHandler[] {

@@ -1,7 +1,7 @@
 // Collects the endpoints of a Service port and selects those that may receive
 // new connections.
-// Upstream: pkg/proxy/endpointslicecache.go and topology.go. Selects the same
-// endpoints, but supports IPv4 only.
+// Upstream: pkg/proxy/endpointslicecache.go and topology.go. This selects the
+// same endpoints as upstream, but supports only IPv4.
 
 import { isEndpointReady } from '../../machinery/api/endpoint-slice.ts';
 import type * as discoveryv1 from '../../machinery/api/discoveryv1.ts';
@@ -37,7 +37,7 @@ export function endpointsOf(
       const [ip = ''] = endpoint.addresses;
       const key = `${ip}:${port}`;
       // Duplicates occur while an endpoint moves between slices, or when a new
-      // Pod reuses the IP of a terminating one. Prefer the one that is not
+      // Pod reuses the IP of a terminating Pod. Prefer the endpoint that is not
       // terminating.
       if (found.has(key) && endpoint.conditions.terminating) continue;
       found.set(key, { ip, port, endpoint });

@@ -1,11 +1,11 @@
 // kube-proxy watches Services and EndpointSlices and keeps its node's netfilter
-// rules up to date. Packets never pass through it, so if it exits, the rules
-// keep working but go stale.
-// Upstream: cmd/kube-proxy and pkg/proxy. Uses the same sync periods, and a
-// sync also writes only what changed. Different: it starts with the cluster's
-// first Service, watches its Node only after an EndpointSlice has zone hints,
-// and detects flushed rules in every mode, whereas upstream's nftables mode
-// notices only at its next sync.
+// rules up to date. Packets never pass through kube-proxy itself, so if it
+// exits, the rules keep working but go stale.
+// Upstream: cmd/kube-proxy and pkg/proxy. The sync periods match upstream's,
+// and a sync likewise writes only what changed. Unlike upstream, this
+// kube-proxy starts with the cluster's first Service, and watches its Node only
+// once an EndpointSlice has zone hints. It also detects flushed rules in every
+// mode, whereas upstream's nftables mode notices them only at its next sync.
 
 import type { Call } from '../../kernel/call.ts';
 import type { Process } from '../../kernel/process.ts';
@@ -117,9 +117,10 @@ class KubeProxy {
     this.#runner.ask();
   }
 
-  /** Requests a sync only if the change can affect the rules, so that the pause
-   *  after a needless sync does not delay a real change. A custom `compile`
-   *  could depend on any field, so it always gets a sync. */
+  /** Requests a sync only if the change can affect the rules. Every sync is
+   *  followed by a pause, so a needless sync could delay a real change. With a
+   *  custom `compile`, which could depend on any field, every change requests a
+   *  sync. */
   #noteService(service: v1.Service, other?: v1.Service): void {
     const bare = (each?: v1.Service): readonly ServiceRules[] =>
       compile(each ? [each] : [], [], { name: this.#nodeName });

@@ -1,6 +1,6 @@
 // Compiles Services and their EndpointSlices into one node's rules.
-// Upstream: pkg/proxy/serviceport.go, and syncProxyRules of each mode. Makes
-// the same decisions, but supports IPv4 only.
+// Upstream: pkg/proxy/serviceport.go, and syncProxyRules of each mode. This
+// makes the same decisions as upstream, but supports only IPv4.
 
 import { defined } from '../../machinery/api/defined.ts';
 import type * as discoveryv1 from '../../machinery/api/discoveryv1.ts';
@@ -57,9 +57,9 @@ function targetsOf(endpoints: readonly PortEndpoint[]): readonly Target[] {
   }));
 }
 
-/** Rejects connections if the Service has no usable endpoints. Drops them if it
- *  has endpoints only on other nodes, so that a load balancer can try another
- *  node. */
+/** Rejects connections if the Service has no usable endpoints. Drops
+ *  connections if the Service has endpoints only on other nodes, so that a load
+ *  balancer can try another node. */
 function actionFor(
   chosen: readonly PortEndpoint[],
   anywhere: readonly PortEndpoint[],

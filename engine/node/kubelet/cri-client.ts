@@ -1,6 +1,7 @@
 // The kubelet's CRI client, which sends each call to the container runtime as a
 // message.
-// Upstream: staging/src/k8s.io/cri-client. Uses the same timeouts and errors.
+// Upstream: staging/src/k8s.io/cri-client. The timeouts and errors match
+// upstream's.
 
 import type { Call } from '../../kernel/call.ts';
 import { ApiError } from '../../machinery/api/errors.ts';

@@ -1,6 +1,6 @@
 // Runs a custom probe implementation, such as a learner's, for one container,
 // in place of the kubelet's built-in probe worker.
-// Upstream: has no such extension point. The real probe worker is
+// Upstream has no such extension point. The real probe worker is
 // pkg/kubelet/prober/worker.go.
 
 import type { Process } from '../../kernel/process.ts';
@@ -30,8 +30,9 @@ export class CustomProber implements ProbeWorker {
   readonly #part: ProbeHook;
   #ticker: Timer | undefined;
   #isStopped = false;
-  /** Pauses probing until the container is replaced, because it failed its
-   *  liveness probe or its startup probe has a final result. */
+  /** True while probing is paused until the container is replaced. This happens
+   *  when the liveness probe fails, or when the startup probe has a final
+   *  result. */
   #isOnHold = false;
 
   constructor(

@@ -1,6 +1,6 @@
 // Adapters that run a custom Pod sync or Pod termination function, such as a
 // learner's, in place of the kubelet's own.
-// Upstream: has no such extension point.
+// Upstream has no such extension point.
 
 import type { Work } from '../../kernel/realm.ts';
 import { ApiError, isApiError } from '../../machinery/api/errors.ts';
@@ -13,8 +13,8 @@ import type { AfterExit } from './restart-backoff.ts';
 import { BACKOFF_LOOK_MS, endUnhealthy } from './sync-containers.ts';
 
 export interface PodSyncHooks {
-  /** Called after every change to a Pod, its containers or a probe result.
-   *  After a failure, it is retried 10 to 15 s later. */
+  /** Called after every change to a Pod, its containers or a probe result. A
+   *  failed call is retried 10 to 15 s later. */
   readonly syncPod: (steps: PodSteps) => Work<void>;
   readonly afterExit?: AfterExit;
 }
@@ -37,9 +37,9 @@ export function customSync(
       ctx.log(`sync: ${keyOf(synced.pod)} requeued after error: ${words}`);
     }
     const hasActed = hasEnded || steps.hasActed;
-    // Starting something also counts as a change, even if no work is left. A
-    // sync function that takes one step per call still has to observe the
-    // result.
+    // Any action by the sync function also counts as a change, even if no work
+    // is left. A function that takes one step per call still has to see the
+    // result of its last step.
     if (steps.hasActed) services.pleg.expect(synced.uid);
     if (hasFailed || steps.hasFailed) {
       // Report in the status why containers could not be started.
@@ -54,8 +54,8 @@ export function customSync(
   };
 }
 
-/** Wraps a custom function that terminates a deleted Pod. It is called
- *  repeatedly until the Pod object is gone. */
+/** Wraps a custom function that terminates a deleted Pod. The function is
+ *  called repeatedly until the Pod object is gone. */
 export function customTermination(
   endPod: (steps: PodSteps) => Work<void>,
 ): NonNullable<KubeletExtensions['endPod']> {

@@ -1,8 +1,8 @@
 // Evicts Pods whose emptyDir volume exceeds its sizeLimit.
 // Upstream: emptyDirLimitEviction of pkg/kubelet/eviction/eviction_manager.go,
-// using the volume sizes from pkg/kubelet/server/stats. The messages are the
-// same. Different: volumes are measured only while a Pod on the node has such a
-// limit.
+// using the volume sizes from pkg/kubelet/server/stats. The messages match
+// upstream's. Unlike upstream, volumes are measured only while a Pod on the
+// node has a sizeLimit.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';

@@ -1,6 +1,7 @@
 // Ranks Pods for node-pressure eviction and builds the eviction message.
 // Upstream: pkg/kubelet/eviction/helpers.go (rankMemoryPressure,
-// rankDiskPressureFunc, evictionMessage). Uses the same order and messages.
+// rankDiskPressureFunc, evictionMessage). The order and messages match
+// upstream's.
 
 import { podRequests } from '../../machinery/api/pods.ts';
 import { bytesText, canonicalQuantity, wholeValue }

@@ -1,8 +1,8 @@
 // Eviction signals and thresholds: how much memory and disk a node has
 // available, and how much the kubelet tries to keep free.
-// Upstream: pkg/kubelet/eviction (helpers.go, defaults_linux.go). Uses the same
-// defaults. Not simulated: soft thresholds, inodes, process IDs, and a separate
-// disk for images.
+// Upstream: pkg/kubelet/eviction (helpers.go, defaults_linux.go). The defaults
+// match upstream's. Soft thresholds, inodes, process IDs and a separate disk
+// for images are not simulated.
 
 import { wholeValue } from '../../machinery/api/quantity.ts';
 

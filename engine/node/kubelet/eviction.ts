@@ -1,6 +1,7 @@
 // Evicts Pods, one at a time, when the node runs low on memory or disk.
-// Upstream: pkg/kubelet/eviction/eviction_manager.go. Different: it does not
-// poll while no threshold is met, and checks only when usage changes.
+// Upstream: pkg/kubelet/eviction/eviction_manager.go. Unlike upstream, this
+// polls only while a threshold is crossed. At other times, it checks only when
+// usage changes.
 
 import type { Process } from '../../kernel/process.ts';
 import type { Millis } from '../../machinery/api/meta.ts';

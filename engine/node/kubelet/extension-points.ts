@@ -1,7 +1,7 @@
 // Extension points that let custom code, such as a learner's, replace how the
 // kubelet handles a single Pod. Node status, Leases, volumes and polling of the
 // runtime always stay built in.
-// Upstream: has no such extension points. The real per-Pod sync is SyncPod of
+// Upstream has no such extension points. The real per-Pod sync is SyncPod of
 // pkg/kubelet/kubelet.go.
 
 import type { Call } from '../../kernel/call.ts';
@@ -47,7 +47,7 @@ export interface ProbeTarget {
   /** Whether the container has passed its startup probe, or has none. */
   readonly hasStarted: boolean;
   /** Whether probing should stop, because the container has exited or is about
-   *  to. */
+   *  to exit. */
   readonly isOver: boolean;
 }
 

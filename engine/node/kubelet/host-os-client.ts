@@ -1,7 +1,8 @@
 // The kubelet's access to its node's file system and resource usage: the
 // interface, and a client that implements it over the simulated network.
 // Upstream: the file system below /var/lib/kubelet and /etc/kubernetes, and
-// cadvisor. Different: usage is pushed when it changes rather than polled.
+// cadvisor. Unlike upstream, the node pushes usage changes to the kubelet,
+// which does not poll.
 
 import type { Call } from '../../kernel/call.ts';
 import type { Network, Stream } from '../../machinery/contract/component.ts';
@@ -42,8 +43,8 @@ export interface Host {
     deliver: (files: Files) => void,
     closed: () => void,
   ): Stream;
-  /** Delivers the machine's usage after each change. The stream closes when the
-   *  machine goes down. */
+  /** Delivers the node's resource usage after each change. The stream closes
+   *  when the node goes down. */
   usage(deliver: (usage: Usage) => void, closed: () => void): Stream;
 }
 

@@ -16,8 +16,8 @@ export const containerd: RuntimeProfile = {
   preparesAt: 'start',
   createMs: [10, 22],
   startMs: [50, 115],
-  // containerd's stopContainer waits on its caller's context, and returns when
-  // that context is canceled.
+  // containerd's stopContainer uses its caller's Go context, so it gives up
+  // when the caller cancels.
   killsForTheGone: false,
   wipesAfterReboot: false,
   objection: () => undefined,

@@ -1,10 +1,12 @@
 // The defaults, timing and error messages of CRI-O.
 // Upstream: cri-o 1.36 (server, internal/oci, internal/storage, pkg/config),
 // configured as in its packages: crun runs containers, and short image names
-// resolve to Docker Hub. CRI-O calls the OCI runtime when it creates a
-// container, whereas containerd only records metadata at that point, so the
-// create and start durations are containerd's recorded ones, swapped.
-// Different: messages omit the pointer addresses that Go prints for a map.
+// resolve to Docker Hub. Unlike upstream, messages omit the pointer addresses
+// that Go prints for a map.
+//
+// The create and start durations were recorded from containerd and are swapped
+// here. That is because CRI-O calls the OCI runtime when it creates a
+// container, whereas containerd only records metadata at that point.
 
 import { ApiError } from '../../../machinery/api/errors.ts';
 import type { PodMetadata } from '../../kubelet/cri.ts';
@@ -25,8 +27,8 @@ export const criO: RuntimeProfile = {
   preparesAt: 'create',
   createMs: [50, 115],
   startMs: [10, 22],
-  // CRI-O's StopLoopForContainer uses its own context, so it outlives its
-  // caller.
+  // CRI-O's StopLoopForContainer uses its own Go context, so it continues after
+  // the caller has gone away.
   killsForTheGone: true,
   wipesAfterReboot: true,
   objection: ({ memoryLimit = LEAST_MEMORY }) => (memoryLimit >= LEAST_MEMORY

@@ -1,8 +1,8 @@
 // The differences between container runtimes: names, defaults, error messages,
 // and which CRI call does what. The shared behavior is in runtime.ts.
-// Upstream: containerd and CRI-O are separate programs. Different: they share
-// one implementation here, because the kubelet can observe no other
-// differences.
+// Upstream: containerd and CRI-O are separate programs. Here, they share one
+// implementation, because the kubelet can observe only the differences listed
+// in this file.
 
 import type { ApiError } from '../../../machinery/api/errors.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
@@ -17,12 +17,12 @@ export interface RuntimeProfile {
   readonly version: RuntimeVersion;
   /** The socket on which the runtime listens. */
   readonly socket: string;
-  /** The handlers installed by default. The first runs Pods that specify
-   *  none. */
+  /** The runtime handlers installed by default. The first is used for Pods that
+   *  do not specify a handler. */
   readonly handlers: readonly [string, ...string[]];
-  /** Formats the error for a sandbox whose pause image cannot be pulled. If
-   *  set, the image is pulled for the first sandbox. Absent if the image ships
-   *  with the runtime. */
+  /** Formats the error for a Pod sandbox whose pause image cannot be pulled. If
+   *  this is set, the runtime pulls the pause image when it creates its first
+   *  sandbox. Absent if the image ships with the runtime. */
   readonly withoutPause?: (pod: PodMetadata, why: string) => string;
   /** The CRI call in which the runtime detects that a container's executable is
    *  missing. */
