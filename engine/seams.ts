@@ -1,6 +1,7 @@
-// Hooks for exercise harnesses: built-in components in which the learner's code
-// replaces one part. They are separate from realm.ts because a sandbox contains
-// every module that its harness imports, and many need none of these.
+// Exports variants of the built-in components in which the learner's code
+// replaces one part. Exercise harnesses use them to run that code. They are
+// kept out of realm.ts because an exercise's sandbox includes every module that
+// its harness imports, and many harnesses need none of these.
 
 import type { Work } from './kernel/realm.ts';
 import type { Component, ComponentContext, Reconcile }
@@ -82,7 +83,7 @@ export function kubeletWith(
 }
 
 /** Returns a ReplicaSet controller with the built-in informers and work queue.
- *  `begin` is called each time it starts, and returns the reconcile
+ *  `begin` is called each time the controller starts, and returns the reconcile
  *  function. */
 export function replicaSetControllerWith(
   begin: (ctx: ComponentContext) => Reconcile,
@@ -98,17 +99,16 @@ export function deploymentControllerWith(
   return deploymentControllerBy(customRollingStep(step));
 }
 
-/** Returns a built-in controller that uses work queues created by `make`. It is
- *  the Deployment controller in that controller's slot, and the ReplicaSet
- *  controller in any other. */
+/** Returns a built-in controller that uses work queues created by `make`. It
+ *  runs as the Deployment controller if it is installed under the name
+ *  'deployment-controller', and as the ReplicaSet controller otherwise. */
 export function controllerOnQueues(make: MakeQueue): Component {
   return (ctx) => (ctx.name === 'deployment-controller'
     ? deploymentController : replicaSetController)(withCustomQueues(ctx, make));
 }
 
-/** Returns a scheduler that makes each placement with the functions that
- *  `begin` returns. Queueing, assuming, binding and eviction are the built-in
- *  ones. */
+/** Returns a scheduler that chooses nodes with the functions that `begin`
+ *  returns. The built-in code still queues, assumes, binds and evicts Pods. */
 export function schedulerWithDecisions(
   begin: (ctx: ComponentContext) => SchedulerDecisions,
 ): Component {

@@ -46,8 +46,8 @@ export function* reachFromTerminal(
   return { ...delivery, address: ip };
 }
 
-/** Sends a packet to the cluster. Returns undefined if its host does not
- *  resolve. */
+/** Sends a packet to the cluster. Returns undefined if the destination host
+ *  name does not resolve. */
 function* send(
   { network }: ServerContext,
   packet: Packet,

@@ -1,6 +1,6 @@
 // The user's terminal: runs command lines in a shell that includes kubectl.
-// Upstream: bash on the user's workstation. Here, it is BusyBox's shell and
-// programs. Files persist from one command line to the next.
+// Upstream: bash on the user's workstation. Here, the shell and programs are
+// BusyBox's. Files persist from one command line to the next.
 
 import type { Call } from '../kernel/call.ts';
 import type { Process } from '../kernel/process.ts';
@@ -77,8 +77,8 @@ export function terminal(ctx: TerminalContext, ports: LocalPorts): LineRunner {
   const variables = new Map([['HOME', HOME]]);
   return {
     *run(line, runKubectl) {
-      // Each line has its own runner, so that it interrupts only its own
-      // commands.
+      // Each command line has its own kubectl runner, so that interrupting one
+      // line does not affect the others.
       runners.set(`line ${line.id}`, runKubectl);
       yield* saveFiles(container, line);
       return yield* typed(container, variables, line);
@@ -117,7 +117,7 @@ function* typed(
   return { ...printed, code: code ?? 0 };
 }
 
-/** Writes the files that were passed with a line to the home directory. */
+/** Writes the files that accompany a command line to the home directory. */
 function* saveFiles(
   container: Container,
   { files }: TypedLine,
@@ -133,8 +133,8 @@ function* saveFiles(
   }
 }
 
-/** Returns the contents of all files under a folder, keyed by relative path,
- *  which is the form that kubectl takes. */
+/** Returns the contents of all files under a folder, keyed by relative path.
+ *  The simulated kubectl takes its files in this form. */
 function filesBelow(
   files: FileTree,
   folder: string,

@@ -1,6 +1,6 @@
 // Tracks the leaders and followers among control plane replicas by reading the
-// run's journal. It reports what each replica believes, so there can be two
-// leaders at once.
+// simulation's event log. Each replica's role is the one that it believes it
+// has, so there can be two leaders at once.
 
 import type { EntryOf, JournalEntry } from '../machinery/contract/journal.ts';
 import { machineOfReplica, SAID, withoutMachine }
@@ -40,8 +40,8 @@ export class Leaders {
       .sort((a, b) => (place(a) < place(b) ? -1 : 1));
   }
 
-  /** Processes the next journal entry. Returns whether it concerned a
-   *  replica. */
+  /** Processes the next entry of the simulation's event log. Returns true if
+   *  the entry concerned a replica. */
   read(entry: JournalEntry): boolean {
     if (entry.kind === 'fault') return this.#fault(entry);
     const name = entry.actor;

@@ -1,8 +1,8 @@
 // Tracks the images on the node's disk, and garbage collects unused ones when
 // the disk fills up.
-// Upstream: pkg/kubelet/images/image_gc_manager.go. Uses the same order and
-// messages. Different: an image's age counts from its pull, not from when it is
-// first detected.
+// Upstream: pkg/kubelet/images/image_gc_manager.go. The removal order and
+// messages match upstream's. Unlike upstream, an image's age counts from its
+// pull, not from when the kubelet first detects it.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
@@ -10,8 +10,8 @@ import type { Millis } from '../../machinery/api/meta.ts';
 import type { KubeletContext } from './context.ts';
 import type { Image } from './cri.ts';
 
-/** The minimum age for removing an image, since a container may be about to use
- *  a new one. */
+/** Images younger than this are never removed, because a container may be about
+ *  to use them. */
 const AGE_MS_MIN: Millis = 120_000;
 
 interface Stored {
@@ -89,7 +89,7 @@ export class ImageGc {
   }
 }
 
-/** Compares times. Subtraction would give NaN for two that are -Infinity. */
+/** Compares two times. Subtraction would give NaN if both are -Infinity. */
 function compare(a: Millis, b: Millis): number {
   return a === b ? 0 : a < b ? -1 : 1;
 }

@@ -1,8 +1,8 @@
 // Decides which of a Pod's init containers and sidecars to start or kill.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go
-// (computeInitContainerActions). Like upstream, it scans backward from the last
-// init container, because all completed ones but the last may have been
-// removed.
+// (computeInitContainerActions). Like upstream, this scans backward from the
+// last init container. Of the init containers that have completed, all but the
+// latest may already have been removed.
 
 import { isSidecar } from '../../machinery/api/pods.ts';
 import type * as v1 from '../../machinery/api/v1.ts';

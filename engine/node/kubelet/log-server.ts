@@ -1,7 +1,7 @@
 // Serves the logs of this node's containers, as for `kubectl logs`.
 // Upstream: pkg/kubelet/kubelet_pods.go (GetKubeletContainerLogs) and
-// pkg/kubelet/kuberuntime/logs. Returns the same errors. Different: a client
-// follows a log by requesting it again from its last position.
+// pkg/kubelet/kuberuntime/logs. The errors match upstream's. Unlike upstream, a
+// client follows a log by polling from the last position that it read.
 
 import type { Process } from '../../kernel/process.ts';
 import { badRequest, isNotFound } from '../../machinery/api/errors.ts';
@@ -63,13 +63,14 @@ function sinceOf(
   if (sinceSeconds === undefined && sinceTime === undefined) return undefined;
   const since = sinceSeconds === undefined
     ? parseTime(sinceTime!) : parseTime(now) - sinceSeconds * 1_000;
-  // The final Z is cut off, so that a line with exactly this time sorts after
-  // it.
+  // Drop the final Z, so that a log line with exactly this timestamp sorts
+  // after the returned string.
   return formatMicroTime(since).slice(0, -1);
 }
 
-/** Returns the ID of the container whose log is requested: the current one or,
- *  with `previous`, the one before it. Throws BadRequest if there is none. */
+/** Returns the ID of the container whose log is requested. That is the current
+ *  instance, or the previous instance if `previous` is set. Throws BadRequest
+ *  if there is no such instance. */
 function containerIdOf(
   status: v1.PodStatus,
   { pod, container, previous = false }: LogRequest['log'],

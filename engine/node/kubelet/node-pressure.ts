@@ -50,7 +50,7 @@ export function evictionHost(
 }
 
 /** If disk usage has reached --image-gc-high-threshold, removes unused images
- *  until it is down to --image-gc-low-threshold. */
+ *  until usage is down to --image-gc-low-threshold. */
 export function* clearImages(
   { ctx, images: { stock } }: PodServices,
   { name, flags }: NodeIdentity,

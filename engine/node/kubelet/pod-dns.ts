@@ -2,8 +2,9 @@
 // provides default versions of both files, so the kubelet writes them only if
 // the Pod's spec customizes them.
 // Upstream: pkg/kubelet/kubelet_pods.go (GeneratePodHostNameAndDomain,
-// makeHostsMount) and network/dns/dns.go. The contents are the same. Different:
-// resolv.conf is also a mount, and the node's own resolv.conf never varies.
+// makeHostsMount) and network/dns/dns.go. The file contents match upstream's.
+// Unlike upstream, resolv.conf is also a mount, and the node's own resolv.conf
+// never varies.
 
 import type * as v1 from '../../machinery/api/v1.ts';
 import type { ComponentContext } from '../../machinery/contract/component.ts';
@@ -20,7 +21,8 @@ const DOMAIN = `svc.${CLUSTER_DOMAIN}`;
 /** The maximum length of a Pod's hostname. */
 const LENGTH_MAX = 63;
 
-/** The resolv.conf of a kind node, which cannot resolve cluster names. */
+/** The node's own resolv.conf, as in a kind cluster. It cannot resolve cluster
+ *  names. */
 const OF_NODE: ResolvConf = {
   nameservers: [NODE_DNS], searches: [], options: ['ndots:0'],
 };

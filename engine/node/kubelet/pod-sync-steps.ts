@@ -1,7 +1,7 @@
 // The building blocks for a custom Pod sync function. Each step makes one call
 // to the container runtime and records the same Events as the kubelet.
-// Upstream: the steps of SyncPod in pkg/kubelet/kuberuntime. Makes the same
-// calls.
+// Upstream: the steps of SyncPod in pkg/kubelet/kuberuntime. The CRI calls
+// match upstream's.
 
 import type { Call } from '../../kernel/call.ts';
 import type { Process } from '../../kernel/process.ts';
@@ -40,7 +40,7 @@ export interface PodContainer {
   readonly name: string;
   readonly state: 'created' | 'running' | 'exited';
   /** The exit code, and whether the container will be restarted. Both are set
-   *  only after it has exited. */
+   *  only after the container has exited. */
   readonly exitCode?: number;
   readonly restart?: 'now' | 'later' | 'never';
   /** How many earlier instances of this container the Pod has had. */
@@ -57,8 +57,8 @@ export interface PodNow {
 
 export interface StepOptions {
   readonly exits: Exits;
-  /** True if the Pod is terminating, in which case its last sandbox is
-   *  inspected even after it has stopped. */
+  /** True if the Pod is terminating. The Pod's last sandbox is then inspected
+   *  even if that sandbox has stopped. */
   readonly isEnding?: boolean;
   /** Decides whether to restart a container. Defaults to the kubelet's
    *  logic. */
@@ -68,7 +68,8 @@ export interface StepOptions {
 export class PodSteps {
   /** The time until the earliest container restart backoff expires. */
   waitMs: Millis | undefined;
-  /** Whether a step has changed anything, and whether one has failed. */
+  /** Whether any step has changed something, and whether any step has
+   *  failed. */
   hasActed = false;
   hasFailed = false;
   readonly #services: PodServices;
@@ -183,8 +184,8 @@ export class PodSteps {
     });
   }
 
-  /** Like `tell`, but resolves only after the API server has stored the
-   *  status. */
+  /** Writes the Pod's status like `tell`, but resolves only after the API
+   *  server has stored it. */
   told(told: ReportedStatus): Call<void> {
     return this.#begin(function* (this: PodSteps): Process {
       this.tell(told);
@@ -372,8 +373,8 @@ export class PodSteps {
     return this.#failed(container, { reason, message });
   }
 
-  /** Records a start failure, which the container's status shows until it
-   *  runs. */
+  /** Records a start failure. The container's status shows the failure until
+   *  the container runs. */
   #failed({ name }: v1.Container, failure: StartFailure): ApiError {
     this.#synced.failures.set(name, failure);
     return new ApiError(failure.reason, failure.message);
@@ -381,8 +382,8 @@ export class PodSteps {
 }
 
 /** Returns the attempt number for the next container with this name. If the
- *  latest one has not exited, its number is reused, so that the runtime rejects
- *  the duplicate. */
+ *  latest container has not exited, returns that container's number, so that
+ *  the runtime rejects the duplicate. */
 function attemptOf(runtime: RuntimePod, name: string): number {
   const now = newestOf(runtime, name);
   if (now === undefined) return 0;

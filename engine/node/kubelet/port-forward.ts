@@ -1,6 +1,6 @@
 // Handles port-forward connections that the API server proxies to a Pod.
-// Upstream: pkg/kubelet/server (getPortForward) and its streaming. Different:
-// each connection carries one request and one reply.
+// Upstream: pkg/kubelet/server (getPortForward) and its streaming. Unlike
+// upstream, each connection carries only one request and one reply.
 
 import type { Process } from '../../kernel/process.ts';
 import { ApiError } from '../../machinery/api/errors.ts';

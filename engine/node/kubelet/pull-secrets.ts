@@ -1,7 +1,7 @@
 // Checks that a Pod's imagePullSecrets exist. Their contents are ignored,
 // because the simulated registry does not authenticate clients.
-// Upstream: getPullSecretsForPod of pkg/kubelet/kubelet_pods.go. Records the
-// same Event.
+// Upstream: getPullSecretsForPod of pkg/kubelet/kubelet_pods.go. The Event
+// matches upstream's.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';

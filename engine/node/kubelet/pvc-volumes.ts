@@ -1,7 +1,7 @@
 // Resolves a Pod's PersistentVolumeClaim to a directory on the node.
 // Upstream: pkg/kubelet/volumemanager/populator (getPVCExtractPV). The messages
-// are the same. Different: network storage is simulated by a separate directory
-// on each node.
+// match upstream's. Network storage is simulated by a separate directory on
+// each node.
 
 import type { Process } from '../../kernel/process.ts';
 import { isNotFound } from '../../machinery/api/errors.ts';

@@ -1,6 +1,6 @@
 // Applies an in-place resize to a Pod's running containers.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go (doPodResizeAction).
-// Simpler: only the memory limit has any effect.
+// Unlike upstream, only the memory limit has any effect.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';

@@ -1,8 +1,8 @@
 // Admits and tracks in-place resizes of running Pods.
 // Upstream: pkg/kubelet/allocation (allocation_manager.go) and
-// pkg/kubelet/events (pod_resize messages). Uses the same conditions, Events
-// and messages. Different: deferred resizes are retried when a Pod leaves the
-// node, not on a timer.
+// pkg/kubelet/events (pod_resize messages). The conditions, Events and messages
+// match upstream's. Unlike upstream, deferred resizes are retried when a Pod
+// leaves the node, not on a timer.
 
 import { isEqual } from '../../machinery/api/equal.ts';
 import { offered, podRequests } from '../../machinery/api/pods.ts';
@@ -93,8 +93,8 @@ export class Resizes {
     if (error === undefined) underWay.left.delete(container);
   }
 
-  /** Completes the resize if all containers have been resized. Returns whether
-   *  it did. */
+  /** Completes the resize if all containers have been resized. Returns true if
+   *  the resize was completed. */
   finish(pod: v1.Pod): boolean {
     const { uid } = pod.metadata;
     if (this.#underWay.get(uid)?.left.size !== 0) return false;

@@ -1,8 +1,8 @@
 // Implements RestartAllContainers: when one container exits, all of the Pod's
 // containers, including init containers, restart in the same sandbox.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go
-// (getContainersToReset) and pkg/kubelet/status/generate.go. Uses the same
-// order, condition and messages.
+// (getContainersToReset) and pkg/kubelet/status/generate.go. The order, the Pod
+// condition and the messages match upstream's.
 
 import type { Process } from '../../kernel/process.ts';
 import { conditionOf } from '../../machinery/api/conditions.ts';

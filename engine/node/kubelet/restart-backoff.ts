@@ -1,8 +1,8 @@
 // Decides whether and when to restart a container, based only on its exit
 // history.
 // Upstream: pkg/kubelet/kuberuntime (doBackOff) and ShouldContainerBeRestarted
-// of pkg/kubelet/container/helpers.go. Different: the backoff is computed from
-// the list of exits, whereas upstream stores the current backoff.
+// of pkg/kubelet/container/helpers.go. Here, the backoff is computed from the
+// list of exits, whereas upstream stores the current backoff.
 
 import type { Millis } from '../../machinery/api/meta.ts';
 import { isSidecar } from '../../machinery/api/pods.ts';

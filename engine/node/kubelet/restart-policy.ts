@@ -1,6 +1,6 @@
 // Decides whether an exited container restarts, based on its
 // restartPolicyRules, then its own restartPolicy, then the Pod's.
-// Upstream: pkg/api/v1/pod/util.go (ContainerShouldRestart). Behaves the same.
+// Upstream: pkg/api/v1/pod/util.go (ContainerShouldRestart).
 
 import { isSidecar } from '../../machinery/api/pods.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
@@ -16,7 +16,7 @@ export function restartsAfter(
 }
 
 /** Returns the first restart rule that matches the exit code. Every rule causes
- *  a restart, either of this container or of all of them. */
+ *  a restart, either of this container or of all the Pod's containers. */
 export function matchingRule(
   { restartPolicy, restartPolicyRules }: v1.Container,
   exitCode: number,

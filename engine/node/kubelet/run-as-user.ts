@@ -1,7 +1,8 @@
 // Determines which user a container runs as, and enforces runAsNonRoot.
 // Upstream: pkg/kubelet/kuberuntime/security_context_others.go
-// (verifyRunAsNonRoot). Uses the same messages. Different: an image whose user
-// is unknown to the simulator always passes the check.
+// (verifyRunAsNonRoot). The messages match upstream's. Unlike upstream, an
+// image always passes the check if the simulator does not know the image's
+// user.
 
 import type { Process } from '../../kernel/process.ts';
 import type * as v1 from '../../machinery/api/v1.ts';

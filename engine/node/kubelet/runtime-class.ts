@@ -1,7 +1,7 @@
 // Resolves a Pod's RuntimeClass to a handler of the node's container runtime.
-// Upstream: pkg/kubelet/runtimeclass. Different: the RuntimeClass is fetched
-// when a Pod's sandbox is created, whereas the real kubelet watches all of
-// them.
+// Upstream: pkg/kubelet/runtimeclass. Here, the RuntimeClass is fetched when a
+// Pod's sandbox is created, whereas the real kubelet watches all
+// RuntimeClasses.
 
 import type { Process } from '../../kernel/process.ts';
 import { ApiError } from '../../machinery/api/errors.ts';

@@ -1,8 +1,8 @@
 // Builds the environment variables, such as WEB_SERVICE_HOST, that describe the
 // Services that exist when a container starts.
 // Upstream: pkg/kubelet/envvars, and getServiceEnvVarMap of kubelet_pods.go.
-// Sets the same variables. Different: the kubelet starts watching Services only
-// when it gets its first Pod, which saves a watch on empty nodes.
+// The variables match upstream's. Unlike upstream, the kubelet does not watch
+// Services until it gets its first Pod. This saves a watch on empty nodes.
 
 import type { Process } from '../../kernel/process.ts';
 import { isApiError } from '../../machinery/api/errors.ts';
@@ -15,7 +15,8 @@ import { MissingObject } from './object-cache.ts';
 
 type Variables = Record<string, string>;
 
-/** Every container gets the variables for this Service, in any namespace. */
+/** Every container gets the variables for this Service, whichever namespace its
+ *  Pod is in. */
 const API_SERVICE = 'default/kubernetes';
 const WITH_ADDRESS = { fieldSelector: 'spec.clusterIP!=None' };
 
@@ -45,7 +46,8 @@ export class ServiceVariables {
     return variables;
   }
 
-  /** Lists Services directly, because the informer may be waiting to retry. */
+  /** Lists Services from the API server directly, because the informer may be
+   *  waiting to retry its own list call. */
   *#ask(): Process<readonly v1.Service[]> {
     try {
       return (yield* this.#ctx.client.services.list(WITH_ADDRESS)).items;

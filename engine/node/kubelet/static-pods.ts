@@ -1,8 +1,8 @@
 // Static Pods, which the kubelet runs from manifest files on the node rather
-// than from the API server. For each one, it creates a mirror Pod in the API
-// server.
+// than from the API server. The kubelet creates a mirror Pod in the API server
+// for each static Pod.
 // Upstream: pkg/kubelet/config (file.go, common.go) and pkg/kubelet/pod
-// (mirror_client.go). Uses the same names, annotations and rules.
+// (mirror_client.go). The names, annotations and rules match upstream's.
 
 import type { Process } from '../../kernel/process.ts';
 import { isAlreadyExists, isApiError, isNotFound }
@@ -29,13 +29,13 @@ export type ReadManifest = (text: string) => readonly unknown[];
 
 export interface StaticPodsHost {
   readonly nodeName: string;
-  /** Returns the Node object from the API server, which owns the mirror
-   *  Pods. */
+  /** Returns this node's Node object, as stored in the API server. The Node is
+   *  the owner of the mirror Pods. */
   node(): v1.Node | undefined;
   add(pod: v1.Pod): void;
   remove(pod: v1.Pod): void;
-  /** Called when a static Pod has a new mirror Pod, so its status must be
-   *  written again. */
+  /** Called when a static Pod has a new mirror Pod. The Pod's status must then
+   *  be written again. */
   mirrored(uid: string): void;
 }
 
@@ -77,8 +77,8 @@ export class StaticPods {
     return own === undefined ? pod : this.#mirrors.get(keyOf(pod));
   }
 
-  /** Handles a watch event for a mirror Pod. Deletes the mirror if its manifest
-   *  has changed or been removed. */
+  /** Handles a watch event for a mirror Pod. Deletes the mirror Pod if the
+   *  static Pod's manifest has changed or been removed. */
   observe(mirror: v1.Pod): void {
     const key = keyOf(mirror);
     const before = this.#mirrors.get(key);
@@ -192,8 +192,8 @@ export class StaticPods {
     this.#ctx.spawn('mirror pods', () => this.#create(pod));
   }
 
-  /** Creates a mirror Pod, retrying until it exists or its manifest is
-   *  removed. */
+  /** Creates a mirror Pod. Retries until the mirror Pod exists or the static
+   *  Pod's manifest is removed. */
   *#create(pod: v1.Pod): Process {
     const { client, clock } = this.#ctx;
     const { uid, name, namespace = '', labels, annotations } = pod.metadata;

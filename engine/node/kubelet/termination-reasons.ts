@@ -1,7 +1,7 @@
-// The reasons for which the kubelet terminates a Pod that was not deleted: it
-// exceeded activeDeadlineSeconds, or the node needs its resources.
+// The reasons why the kubelet terminates a Pod that was not deleted: the Pod
+// exceeded activeDeadlineSeconds, or the node needs the Pod's resources.
 // Upstream: pkg/kubelet/active_deadline.go, and the status passed to killPodNow
-// (pkg/kubelet/pod_workers.go). Uses the same reasons and messages.
+// (pkg/kubelet/pod_workers.go). The reasons and messages match upstream's.
 
 import type { Millis } from '../../machinery/api/meta.ts';
 import { parseTime } from '../../machinery/api/time.ts';
@@ -25,8 +25,8 @@ export const DEADLINE_EXCEEDED: Termination = {
   message: 'Pod was active on the node longer than the specified deadline',
 };
 
-/** Returns the milliseconds until activeDeadlineSeconds expires, which is
- *  negative once it has. */
+/** Returns the milliseconds until activeDeadlineSeconds expires. The result is
+ *  negative after the deadline. */
 export function msToDeadline(
   { spec: { activeDeadlineSeconds } }: v1.Pod,
   startTime: string | undefined,

@@ -1,7 +1,7 @@
 // Generates the files in configMap, secret, downwardAPI and projected volumes.
-// Upstream: pkg/volume/{configmap,secret,downwardapi,projected}. Produces the
-// same files. Different: a service account token is a placeholder string that
-// is never verified.
+// Upstream: pkg/volume/{configmap,secret,downwardapi,projected}. The files
+// match upstream's, except that a service account token is a placeholder string
+// that is never verified.
 
 import type { Process } from '../../kernel/process.ts';
 import { remembering } from '../../machinery/base/memo.ts';
@@ -113,7 +113,7 @@ function addDownward(
   }
 }
 
-/** Returns the files that a subPath mounts, which is one file or a
+/** Returns the files that a subPath mounts. The subPath can name one file or a
  *  directory. */
 export function filesBelow(files: Files, subPath: string): Files {
   const at = rooted(subPath);

@@ -1,8 +1,9 @@
 // The NetworkPolicy agent watches policies, Pods and Namespaces, and keeps its
 // node's packet filters up to date. Kubernetes itself only stores policies.
 // Enforcing them is the network plugin's job.
-// Upstream: Calico's Felix, or kube-network-policies. Different: it starts with
-// the cluster's first policy, and rewrites all filters on every change.
+// Upstream: Calico's Felix, or kube-network-policies. Unlike those, this agent
+// starts only when the cluster gets its first NetworkPolicy, and rewrites all
+// filters on every change.
 
 import type { Process } from '../../kernel/process.ts';
 import { isEqual } from '../../machinery/api/equal.ts';
@@ -23,7 +24,7 @@ export interface NetworkPolicyContext extends ComponentContext {
   readonly firewall: Firewall;
 }
 
-/** The minimum pause between syncs. It is much shorter than sandbox creation,
+/** The minimum pause between syncs. Creating a Pod sandbox takes much longer,
  *  so a new Pod's filter is installed before the Pod starts. */
 const PAUSE_MS: Millis = 10;
 /** The resync interval, which restores the filters if the node has lost

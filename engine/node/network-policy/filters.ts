@@ -1,9 +1,9 @@
 // Compiles NetworkPolicies into packet filters, resolving selectors to Pod IPs
 // and named ports to numbers.
 // Upstream: the comments of api/networking/v1/types.go, and
-// test/e2e/network/netpol. Where these leave the behavior to the plugin, this
-// follows Calico: a hostNetwork Pod counts as its node, and an ipBlock can
-// match Pod IPs.
+// test/e2e/network/netpol. Where upstream leaves the behavior to the network
+// plugin, this code follows Calico: a hostNetwork Pod counts as its node, and
+// an ipBlock can match Pod IPs.
 
 import { defined } from '../../machinery/api/defined.ts';
 import { keyOf } from '../../machinery/api/key.ts';
@@ -81,7 +81,8 @@ class Compiler {
   }
   // #endregion guard
 
-  /** Compiles one rule. Named ports are resolved against the Pod `server`. */
+  /** Compiles one rule. Named ports are looked up in `server`, the Pod that
+   *  receives the connection. */
   #allowance(rule: Rule, server?: v1.Pod): Allowance {
     return defined({
       policy: rule.policy.metadata.name,

@@ -5,8 +5,8 @@ import type { Html } from './html.ts';
 /** Matches the template hash and random suffix in a Pod name. Only the suffix
  *  differs among the Pods of one ReplicaSet. */
 const HASH = /-[a-z0-9]{8,10}-([a-z0-9]{5})$/;
-/** How many trailing characters a truncated name keeps, to stay
- *  distinguishable. */
+/** How many trailing characters a truncated name keeps, so that similar names
+ *  can still be told apart. */
 const END = 5;
 
 /** Shortens a name to `lengthMax`, so that 'pod/web-6484466965-2659j' becomes

@@ -1,6 +1,6 @@
 // Computes the hashes that kube-proxy uses in its chain names.
 // Upstream: portProtoHash of pkg/proxy/iptables and hashAndTruncate of
-// pkg/proxy/nftables. Produces the same hashes.
+// pkg/proxy/nftables. The hashes match upstream's.
 
 import { sha256 } from '../../machinery/formats/sha256.ts';
 

@@ -1,6 +1,6 @@
-// A mode-independent description of one Service port's rules: which addresses
-// lead to which chains of endpoints. The iptables, nftables and IPVS output is
-// rendered from it.
+// Describes one Service port's rules independently of the proxy mode: which
+// addresses lead to which chains of endpoints. The iptables, nftables and IPVS
+// output is rendered from this description.
 // Upstream: the start of the loop over Services in each mode's syncProxyRules.
 
 import { isInRange } from '../../machinery/packets/address-range.ts';
@@ -46,7 +46,8 @@ export interface Line {
 
 export interface Layout {
   readonly doors: readonly Frontend[];
-  /** The endpoints for each traffic policy that is in use and has any. */
+  /** The endpoints for each traffic policy. A policy is omitted if it is unused
+   *  or has no endpoints. */
   readonly chains: ReadonlyMap<Policy, readonly Target[]>;
   /** The endpoints of all chains, deduplicated. */
   readonly targets: readonly Target[];
@@ -58,8 +59,8 @@ export interface Layout {
   readonly sources: readonly string[] | undefined;
 }
 
-/** The maximum number of skipped probability rules that a trace shows before
- *  the one that matched. */
+/** A request trace shows the probability rule that matched, and at most this
+ *  many of the rules that were tried before it. */
 const PASSED_MAX = 3;
 
 export function layoutOf(rules: ServiceRules, nodeIP: string): Layout {
@@ -98,9 +99,9 @@ function doorsOf(rules: ServiceRules, nodeIP: string): readonly Frontend[] {
   ];
 }
 
-/** Returns the allowed source ranges. If they include the node, the load
- *  balancer IPs are added, because a node that holds such an IP uses it as its
- *  source address. */
+/** Returns the allowed source ranges. If the ranges include the node's IP, the
+ *  load balancer IPs are allowed too. A node that holds a load balancer IP uses
+ *  that IP as its source address. */
 function sourcesOf(
   { sourceRanges, loadBalancerIPs }: ServiceRules,
   nodeIP: string,
@@ -120,8 +121,8 @@ export function isAimedAt({ via, ip }: Frontend, hop: RuleHop): boolean {
     && (via === 'node port' || hop.aimedAt === ip);
 }
 
-/** Returns whether a connection hit the reject or drop rule that this Service
- *  address has when there are no endpoints for it. */
+/** Returns whether a connection hit this Service address's reject or drop rule.
+ *  That rule exists when the address has no endpoints. */
 export function isStoppedAt(door: Frontend, hop: RuleHop): boolean {
   return isAimedAt(door, hop) && hop.part === door.policy;
 }
@@ -140,9 +141,9 @@ export function isChosen(target: Target, hop: RuleHop): boolean {
   return taken !== undefined && addressOf(taken) === addressOf(target);
 }
 
-/** Returns whether a trace should show probability rule `place` of `count`:
- *  either it matched, or it is one of the last few that were tried before the
- *  match. */
+/** Returns whether a request trace should show the probability rule at index
+ *  `place`, out of `count` rules. The trace shows the rule that matched and the
+ *  last few rules that were tried before it. */
 export function isDrawnAt(place: number, count: number, hop: RuleHop): boolean {
   const { by, chosen = count - 1 } = hop;
   return by !== 'affinity' && place <= chosen && place >= chosen - PASSED_MAX;

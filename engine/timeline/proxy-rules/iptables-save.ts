@@ -1,8 +1,8 @@
 // Renders `iptables-save` output for a node whose kube-proxy is in iptables
 // mode.
-// Upstream: iptables-save 1.8.9 with the rules of pkg/proxy/iptables. Produces
-// the same lines, minus the timestamp comments. Different: Services are ordered
-// by their last change, whereas upstream's order comes from a Go map.
+// Upstream: iptables-save 1.8.9 with the rules of pkg/proxy/iptables. The
+// output matches upstream's, but has no timestamp comments. Services are
+// ordered by their last change, whereas upstream's order comes from a Go map.
 
 import type { ServiceRules } from '../../machinery/packets/service-rules.ts';
 import { comment, IptablesPort } from './iptables-service-port.ts';
@@ -15,8 +15,8 @@ interface Table {
   /** The built-in chains (netfilter hooks), in the order in which they are
    *  printed. */
   readonly hooks: Chains;
-  /** The chains that kube-proxy always creates. Per-Service rules are printed
-   *  before their fixed rules. */
+  /** The chains that kube-proxy always creates, with their fixed rules. In each
+   *  chain, the per-Service rules are printed before the fixed rules. */
   readonly own: Chains;
 }
 

@@ -1,6 +1,7 @@
 // Generates the rules for one Service port, as `iptables-save` prints them.
-// Upstream: syncProxyRules of pkg/proxy/iptables. Produces the same lines.
-// Different: rule comments are kept even with more than 1,000 endpoints.
+// Upstream: syncProxyRules of pkg/proxy/iptables. The output matches
+// upstream's, except that rule comments are kept even with more than 1,000
+// endpoints.
 
 import { isInRange } from '../../machinery/packets/address-range.ts';
 import { CLUSTER_CIDR, isPodAddress }
@@ -84,8 +85,8 @@ export class IptablesPort {
   }
 
   /** Adds the rules for loadBalancerSourceRanges. The nat table cannot drop
-   *  packets, so other sources pass through untranslated and the filter table
-   *  drops them. */
+   *  packets, so it leaves packets from disallowed sources untranslated, and
+   *  the filter table drops them. */
   #firewall(): void {
     const { sources, doors } = this.#layout;
     if (sources === undefined) return;

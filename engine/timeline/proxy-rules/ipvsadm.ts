@@ -1,7 +1,7 @@
 // Renders `ipvsadm -Ln` output for a node whose kube-proxy is in IPVS mode.
-// Upstream: ipvsadm with the rules of pkg/proxy/ipvs. Not verified against real
-// output. Different: connection counts are always zero, and the mode's ipsets
-// and iptables rules are omitted.
+// Upstream: ipvsadm with the rules of pkg/proxy/ipvs. This has not been
+// verified against real output. Unlike upstream, connection counts are always
+// zero, and IPVS mode's ipsets and iptables rules are omitted.
 
 import type { ServiceRules } from '../../machinery/packets/service-rules.ts';
 import { addressOf, isAimedAt, isChosen, layoutOf } from './chain-layout.ts';

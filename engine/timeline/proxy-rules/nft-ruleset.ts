@@ -1,9 +1,9 @@
 // Renders `nft list ruleset` output for a node whose kube-proxy is in nftables
 // mode.
-// Upstream: nft 1.0.6 with the rules of pkg/proxy/nftables. Produces the same
-// lines for the IPv4 table. Different: Service chains are ordered by their last
-// change, stale empty chains do not linger, and affinity sets are printed
-// without their elements.
+// Upstream: nft 1.0.6 with the rules of pkg/proxy/nftables. The output matches
+// upstream's for the IPv4 table, with three exceptions. Service chains are
+// ordered by their last change, stale empty chains do not linger, and affinity
+// sets are printed without their elements.
 
 import { CLUSTER_CIDR } from '../../machinery/packets/addresses.ts';
 import type { ServiceRules } from '../../machinery/packets/service-rules.ts';

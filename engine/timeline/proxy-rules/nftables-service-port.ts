@@ -1,6 +1,7 @@
 // Generates the map elements and chains for one Service port, as `nft list
 // ruleset` prints them.
-// Upstream: syncProxyRules of pkg/proxy/nftables. Produces the same lines.
+// Upstream: syncProxyRules of pkg/proxy/nftables. The output matches
+// upstream's.
 
 import { CLUSTER_CIDR, isPodAddress }
   from '../../machinery/packets/addresses.ts';

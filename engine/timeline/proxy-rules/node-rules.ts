@@ -1,5 +1,5 @@
-// Reconstructs one node's proxy rules from the run's journal, and renders them
-// in the format of its kube-proxy mode.
+// Reconstructs one node's proxy rules from the simulation's event log, and
+// renders them in the format of the node's kube-proxy mode.
 
 import type * as discoveryv1 from '../../machinery/api/discoveryv1.ts';
 import type * as v1 from '../../machinery/api/v1.ts';
@@ -33,7 +33,8 @@ export class NodeRules {
     this.#node = node;
   }
 
-  /** Processes the next journal entry. Entries must be passed in order. */
+  /** Processes the next entry of the simulation's event log. Entries must be
+   *  passed in order. */
   read(entry: JournalEntry): void {
     if (entry.kind === 'stored') this.#stored(entry);
     if (entry.kind === 'rules' && entry.node === this.#node) {

@@ -1,5 +1,5 @@
-// The cluster history needed to explain a request's path: who had each IP
-// address, what the EndpointSlices contained, and which faults were active.
+// The cluster history needed to explain a request's path: which object had each
+// IP address, what the EndpointSlices contained, and which faults were active.
 
 import type { Micros } from '../../kernel/time.ts';
 import type * as discoveryv1 from '../../machinery/api/discoveryv1.ts';
@@ -82,7 +82,8 @@ export class ClusterHistory {
   readonly routes = new Histories<boolean>();
   readonly #slices = new Map<Key, Map<Key, discoveryv1.EndpointSlice>>();
 
-  /** Processes the next journal entry. Entries must be passed in order. */
+  /** Processes the next entry of the simulation's event log. Entries must be
+   *  passed in order. */
   read(entry: JournalEntry): void {
     const { at } = entry;
     if (entry.kind === 'stored') this.#stored(entry);

@@ -28,15 +28,15 @@ export function askWords(
   return `${short(pod)} asks for the name ${name}: ${end}.`;
 }
 
-/** Returns whether the last query never reached a DNS server, in which case its
- *  network path explains the failure. */
+/** Returns whether the last query never reached a DNS server. If so, the
+ *  query's network path explains the failure. */
 export function isUnheard({ questions = [] }: AsksHop): boolean {
   const result = questions.at(-1)?.result;
   return result === 'timeout' || result === 'refused';
 }
 
-/** Lists the DNS queries, and explains why the name did not resolve if the
- *  run's journal shows the cause. */
+/** Lists the DNS queries. Also explains why the name did not resolve, if the
+ *  simulation's event log shows the cause. */
 export function askReason(moment: Snapshot, hop: AsksHop): string | undefined {
   const { questions = [], way = [], addresses } = hop;
   if (questions.length === 0) {

@@ -1,5 +1,5 @@
-// The data that a diagram of a request trace needs in addition to the messages:
-// the endpoints that a rule chose from, and the state of the nodes and Pods.
+// Extra data for drawing a request trace as a diagram: the endpoints that a
+// kube-proxy rule chose from, and the state of the nodes and Pods.
 
 import { defined } from '../../machinery/api/defined.ts';
 import type { Key } from '../../machinery/api/meta.ts';
@@ -45,7 +45,8 @@ export function damageOf(
 }
 
 /** Returns a hint if the chosen Pod runs different containers than all other
- *  endpoints, which suggests that the selector matches it by accident. */
+ *  endpoints. That suggests that the Service's selector matches the Pod by
+ *  accident. */
 export function strayReason(
   { past, at }: Snapshot,
   { chosen = -1, rules: { service } }: RuleHop,

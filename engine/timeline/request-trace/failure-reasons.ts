@@ -1,5 +1,6 @@
-// Explains request failures with facts from the run's journal that the packet's
-// hops do not record, such as a crashed node, stale rules or a deleted Pod.
+// Explains why a request failed, using facts from the simulation's event log
+// that the packet's own path does not show, such as a crashed node, stale rules
+// or a deleted Pod.
 
 import { isEndpointReady } from '../../machinery/api/endpoint-slice.ts';
 import type { Micros } from '../../kernel/time.ts';
@@ -22,7 +23,7 @@ const DOWN: Readonly<Record<string, string>> = {
   sell: 'was sold', 'shut-down': 'was shut down',
 };
 
-/** Returns the node that owns an IP address, or that runs the Pod that owns
+/** Returns the node that has this IP address, or the node of the Pod that has
  *  it. */
 export function machineOf(
   { past, at }: Snapshot,

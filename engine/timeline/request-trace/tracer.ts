@@ -27,7 +27,7 @@ export interface TraceStep {
   readonly hop: NetworkHop['hop'];
   /** One or two sentences that describe what happens at this step. */
   readonly says: string;
-  /** The cause, if the run's journal reveals one. */
+  /** Why this happened, if the simulation's event log shows the cause. */
   readonly because?: string;
   /** The lines of the node's rules that the connection matched here, in
    *  order. */
@@ -84,13 +84,14 @@ const GIVEN_UP: Readonly<Record<GivesUpHop['why'], string>> = {
 export class RequestTracer {
   readonly #past = new ClusterHistory();
 
-  /** Processes the next journal entry. Entries must be passed in order. */
+  /** Processes the next entry of the simulation's event log. Entries must be
+   *  passed in order. */
   read(entry: JournalEntry): void {
     this.#past.read(entry);
   }
 
-  /** Builds the trace of a request. Its journal entry, and all earlier ones,
-   *  must already have been passed to read(). */
+  /** Builds the trace of a request. `entry`, and all earlier entries of the
+   *  event log, must already have been passed to read(). */
   trace(entry: EntryOf<'routed'>): Trace {
     const { client, service, host, outcome, hops, sentAt, at } = entry;
     const moment = { past: this.#past, at: sentAt, service };
@@ -109,8 +110,8 @@ export class RequestTracer {
   }
 }
 
-/** Builds the trace of the request recorded at `index` in a complete
- *  journal. */
+/** Builds the trace of the request recorded at `index`. `entries` must be the
+ *  simulation's complete event log. */
 export function traceRequest(
   entries: Iterable<JournalEntry>,
   index: number,
@@ -183,7 +184,7 @@ function told(
 }
 
 /** Builds the steps of a DNS lookup. The query's network path is included only
- *  if it never reached a DNS server. */
+ *  if the query never reached a DNS server. */
 function askSteps(moment: Snapshot, hop: AsksHop): readonly StepDetails[] {
   const { node, pod, addresses, way = [] } = hop;
   const steps = isUnheard(hop)

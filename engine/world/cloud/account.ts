@@ -1,5 +1,5 @@
 // The cluster's cloud account, with its VMs, load balancers and routes. This
-// state survives outages of the cloud API, which only reads and modifies it.
+// state is kept outside the cloud API component, so it survives API outages.
 // Upstream: a cloud project with a single private network.
 
 import type { Route }

@@ -1,8 +1,8 @@
 // The simulated cloud provider API, with realistic latency and rate limiting.
 // Upstream: a provider's API, and its adapter to the cloud-provider interfaces.
-// Different: each operation is a single request that returns when the work is
-// done. The latencies and limits are typical values, not those of a specific
-// provider.
+// Unlike upstream, each operation is a single request that returns when the
+// work is done. The latencies and limits are typical values, not those of a
+// specific provider.
 
 import type { Cloud, CloudRequest }
   from '../../control-plane/cloud-controller-manager/cloud-provider.ts';
@@ -22,8 +22,8 @@ type Span = readonly [Millis, Millis];
 
 const ANSWER: Span = [40, 120];
 const CHANGE: Span = [2_000, 4_000];
-/** How long provisioning a new load balancer takes. Its health checks start
- *  before this is over. */
+/** How long it takes to provision a load balancer. Health checks start before
+ *  provisioning has finished. */
 const BUILD: Span = [20_000, 30_000];
 
 interface Operation {
