@@ -1,8 +1,9 @@
-// The load balancers' health checks. They depend on neither the cloud API nor
-// Kubernetes, so they detect a failed node long before either does.
+// The cloud load balancers' health checks. They run independently of the cloud
+// API and of Kubernetes, so they detect a failed node long before either of
+// those does.
 // Upstream: a load balancer's probes of kube-proxy's port 10256, or of a
-// Service's healthCheckNodePort. Different: checks send no packets and take no
-// time.
+// Service's healthCheckNodePort. In the simulation, checks send no packets and
+// take no time.
 
 import type { Millis, NodeName } from '../../machinery/api/meta.ts';
 import type { ComponentContext, Recording }

@@ -1,6 +1,6 @@
 // The cloud provider's load balancers, and the nodes behind each of them.
-// Upstream: a provider's network load balancers. Different: each has exactly
-// one address.
+// Upstream: a provider's network load balancers. Here, each load balancer has
+// exactly one address.
 
 import { badRequest } from '../../machinery/api/errors.ts';
 import { keyOf } from '../../machinery/api/key.ts';

@@ -1,7 +1,7 @@
 // A minimal simulated internet for clusters that run DNS Pods: a DNS server
 // that knows example.com, .net and .org, and the one web page that they serve.
-// Upstream: the resolver of the nodes' network. Different: the addresses come
-// from the documentation ranges of RFC 5737 and RFC 3849.
+// Upstream: the resolver of the nodes' network. Here, the addresses come from
+// the ranges that RFC 5737 and RFC 3849 reserve for documentation.
 
 import type { Process } from '../../kernel/process.ts';
 import type { ServerContext } from '../../machinery/contract/component.ts';

@@ -1,7 +1,7 @@
 // A container's log, with each line timestamped by the node's clock.
 // Upstream: containerd, internal/cri/io/logger.go, and the kubelet's log
-// rotation. Different: the log is kept in memory and limited to a few thousand
-// lines.
+// rotation. Unlike upstream, the log is kept in memory and limited to a few
+// thousand lines.
 
 import { Signal } from '../../machinery/base/signal.ts';
 import type {
@@ -65,8 +65,8 @@ export class Log {
     return { lines: lines.filter(({ at }) => at >= since), next, isOver };
   }
 
-  /** Returns a signal that fires when there is a line at position `next`.
-   *  Returns undefined if there already is one, or the log is closed. */
+  /** Returns a signal that fires when the log has a line at position `next`.
+   *  Returns undefined if that line already exists or the log is closed. */
   after(next: number): Signal | undefined {
     if (this.#isOver || next < this.#dropped + this.#lines.length) {
       return undefined;

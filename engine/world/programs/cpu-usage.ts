@@ -1,7 +1,8 @@
 // Tracks a container's CPU time: a small baseline while it waits for requests,
 // plus a fixed cost for each request that it serves.
-// Upstream: the kernel's cpuacct, as cadvisor reads it. Different: nothing else
-// uses CPU, and only the last complete window is kept.
+// Upstream: the Linux kernel's cpuacct, as cadvisor reads it. In the
+// simulation, nothing else uses CPU, and only the last complete measurement
+// window is kept.
 
 import type { Millis } from '../../machinery/api/meta.ts';
 import { CPU_WINDOW_MS } from '../../machinery/contract/container-stats.ts';
@@ -27,8 +28,8 @@ export class CpuMeter {
     this.#now += 1;
   }
 
-  /** Returns the CPU time used in the last complete window. `ms` is how much of
-   *  that window the container existed for. */
+  /** Returns the CPU time used in the last complete measurement window. `ms` is
+   *  how long the container existed during that window. */
   used(now: Millis, ms: Millis, isWaiting: boolean): Millis {
     this.#turn(now);
     return this.#last * this.requestMs + (isWaiting ? ms * IDLE : 0);

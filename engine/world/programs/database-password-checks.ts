@@ -1,7 +1,7 @@
 // The startup checks of database images, which exit unless a password is set or
 // explicitly waived.
-// Upstream: docker-entrypoint.sh of the images postgres, mysql and mariadb.
-// Prints the same messages. Simpler: every start assumes an empty data
+// Upstream: docker-entrypoint.sh of the images postgres, mysql and mariadb. The
+// messages match upstream's. Unlike upstream, every start assumes an empty data
 // directory.
 
 import type { TaskSpec } from '../../node/container-runtime/shim.ts';

@@ -1,5 +1,5 @@
-// Populates a node's disk with image files, volumes and logs, lazily on first
-// file access.
+// Populates a node's disk with image files, volumes and logs. This is deferred
+// until a program first accesses a file.
 // Upstream: containerd's snapshots, the kubelet's volumes and the runtime's log
 // files.
 
@@ -43,7 +43,8 @@ export class FileSystem {
   readonly #clock: Pick<Clock, 'date'>;
   /** Paths of volumes whose content has been written. */
   readonly #filled = new Set<string>();
-  /** How many log lines of each container its file already holds. */
+  /** For each container, how many log lines have already been written to its
+   *  log file. */
   readonly #logged = new Map<string, number>();
 
   readonly #folders: Folders;
@@ -101,8 +102,8 @@ export class FileSystem {
     }
   }
 
-  /** Writes all containers' logs to their files, but only if `reader` has a
-   *  mount through which it can see them. */
+  /** Writes every container's log to its log file, but only if the container
+   *  `reader` has a mount that exposes those files. */
   writeLogs(reader: TaskSpec, containers: Iterable<Container>): void {
     const sees = reader.mounts.some(({ hostPath }) =>
       isWithin(LOGS, normal(hostPath))
@@ -127,8 +128,8 @@ export class FileSystem {
     this.#logged.set(spec.id, next);
   }
 
-  /** Removes a container's files, and also the Pod's if this was its last
-   *  container. */
+  /** Removes a container's files. If this was the Pod's last container, also
+   *  removes the Pod's files. */
   forget(spec: TaskSpec, isLast: boolean): void {
     const paths = [`${TASKS}/${spec.id}`, logPathOf(spec)];
     if (isLast) {

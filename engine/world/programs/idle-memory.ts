@@ -1,6 +1,6 @@
 // Estimates a program's idle memory usage, for Pod metrics.
-// Upstream: the working set of a cgroup. Different: it is a fixed number for
-// each known server, and limits and evictions ignore it.
+// Upstream: the working set of a cgroup. Here, usage is a fixed number for each
+// known server, and it does not count toward memory limits or evictions.
 
 import { imageName } from '../../machinery/api/image-name.ts';
 import type { Container } from './container.ts';

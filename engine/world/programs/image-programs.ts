@@ -1,9 +1,9 @@
 // Runs image-specific programs: the image's server, and commands such as
 // `/app/bin/health` that the simulator has no description of.
-// Upstream: the images' files. Different: in an unknown image, every program
-// that a manifest names exists. As the container's command, it runs a server.
-// As a probe, it passes while the container is listening. As a hook, it always
-// succeeds.
+// Upstream: the images' files. For an image that the simulator does not know,
+// any program that a manifest names is assumed to exist. Used as the
+// container's command, such a program runs a server. As a probe, it passes
+// while the container is listening. As a lifecycle hook, it always succeeds.
 
 import type { Process } from '../../kernel/process.ts';
 import type { Container } from './container.ts';
@@ -12,8 +12,8 @@ import { contentOf } from './images.ts';
 import { runService } from './server-process.ts';
 import type { Task } from './task.ts';
 
-/** Runs a program that is neither a shell builtin nor an applet. Returns
- *  undefined if the image is not known or assumed to contain it. */
+/** Runs a program that is neither a shell builtin nor a BusyBox applet. Returns
+ *  undefined unless the image is known or assumed to contain the program. */
 export function runOwnProgram(
   container: Container,
   task: Task,

@@ -1,6 +1,7 @@
 // The node directories that the kubelet writes or watches: ConfigMap and Secret
-// volumes, and static Pod manifests. They are stored outside the file system,
-// so that a node needs none until a program accesses a file.
+// volumes, and static Pod manifests. They are stored separately from the
+// simulated file system, so that a node needs no file system until a program
+// accesses a file.
 
 import type { ServerStream } from '../../machinery/contract/component.ts';
 import type { TaskMount } from '../../node/container-runtime/shim.ts';

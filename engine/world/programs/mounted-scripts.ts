@@ -1,7 +1,8 @@
 // Detects scripts that a container runs by path, such as '/scripts/start.sh'
 // from a ConfigMap.
-// Upstream: the kernel's execve, which reads the "#!" line. Different: every
-// script is a shell script, and files in volumes are always executable.
+// Upstream: the Linux kernel's execve, which reads the "#!" line. Here, every
+// script is treated as a shell script, and files in volumes are always
+// executable.
 
 import type { TaskSpec } from '../../node/container-runtime/shim.ts';
 import { isWithin, normal } from './disk/paths.ts';

@@ -1,6 +1,6 @@
 // A shell pipe, which also serves as a command's standard input.
-// Upstream: the kernel's pipes, and here-documents. Different: the buffer is
-// unbounded.
+// Upstream: the Linux kernel's pipes, and here-documents. Unlike a real pipe,
+// this one has an unbounded buffer.
 
 import type { Process } from '../../kernel/process.ts';
 import { ExitRequest, SIGNAL_NUMBERS } from './task.ts';

@@ -1,6 +1,6 @@
 // Generates the /proc files that describe a container's processes.
-// Upstream: the kernel's procfs. Different: it has only the lines that probes
-// and scripts read, and no memory or file descriptor information.
+// Upstream: the Linux kernel's procfs. This version has only the lines that
+// probes and scripts read, and no memory or file descriptor information.
 
 import type { Task } from './task.ts';
 

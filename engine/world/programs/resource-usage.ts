@@ -1,7 +1,7 @@
 // Tracks a node's memory and disk usage, and reports each change to its
 // kubelet.
-// Upstream: cgroups and file systems, as cadvisor reads them. Different: it
-// counts only the usage that programs and scenarios declare.
+// Upstream: cgroups and file systems, as cadvisor reads them. Here, only the
+// usage that simulated programs and scenarios explicitly declare is counted.
 
 import type { ServerStream } from '../../machinery/contract/component.ts';
 import { CPU_WINDOW_MS } from '../../machinery/contract/container-stats.ts';

@@ -1,6 +1,6 @@
 // A simulated server program, which serves its ports until it is signaled to
 // stop.
-// Upstream: the servers in the images. Different: it does only what the
+// Upstream: the servers in the images. The simulated server does only what the
 // simulator's description of the image specifies.
 
 import type { Process } from '../../kernel/process.ts';
@@ -112,8 +112,8 @@ function greet(
   for (const line of says) container.print(`${line}\n`);
 }
 
-/** Schedules the server's memory allocations. It is OOM-killed if one exceeds
- *  its limit. */
+/** Schedules the server's memory allocations. The container is OOM-killed if an
+ *  allocation exceeds its memory limit. */
 function planMemory(
   container: Container,
   task: Task,

@@ -1,5 +1,5 @@
 // Serves static files for the simulated web servers.
-// Upstream: busybox httpd, nginx. Simpler: no range requests.
+// Upstream: busybox httpd, nginx. Range requests are not supported.
 
 import type { Answer, Container } from './container.ts';
 import { isWithin, normal } from './disk/paths.ts';

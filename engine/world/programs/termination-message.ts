@@ -1,8 +1,8 @@
 // Reads a container's termination message from its terminationMessagePath or,
 // with FallbackToLogsOnError, from the end of its log.
-// Upstream: getTerminationMessage of pkg/kubelet/kuberuntime. Uses the same
-// limits. Different: the simulated machine reads the file rather than the
-// kubelet.
+// Upstream: getTerminationMessage of pkg/kubelet/kuberuntime. The size limits
+// match upstream's. Here, the simulated node reads the file, whereas upstream's
+// kubelet reads it itself.
 
 import type { Container } from './container.ts';
 import { TERMINATION_LOG } from './files.ts';

@@ -1,7 +1,7 @@
 // Resolves the host names that external users request to Ingress addresses.
 // Upstream: the DNS records that an administrator or external-dns creates for
-// Ingress hosts, plus a wildcard record for all other names. Different: nothing
-// is cached.
+// Ingress hosts, plus a wildcard record for all other names. Unlike real DNS,
+// nothing is cached.
 
 import { withoutDot } from '../../machinery/dns/message.ts';
 import type { Ingress } from '../../machinery/api/ingress.ts';

@@ -2,8 +2,9 @@
 // node through which a simulated user reaches a Service, using the nodes
 // round-robin.
 // Upstream: a load balancer in front of the nodes, and a route to the Service
-// CIDR. Different: outside a cloud, it knows immediately which nodes respond,
-// whereas a real one needs several failed health checks.
+// CIDR. In a cluster without a cloud provider, this load balancer knows
+// immediately which nodes respond. A real one needs several failed health
+// checks.
 
 import type { LocalCapability } from '../../kernel/instance.ts';
 import type { Micros } from '../../kernel/time.ts';
@@ -20,8 +21,8 @@ import type { StoredState } from '../../machinery/contract/stored-state.ts';
 import { ingressAddress } from './ingress-address.ts';
 import type { TrafficRequest } from './request.ts';
 
-/** The actual cluster state that the load balancer routes by, regardless of
- *  what any component has observed. */
+/** The state that the load balancer uses for routing. This is the cluster's
+ *  actual state, regardless of what any component has observed. */
 export interface ClusterView {
   readonly state: StoredState;
   /** Returns the names of all machines, in the order in which they were
@@ -43,7 +44,8 @@ export interface CloudBalancer {
   readonly ports: readonly number[];
   /** The client CIDRs that are allowed to connect. Empty allows all. */
   readonly sourceRanges: readonly string[];
-  /** The nodes that it sends connections to, whether or not they respond. */
+  /** The nodes that the load balancer sends connections to, whether or not they
+   *  respond. */
   readonly nodes: readonly string[];
 }
 
@@ -173,8 +175,8 @@ export class Frontend implements LocalCapability {
       : { ...way, host: this.#sight.addressOf(node), port: nodePort };
   }
 
-  /** Picks the next ready Pod of a Service that has no cluster IP. A client Pod
-   *  leaves that choice to its DNS resolver instead. */
+  /** Picks the next ready Pod of a Service that has no cluster IP. If the
+   *  client is itself a Pod, its DNS resolver makes this choice instead. */
   #doorToPod(request: FrontendRequest, asked: v1.ServicePort): EntryResult {
     const ready = readyEndpointsOf(this.#sight.state, request.to!);
     const name = `${request.traffic} to Pods`;

@@ -7,7 +7,8 @@ import type { Key, Millis } from '../../machinery/api/meta.ts';
 /** Describes the traffic that a group of users sends. A new request with the
  *  same name replaces the earlier one. */
 export interface TrafficRequest {
-  /** The name under which this traffic appears in the run's journal. */
+  /** The name under which this traffic appears in the simulation's event
+   *  log. */
   readonly traffic: string;
   /** The Service to send requests to, such as 'default/web'. */
   readonly to?: Key;

@@ -1,5 +1,5 @@
-// A simulated user, who sends requests to the application and records the
-// outcome and hops of each one in the run's journal.
+// A simulated user, who sends requests to the application. Each request's
+// outcome and network path are recorded in the simulation's event log.
 // Upstream: a load generator such as fortio.
 
 import type { Process } from '../../kernel/process.ts';
@@ -23,15 +23,16 @@ import type { TrafficRequest } from './request.ts';
 
 export type TrafficContext = ServerContext & Recording;
 
-/** The name of the simulation kernel capability that picks how a request enters
- *  the cluster. */
+/** The name under which the simulation provides the load balancer that picks
+ *  how a request enters the cluster. */
 export const FRONT = 'front';
 
 const RATE = 10;
 const HTTPS = 443;
 const TIMEOUT_MS: Millis = 1_000;
-/** How long past its timeout a user waits for the node to report where the
- *  request was lost. It is long enough to cover DNS retries. */
+/** How long a user keeps waiting, after a request has timed out, for the node
+ *  to report where the request was lost. This is long enough to cover DNS
+ *  retries. */
 const REPORT_MS: Millis = 60_000;
 const OUTSIDE_REPORT_MS: Millis = 100;
 
@@ -100,7 +101,7 @@ export class User {
     }));
   }
 
-  /** Makes one attempt, following a redirect to HTTPS. Like a browser, it
+  /** Makes one attempt, following a redirect to HTTPS. Like a browser, the user
    *  remembers the redirect for later requests. */
   *#follow(): Process<Try> {
     const first = yield* this.#try();
@@ -112,9 +113,9 @@ export class User {
     return after(first.hops, yield* this.#try());
   }
 
-  /** Sends one request, opening a new connection if the keep-alive one turns
-   *  out to be closed. That is not a failure, because a real client would
-   *  already have seen the close. */
+  /** Sends one request. If the keep-alive connection turns out to be closed,
+   *  opens a new connection. That does not count as a failure, because a real
+   *  client would already have seen the close. */
   *#try(): Process<Try> {
     const { clock, network } = this.#ctx;
     const luck = this.#random.next();

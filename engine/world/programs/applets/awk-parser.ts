@@ -1,6 +1,6 @@
 // Parses an awk program into a syntax tree.
-// Upstream: busybox, editors/awk.c. Simpler: no user-defined functions, getline
-// or pipes.
+// Upstream: busybox, editors/awk.c. User-defined functions, getline and pipes
+// are not supported.
 
 import { unescaped } from './printf.ts';
 
@@ -291,8 +291,8 @@ export class AwkParser {
     return { kind: 'call', name, args };
   }
 
-  /** Parses a regex literal. The tokenizer has already consumed its first
-   *  `length` characters as an operator. */
+  /** Parses a regex literal. The tokenizer has already consumed the literal's
+   *  first `length` characters, mistaking them for an operator. */
   #regex(length: number): Expression {
     const from = this.#at - length + 1;
     const found = /(?:\\.|\[[^\]]*\]|[^/\\])*/y;

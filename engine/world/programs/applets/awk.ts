@@ -1,6 +1,7 @@
 // An awk interpreter that supports fields, patterns, counts and sums.
-// Upstream: busybox, editors/awk.c. Simpler: see awk-parser.ts. Also, any
-// string that looks like a number is treated as one.
+// Upstream: busybox, editors/awk.c. See awk-parser.ts for the unsupported
+// syntax. Unlike upstream, any string that looks like a number is treated as a
+// number.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Streams } from '../program.ts';

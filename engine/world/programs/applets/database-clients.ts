@@ -1,8 +1,8 @@
 // The client programs that ship in server images, such as redis-cli and psql.
 // Probes and users run them to check that the server responds.
-// Upstream: redis-cli, postgresql's and mysql's clients, mongosh, nginx.
-// Simpler: the servers store no data, so only commands such as PING and SELECT
-// 1 work. Others fail with an explanation.
+// Upstream: redis-cli, postgresql's and mysql's clients, mongosh, nginx. The
+// simulated servers store no data, so only commands such as PING and SELECT 1
+// work. Other commands fail with an explanation.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';

@@ -1,5 +1,5 @@
 // The `date` command and its format specifiers.
-// Upstream: busybox, coreutils/date.c. Simpler: it always uses UTC, and -d
+// Upstream: busybox, coreutils/date.c. This version always uses UTC, and -d
 // accepts only Unix timestamps, such as -d @1700000000.
 
 import {

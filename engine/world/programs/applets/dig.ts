@@ -1,6 +1,6 @@
 // The `dig` command, which sends one DNS query and prints the full reply. It
 // uses the search list only with +search or +showsearch.
-// Upstream: BIND's dig. Simpler: omits the lines about EDNS, IDs and sizes.
+// Upstream: BIND's dig. This version omits the lines about EDNS, IDs and sizes.
 
 import type { Process } from '../../../kernel/process.ts';
 import { DNS_PORT, reverseName, withoutDot }

@@ -1,6 +1,6 @@
 // The `expr` command, which evaluates its arguments as an expression.
-// Upstream: busybox, coreutils/expr.c. Simpler: no `&` or `|`, and string
-// operators work only on a single pair of operands.
+// Upstream: busybox, coreutils/expr.c. This version has no `&` or `|`, and
+// string operators work only on a single pair of operands.
 
 import { arithmetic } from '../shell/arithmetic.ts';
 import type { Command } from '../shell/commands.ts';

@@ -1,6 +1,6 @@
 // Shell commands that inspect, create and move files, such as ls, find and cp.
-// Upstream: busybox, coreutils/ and findutils/find.c. Simpler: root owns every
-// file.
+// Upstream: busybox, coreutils/ and findutils/find.c. In the simulation, root
+// owns every file.
 
 import type { Process } from '../../../kernel/process.ts';
 import { humanBytes } from './human-bytes.ts';

@@ -1,5 +1,6 @@
 // Parses a command's options and positional arguments.
-// Upstream: getopt of the C library. Different: unknown options are ignored.
+// Upstream: getopt of the C library. Unlike getopt, this ignores unknown
+// options.
 
 export interface Options {
   readonly letters: ReadonlyMap<string, readonly string[]>;

@@ -1,6 +1,6 @@
 // The `grep` command, which prints matching lines and optional context lines.
-// Upstream: busybox, findutils/grep.c. Simpler: supports only the options that
-// scripts commonly use.
+// Upstream: busybox, findutils/grep.c. This version supports only the options
+// that scripts commonly use.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Streams } from '../program.ts';

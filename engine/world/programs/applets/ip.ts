@@ -1,5 +1,5 @@
 // The `ip` command, which shows a container's interfaces and routes.
-// Upstream: busybox, networking/libiproute. Simpler: it is read-only, and
+// Upstream: busybox, networking/libiproute. This version is read-only, and
 // supports only `address`, `route` and IPv4.
 
 import { addressAt, addressRange, isInRange }

@@ -1,6 +1,6 @@
 // Network commands: the clients curl, wget and nc, and the web server httpd.
-// Upstream: busybox, networking/, and curl. Simpler: responses are not
-// streamed, and only the simulated network is reachable.
+// Upstream: busybox, networking/, and curl. Here, responses are not streamed,
+// and only the simulated network is reachable.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';

@@ -1,6 +1,7 @@
 // The DNS lookup commands nslookup, host and getent.
-// Upstream: busybox, BIND's tools and glibc. Different: all of them take their
-// timeouts and retries from resolv.conf. See also `nslookup` below.
+// Upstream: busybox, BIND's tools and glibc. Unlike upstream, all three
+// commands take their timeouts and retries from resolv.conf. The comment on
+// `nslookup` below lists another difference.
 
 import type { Process } from '../../../kernel/process.ts';
 import { addressesIn, DNS_PORT, RECORD_TYPES, reverseName, withoutDot }
@@ -19,8 +20,8 @@ export const UNREACHED =
 const BOTH: readonly RecordType[] = ['A', 'AAAA'];
 const TRIES_MAX = 10;
 
-/** The words printed between a record's name and value, by nslookup and by
- *  host. */
+/** For each record type, the words that the `nslookup` and `host` commands
+ *  print between a record's name and its value. */
 const WORDS: Readonly<Record<RecordType, readonly [string, string]>> = {
   A: ['', 'has address'],
   AAAA: ['', 'has IPv6 address'],
@@ -42,8 +43,8 @@ export function countOf(word: string | undefined): number | undefined {
   return Number(word) >= 1 ? Math.floor(Number(word)) : undefined;
 }
 
-/** Performs a DNS lookup. If the server is given by name, that name is resolved
- *  first. Returns undefined if it does not resolve. */
+/** Performs a DNS lookup. If the DNS server is given by name, that name is
+ *  resolved first. Returns undefined if the server's name does not resolve. */
 export function* inquire(
   { container }: Shell,
   inquiry: DnsLookup,
@@ -89,10 +90,11 @@ function inquiryFor(
     : { name, types: type === undefined ? usual : [type] };
 }
 
-/** Creates an nslookup command. BIND's version prints only the final result of
- *  its search. The other version sends the same queries as glibc and prints
- *  every reply in the format of busybox 1.29 and later, although the real
- *  busybox skips the search list for a name with a dot. */
+/** Creates an nslookup command. If `isBind` is true, the command prints only
+ *  the final result of its search, as BIND's does. Otherwise it sends the same
+ *  queries as glibc, and prints every reply in the format of busybox 1.29 and
+ *  later. Unlike the real busybox, it uses the search list even for a name with
+ *  a dot. */
 function nslookup(isBind: boolean): Command {
   return function* (shell, args, { out, error }) {
     const option = (pattern: RegExp): string | undefined =>

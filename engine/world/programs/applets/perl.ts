@@ -1,7 +1,7 @@
 // A minimal perl that can run the Kubernetes Job tutorial: it prints strings
 // and digits of pi.
-// Upstream: perl, and Math::BigFloat for bpi. Simpler: no variables or files.
-// Unsupported code exits with an explanation.
+// Upstream: perl, and Math::BigFloat for bpi. This version has no variables or
+// files. A program with unsupported code exits with an explanation.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Command } from '../shell/commands.ts';

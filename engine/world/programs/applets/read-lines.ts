@@ -1,4 +1,5 @@
-// Reads a command's input line by line, from files or streaming from stdin.
+// Reads a command's input line by line, either from files or as it arrives on
+// stdin.
 
 import type { Process } from '../../../kernel/process.ts';
 import { FileProblem } from '../files.ts';

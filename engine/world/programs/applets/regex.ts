@@ -1,7 +1,8 @@
-// Translates POSIX regular expressions to JavaScript. It supports extended ones
-// and basic ones, in which \( \) \{ \} \+ \? \| are the operators.
-// Upstream: regcomp of the C library. Simpler: it finds the leftmost match,
-// which is not necessarily the longest.
+// Translates POSIX regular expressions to JavaScript. Supports both the
+// extended and the basic syntax. In the basic syntax, the operators are written
+// \( \) \{ \} \+ \? \|.
+// Upstream: regcomp of the C library. Unlike POSIX, the leftmost match that is
+// found here is not necessarily the longest.
 
 import { CLASSES } from '../shell/glob.ts';
 

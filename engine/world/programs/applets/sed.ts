@@ -1,6 +1,7 @@
 // The `sed` command. It supports s, y, p, d, q, a, i, c and =, addressed by
 // line number, pattern or range.
-// Upstream: busybox, editors/sed.c. Simpler: no branches and no hold space.
+// Upstream: busybox, editors/sed.c. Branches and the hold space are not
+// supported.
 
 import type { Process } from '../../../kernel/process.ts';
 import { FileProblem } from '../files.ts';
@@ -179,7 +180,7 @@ class Editor {
   readonly #out: (text: string) => void;
   #number = 0;
   /** A buffered line. The `$` address needs one line of lookahead to detect the
-   *  last. */
+   *  last line. */
   #held: { readonly line: string; readonly end: string } | undefined;
   #isOver = false;
 

@@ -1,7 +1,7 @@
 // Shell commands for processes, time and the container's environment, such as
 // ps, sleep and env.
-// Upstream: busybox, procps/, coreutils/ and findutils/xargs.c. Simpler:
-// supports only the options that scripts commonly use.
+// Upstream: busybox, procps/, coreutils/ and findutils/xargs.c. These versions
+// support only the options that scripts commonly use.
 
 import type { Process } from '../../../kernel/process.ts';
 import { fromBase64, toBase64 } from '../../../machinery/api/base64.ts';
@@ -20,8 +20,8 @@ import { formatted, unescaped } from './printf.ts';
 import { wholeText } from './read-lines.ts';
 import { optionsOf, valueOf } from './getopt.ts';
 
-/** A sleep longer than this marks the script as idle. A shorter one counts as
- *  work in progress. */
+/** The simulation treats a script as idle during a sleep longer than this. A
+ *  shorter sleep counts as work in progress. */
 const IDLE_SLEEP_MS: Millis = 30_000;
 const UNITS: Readonly<Record<string, number>> = {
   s: 1, m: 60, h: 3_600, d: 86_400,

@@ -1,5 +1,5 @@
 // Text processing commands, such as cat, head, sort and cut.
-// Upstream: busybox, coreutils/. Simpler: supports only the options that
+// Upstream: busybox, coreutils/. These versions support only the options that
 // scripts commonly use.
 
 import type { Process } from '../../../kernel/process.ts';

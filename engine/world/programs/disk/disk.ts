@@ -1,8 +1,9 @@
 // A node's disk: one file tree for images, container files, volumes and logs,
 // using the same paths as a real node.
 // Upstream: the file systems below /var/lib/kubelet, /var/lib/containerd and
-// /var/log. Different: all files are text. Times, owners and modes are tracked
-// here, because memfs would take them from the real computer.
+// /var/log. In the simulation, all files are text. This class tracks times,
+// owners and modes itself, because memfs would take them from the real
+// computer.
 
 import type { Clock } from '../../../machinery/contract/component.ts';
 import { wholeValue } from '../../../machinery/api/quantity.ts';
@@ -76,8 +77,8 @@ export class MachineDisk {
     return this.#isFull ? this.bytes : this.#written;
   }
 
-  /** Marks the disk as full, so that writes fail for lack of space, or clears
-   *  that. */
+  /** Sets whether the disk is full. While it is full, writes fail for lack of
+   *  space. */
   fill(isFull: boolean): void {
     this.#isFull = isFull;
   }
@@ -254,8 +255,8 @@ export class MachineDisk {
       this.makeDirectory(parentOf(change.link));
       return this.link(change.target, change.link, true);
     }
-    // Only volumes are persisted, so a path outside them may not exist during
-    // replay.
+    // Only volumes are persisted, so a path outside a volume may not exist when
+    // saved changes are replayed after a crash.
     const path = 'removed' in change ? change.removed : change.renamed;
     if (this.find(path) === undefined) return;
     if ('removed' in change) this.remove(path, true);

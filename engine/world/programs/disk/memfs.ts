@@ -29,8 +29,8 @@ export interface Entry {
   isSymbolicLink(): boolean;
 }
 
-/** Returns the step that waits for memfs to load. Here it is imported
- *  statically, so there is nothing to wait for. */
+/** Called to wait until memfs has loaded. This file imports memfs statically,
+ *  so there is nothing to wait for. */
 export function memoryArrives(): Step {}
 
 export function newMemory(): Memory {

@@ -1,6 +1,6 @@
 // Persists file changes with a write-back delay, so that they survive a node
 // crash.
-// Upstream: the kernel's page cache and ext4's journal. Different: container
+// Upstream: the Linux page cache and ext4's journal. Unlike upstream, container
 // files outside volumes are not persisted, because no container survives a
 // crash. Logs are not persisted either.
 

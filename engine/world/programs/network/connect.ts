@@ -42,9 +42,9 @@ const TYPES = ['A', 'AAAA'] as const;
 /** Matches the host names and addresses that refer to the local host. */
 export const LOOPBACK = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|::1)$/;
 
-/** Sends a request from a container. If there is no response, it waits out the
- *  full timeout. With `isPatient`, name resolution waits until kube-proxy has
- *  had time to install the Service's rules. */
+/** Sends a request from a container. If there is no response, waits for the
+ *  full timeout. If `isPatient` is true, name resolution first waits until
+ *  kube-proxy has had time to install the Service's rules. */
 export function* reach(
   machine: Machine,
   container: Container,
@@ -86,9 +86,11 @@ export function* reach(
 }
 
 /** Queries both A and AAAA, as getaddrinfo does, and uses the IPv4 addresses.
- *  No simulated time passes between a scenario's commands, whereas a person
- *  needs a second to type the next one. With `isPatient`, it therefore waits
- *  until kube-proxy has had time to apply the Service's last change. */
+ *
+ *  If `isPatient` is true, also waits until kube-proxy has had time to apply
+ *  the Service's last change. This stands in for the second that a person needs
+ *  to type the next command, because no simulated time passes between scripted
+ *  commands. */
 function* resolve(
   machine: Machine,
   container: Container,

@@ -1,8 +1,9 @@
 // The program in a CoreDNS container, which delegates to the node's `dns`
-// component. That component may be learner code, so only well-formed replies
-// are accepted from it, and the trace hops and log lines are generated here.
-// Upstream: CoreDNS and its plugin log. Simpler: log lines omit sizes and
-// durations.
+// component. That component may be learner code, so this file accepts only
+// well-formed replies from it, and generates the request trace and the log
+// lines itself.
+// Upstream: CoreDNS and its log plugin. Unlike upstream, log lines omit sizes
+// and durations.
 
 import { RECORD_TYPES, REPLY_CODES, SERVFAIL }
   from '../../../machinery/dns/message.ts';

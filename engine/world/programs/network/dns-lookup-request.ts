@@ -1,7 +1,7 @@
 // The messages that a node uses to resolve names in a cluster without DNS Pods.
 // A component that watches the cluster's Services answers them.
-// Upstream: DNS queries to CoreDNS. Different: one message covers the whole
-// search list.
+// Upstream: DNS queries to CoreDNS. Here, one message covers the whole search
+// list.
 
 import type { RecordType, Response } from '../../../machinery/dns/message.ts';
 

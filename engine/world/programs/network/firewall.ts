@@ -30,9 +30,10 @@ export class Firewall {
     return null;
   }
 
-  /** Checks a packet against the policies of its source and destination Pods on
-   *  this node, and returns a trace hop for each isolated one. The packet is
-   *  dropped if the last hop has no `allowedBy`. */
+  /** Checks a packet against the NetworkPolicies of its source and destination
+   *  Pods, if they are on this node. Returns a trace step for each Pod that a
+   *  policy isolates. The packet is dropped if the last step has no
+   *  `allowedBy`. */
   judge(packet: Packet): readonly PolicyHop[] {
     const { source, ip, standing } = packet;
     if (this.#filters === undefined || standing !== undefined) return [];

@@ -1,8 +1,8 @@
 // Implements hostPort, which forwards a port on the node to one of its Pods.
-// Upstream: containernetworking/plugins, plugins/meta/portmap. Different: a
-// mapping is active while one of the Pod's containers runs, not for the
-// sandbox's lifetime. In between, the node refuses connections, as the Pod
-// would.
+// Upstream: containernetworking/plugins, plugins/meta/portmap. Unlike upstream,
+// a mapping is active only while one of the Pod's containers runs, not for the
+// sandbox's lifetime. While no container runs, the node refuses connections, as
+// the Pod would.
 
 import type { Packet } from '../../../machinery/packets/packet.ts';
 import type { Container } from '../container.ts';

@@ -1,8 +1,8 @@
 // A node's netfilter, which stores kube-proxy's rules and selects an endpoint
 // for each new connection that matches one.
 // Upstream: Linux (the statistic and recent matches, nftables' numgen, IPVS
-// with the rr scheduler). Different: in every mode, a client's session affinity
-// is dropped when its endpoint is removed from the rules.
+// with the rr scheduler). Unlike upstream, every proxy mode drops a client's
+// session affinity when the client's endpoint is removed from the rules.
 
 import { ApiError } from '../../../machinery/api/errors.ts';
 import type { Millis } from '../../../machinery/api/meta.ts';
@@ -34,7 +34,8 @@ export class Netfilter {
   readonly #nodeIP: string;
   readonly #table = new RuleTable();
   readonly #kept = new Map<string, Kept>();
-  /** True from a full update until the table is flushed. */
+  /** Whether kube-proxy's table is installed. A full update sets this, and a
+   *  flush clears it. */
   #hasTable = false;
 
   constructor(

@@ -1,8 +1,8 @@
 // Resolves host names for a container's programs, using first its /etc/hosts
 // and then the DNS servers in its /etc/resolv.conf.
-// Upstream: glibc, resolv/res_query.c and res_send.c. Different: a program's
-// own edits to these files have no effect, and each server gets the full
-// timeout.
+// Upstream: glibc, resolv/res_query.c and res_send.c. Unlike glibc, this
+// resolver ignores a program's own edits to these files, and gives each server
+// the full timeout.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isApiError } from '../../../machinery/api/errors.ts';
@@ -44,7 +44,7 @@ export interface Exchange extends Response {
   /** The fully qualified name that was queried. */
   readonly name: string;
   readonly server: string;
-  /** There are replies only if this is 'ok'. */
+  /** How the query ended. There are replies only if this is 'ok'. */
   readonly outcome: 'ok' | 'refused' | 'timeout';
   /** The packet's network path. Empty if the cluster has no DNS Pods. */
   readonly hops: readonly NetworkHop[];
@@ -74,7 +74,7 @@ export function addressInHosts(
   return hostsOf(spec).find((line) => line.includes(host, 1))?.[0];
 }
 
-/** Resolves a name, and returns every query made, in order. Only the last one
+/** Resolves a name, and returns every query made, in order. Only the last query
  *  can have an answer. */
 export function* lookUp(
   machine: Machine,
@@ -107,7 +107,8 @@ export function* lookUp(
     exchanges.push(...own);
     if (own.some(hasAnswer) || own.every(isRefused)) break;
     // If no server responds, skip the rest of the search list but still try the
-    // name as given. A dead server therefore costs twice the timeouts.
+    // name as given. With a dead server, the lookup therefore waits for two
+    // rounds of timeouts.
     if (!isAsGiven && own.every(({ outcome }) => outcome !== 'ok')) {
       isSearching = false;
     }
@@ -167,8 +168,9 @@ function* send(
   return { ...sent, ...NOTHING, outcome: 'timeout' };
 }
 
-/** Resolves names in a cluster without DNS Pods, sending all candidates in one
- *  message. Only the cluster DNS address answers in this mode. */
+/** Resolves names in a cluster without DNS Pods, sending all candidate names in
+ *  one message. In such a cluster, only queries to the cluster DNS address are
+ *  answered. */
 function* askBuiltIn(
   { network }: Machine,
   servers: readonly string[],

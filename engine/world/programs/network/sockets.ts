@@ -1,7 +1,7 @@
 // A node's listening sockets, which determine the container that answers at a
 // Pod's IP and port.
-// Upstream: the kernel's sockets. Different: a probe's port does not have to be
-// declared.
+// Upstream: the Linux kernel's sockets. In the simulation, a probe can connect
+// to a port that has not been declared.
 
 import type { Process } from '../../../kernel/process.ts';
 import { defined } from '../../../machinery/api/defined.ts';
@@ -18,7 +18,7 @@ import type { Container } from '../container.ts';
 
 export interface SocketHost {
   containers(): Iterable<Container>;
-  /** Returns whether the scenario makes the container fail probes of this
+  /** Returns whether an injected fault makes the container fail probes of this
    *  kind. */
   fails(container: Container, probe: string | undefined): boolean;
 }
@@ -59,8 +59,8 @@ export class Sockets {
       ? this.#answerFromFiles(found, request) : this.#answer(found, request);
   }
 
-  /** Delivers a packet to the container in `sharing` that listens on its
-   *  port. */
+  /** Delivers a packet to the container that listens on the packet's port.
+   *  `sharing` holds the containers that have the destination IP. */
   *accept(sharing: readonly Container[], packet: Packet): Process<Delivery> {
     const { ip, port, standing } = packet;
     const found = listenerAmong(sharing, packet);
@@ -84,7 +84,8 @@ export class Sockets {
     const answered = found.servedBy?.ports.includes(port)
       ? yield* this.#served(found, packet) : yield* this.#work(found, packet);
     const { outcome, status, hops } = answered;
-    // A program that proxies the request reports the outcome in its own hops.
+    // A program that proxies the request adds its own steps to the trace, and
+    // reports the outcome there.
     const end = hops.length > 0 || outcome === 'timeout' ? {}
       : defined({ outcome, status });
     return after([arrives({ pod, container, ...end })], {

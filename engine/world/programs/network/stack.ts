@@ -1,8 +1,9 @@
 // A node's network stack. It applies the Service rules to a packet, then
-// delivers it to a local Pod or forwards it to the node that owns the address.
+// delivers the packet to a local Pod or forwards it to the node that owns the
+// address.
 // Upstream: Linux, with the routes and the bridge of a network plugin such as
-// flannel's host-gw. Different: replies retrace the request's path, regardless
-// of the routes.
+// flannel's host-gw. Unlike upstream, replies retrace the request's path,
+// regardless of the routes.
 
 import type { Process } from '../../../kernel/process.ts';
 import { isApiError } from '../../../machinery/api/errors.ts';
@@ -57,8 +58,8 @@ export class NetworkStack {
       atOnce(this.#firewall.replace(filters as readonly PodFilter[])));
   }
 
-  /** Makes a local Pod reachable from other nodes. They get no route if the
-   *  network plugin assigned an IP outside the cluster's Pod range. */
+  /** Makes a local Pod reachable from other nodes. No route is added if the
+   *  network plugin gave the Pod an IP outside the cluster's Pod range. */
   attach(podIP: string): void {
     if (isPodAddress(podIP)) this.#receiveAt(routeTo(podIP));
   }

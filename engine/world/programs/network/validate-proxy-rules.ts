@@ -31,7 +31,7 @@ const listOf = (check: Check): Check => (value) =>
   Array.isArray(value) && value.findIndex((each) => !check(each)) < 0;
 
 /** Checks an object's fields. Unknown fields are rejected, because accepted
- *  values are stored in the run's journal. */
+ *  values are stored in the simulation's event log. */
 function record<T>(fields: Readonly<Record<keyof T, Check>>): Check {
   const checks = Object.entries<Check>(fields);
   return (value) => typeof value === 'object' && value !== null

@@ -1,6 +1,6 @@
 // Bash arrays. Each element is stored as a separate variable, such as 'a[0]',
 // and the first is also stored as 'a'.
-// Upstream: bash, array.c. Simpler: no associative arrays.
+// Upstream: bash, array.c. Associative arrays are not supported.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Streams } from '../program.ts';

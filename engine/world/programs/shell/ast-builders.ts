@@ -1,6 +1,6 @@
 // Constructors for syntax tree nodes that the shell parser synthesizes, such as
 // assignments and declarations.
-// Upstream: bash, make_cmd.c. Different: bash-only syntax is desugared into the
+// Upstream: bash, make_cmd.c. Here, bash-only syntax is desugared into the
 // commands and loops of a simpler shell.
 
 import type { Assignment, Node, Simple, Word } from './tree.ts';
@@ -30,8 +30,9 @@ export function calculation(text: string): Node {
   return simple('((', text);
 }
 
-/** Builds a node that declares variables and then assigns them. A failing
- *  `$(…)` in an assignment does not affect its exit status. */
+/** Builds a syntax tree node that declares variables and then assigns them. A
+ *  failing `$(…)` in an assignment does not affect the declaration's exit
+ *  status. */
 export function declaration(
   declare: Simple,
   assignments: readonly Assignment[],

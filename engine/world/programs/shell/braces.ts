@@ -1,6 +1,6 @@
 // Bash brace expansion, which turns n{1..3} or {a,b}.txt into several words.
-// Upstream: bash, braces.c. Simpler: both braces must be in the same unquoted
-// literal.
+// Upstream: bash, braces.c. Unlike in bash, both braces must be in the same
+// unquoted literal.
 
 import type { Word } from './tree.ts';
 

@@ -1,6 +1,7 @@
 // Bash's [[ … ]] conditional, in which words are not split and the right side
 // of == is a pattern.
-// Upstream: bash, execute_cmd.c (execute_cond_node). Simpler: no parentheses.
+// Upstream: bash, execute_cmd.c (execute_cond_node). Parentheses are not
+// supported.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Streams } from '../program.ts';

@@ -1,7 +1,7 @@
 // An interactive shell, which runs each command as soon as the user has entered
 // all of it.
-// Upstream: busybox, shell/ash.c (cmdloop). Simpler: no history or job control,
-// and a trap lasts only for the line that sets it.
+// Upstream: busybox, shell/ash.c (cmdloop). This version has no history or job
+// control, and a trap lasts only for the line that sets it.
 
 import type { Process } from '../../../kernel/process.ts';
 import type { Container } from '../container.ts';
@@ -19,17 +19,17 @@ import type { Node } from './tree.ts';
 const MISUSED = 2;
 const INTERRUPTED = 130;
 
-/** The number of commands entered in each container. A command's tasks are
- *  tagged with its number, like a process group ID, so that Ctrl-C can find
- *  them. */
+/** The number of commands entered in each container. Each command's tasks are
+ *  tagged with the command's number, like a process group ID, so that Ctrl-C
+ *  can find them. */
 const linesTyped = new WeakMap<Container, number>();
 
 export class InteractiveShell {
   readonly #task: Task;
   readonly #streams: Streams;
   readonly #hasTerminal: boolean;
-  /** The shell that ran the last command. The next inherits its variables and
-   *  working directory. */
+  /** The shell that ran the last command. The next command's shell inherits its
+   *  variables and working directory. */
   #shell: Shell;
   /** Lines of a command that is not complete yet. */
   #typed = '';

@@ -1,5 +1,6 @@
-// Charges simulated time for each iteration of a shell loop whose commands take
-// none, so that a busy loop cannot freeze the simulation's clock.
+// Makes each iteration of a shell loop take some simulated time, even if its
+// commands take none. Otherwise a busy loop would freeze the simulation's
+// clock.
 // Upstream: no equivalent, because real commands always take some time.
 
 import type { Millis } from '../../../machinery/api/meta.ts';
@@ -7,14 +8,14 @@ import type { Streams } from '../program.ts';
 import type { Shell } from './shell.ts';
 
 const ROUND_MS: Millis = 1;
-/** The duration of each iteration once a loop has had no effect for a long
- *  time, which leaves fewer iterations to simulate. */
+/** How long each iteration takes once a loop has had no effect for a long time.
+ *  Longer iterations mean fewer iterations to simulate. */
 const IDLE_ROUND_MS: Millis = 1_000;
-/** How many iterations with no output or file changes always run at full
- *  speed. */
+/** A loop with no output or file changes runs at full speed for at least this
+ *  many iterations. */
 const IDLE_ROUNDS_MAX = 1_000;
-/** How many such iterations run at full speed if they keep changing variables,
- *  as many finite loops do. */
+/** A loop with no output or file changes runs at full speed for this many
+ *  iterations if it keeps changing variables, as many finite loops do. */
 const SILENT_ROUNDS_MAX = 100_000;
 
 export class LoopThrottle {

@@ -52,8 +52,8 @@ export function* redirected(
   return result;
 }
 
-/** Returns a writer for the container's log, which is where output that `exec`
- *  or a hook sends to /proc/1/fd/1 goes. */
+/** Returns a writer for the container's log. Output goes there when `exec` or a
+ *  lifecycle hook writes to /proc/1/fd/1. */
 function toContainer(
   { container }: Shell,
   target: string,
