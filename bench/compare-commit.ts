@@ -1,6 +1,7 @@
-// `npm run bench -- --against COMMIT [NAME…]` runs the same benchmarks on this
-// tree and on COMMIT, which is installed from its own lockfile in a temporary
-// folder. The two alternate, so that background load affects both equally.
+// `npm run bench -- --against COMMIT [NAME…]` runs the same benchmarks on the
+// working tree and on COMMIT. The commit is installed from its own lockfile in
+// a temporary folder. Runs of the two versions alternate, so that background
+// load affects both equally.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
@@ -52,9 +53,9 @@ export function compareWith(commit: string, names: readonly string[]): number {
   return failed === 0 ? 0 : 1;
 }
 
-/** Checks out and installs the commit, once, and returns its folder. Copies
- *  this tree's benchmarks into it, because the commit's own versions may
- *  measure something else. */
+/** Checks out and installs the commit, unless that has already been done, and
+ *  returns its folder. Copies the working tree's benchmarks into the folder,
+ *  because the commit's own benchmarks may measure something else. */
 function installed(sha: string): string {
   const folder = join(tmpdir(), `clusterwright-${sha}`);
   if (!existsSync(folder)) {

@@ -18,7 +18,7 @@ import { serve } from '../scripts/serve.mjs';
 export interface Shown {
   /** When the first failed check was expanded with its explanation. */
   readonly failed?: number;
-  /** When the provisional verdict appeared. */
+  /** When the provisional verdict appeared, after one run of each scenario. */
   readonly provisional?: number;
   readonly whole: number;
 }

@@ -10,7 +10,8 @@ const ENDPOINTS = 10;
 /** The time between endpoint changes. It is long enough for kube-proxy's pause
  *  between syncs to end. */
 export const CHANGE_MS = 1_100;
-/** The simulated time at which the writer starts changing endpoints. */
+/** The simulated time at which the custom controller starts changing
+ *  endpoints. */
 const CHANGES_FROM_MS = 600_000;
 
 function slice(number: number, isFirstReady: boolean) {
@@ -55,8 +56,8 @@ export function manyServices(): Cluster {
   return cluster;
 }
 
-/** Throws unless rules for at least `count` Service ports have been written
- *  since the journal entry at index `since`. */
+/** Throws unless kube-proxy has written rules for at least `count` Service
+ *  ports since index `since` of the journal (the simulation's event log). */
 export function expectWritten(
   cluster: Cluster,
   since: number,

@@ -1,6 +1,6 @@
 // Records the sources from which `npm start` built dist/, so that the next
-// start can skip the build. It has no dependencies and runs on any Node
-// version.
+// start can skip the build. This script has no dependencies and runs on any
+// Node version.
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -11,7 +11,8 @@ const SOURCES = [
   'package-lock.json', 'package.json', 'recordings', 'site',
   join('cli', 'verbs', 'table'), join('tests', 'timelines'), 'tsconfig.json',
 ];
-/** The last file that a build writes. It has an ID derived from all others. */
+/** The last file that a build writes. It contains an ID that is derived from
+ *  all the other built files. */
 const LAST_BUILT = join('dist', 'service-worker.js');
 const RECORD = join('node_modules', '.cache', 'clusterwright', 'build.json');
 
@@ -42,7 +43,7 @@ export function isBuilt(root, sources) {
 }
 
 /** Records a finished build. `sources` must be the digest from before the
- *  build, because changes made during it may be missing from dist/. */
+ *  build, because edits made during the build may be missing from dist/. */
 export function recordBuild(root, sources) {
   const path = join(root, RECORD);
   const built = digestAt(join(root, LAST_BUILT));

@@ -1,7 +1,7 @@
-// `npm run pins`: reports the platforms for which npm has a newer Node than the
-// pinned one, within the same major version. It is a manual command because
-// nothing notifies this project of security releases, and tests must not use
-// the network.
+// `npm run pins` reports the platforms for which npm has a newer Node release
+// than the pinned one, within the same major version. Run it by hand: nothing
+// notifies this project of security releases, and a test cannot do the check
+// because tests must not use the network.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

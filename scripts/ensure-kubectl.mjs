@@ -42,8 +42,8 @@ export async function ensureKubectl() {
 
 async function isOnPath() {
   try {
-    // Vendors' kubectls ask the current cluster for its version, so this
-    // one gets an empty kubeconfig.
+    // Some vendors' builds of kubectl contact the current cluster to get its
+    // version. An empty kubeconfig prevents that.
     const { stdout } = await execute('kubectl', ['version', '--client'],
       { env: { ...process.env, KUBECONFIG: devNull } });
     return stdout.includes(`Client Version: v${MAJOR}.${MINOR}.`);

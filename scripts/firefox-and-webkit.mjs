@@ -1,6 +1,6 @@
-// Finds or installs Firefox and WebKit (Safari's engine), in which the long
-// test tier runs an exercise. Playwright cannot drive system-installed builds
-// of these browsers, so tests/harness drives them.
+// Finds or installs Firefox and WebKit (Safari's engine), in which `npm run
+// test:long` runs an exercise. Playwright cannot drive system-installed builds
+// of these browsers, so tests/harness has its own drivers for them.
 import { existsSync } from 'node:fs';
 import { installFromDebian } from './apt-install.mjs';
 

@@ -94,7 +94,8 @@ function isOwnUrl(node) {
 }
 
 /** Rewrites the imports in `text` to point into lib/. `source` is the syntax
- *  tree of `text`, or of the original before its types were blanked. */
+ *  tree of `text`, or of the TypeScript file that `text` was made from by
+ *  replacing types with spaces. */
 function withImports(text, source, path, names) {
   let changed = '';
   let end = 0;
@@ -123,7 +124,8 @@ function write(path, text) {
   writeFileSync(target, text);
 }
 
-/** Types are replaced by spaces, so stack traces keep the source's lines. */
+/** Writes the JavaScript files. Types are replaced by spaces, so that line
+ *  numbers in stack traces match the sources. */
 function writeJavaScript(names) {
   for (const path of [...FOLDERS.flatMap(sourcesIn), ...FILES]) {
     const source = parsed(path, readFileSync(join(ROOT, path), 'utf8'));
@@ -167,8 +169,8 @@ function refuse(...diagnostics) {
   }));
 }
 
-/** Whether npm is packing. It also runs `prepare` after `npm ci`, but sets
- *  `npm_package_resolved` only when it packs a folder. */
+/** Whether npm is building a package. npm also runs `prepare` after `npm ci`,
+ *  but sets `npm_package_resolved` only when it packs a folder. */
 function isPacking({ npm_lifecycle_event: event, npm_package_resolved: from }) {
   return event !== 'prepare' || from !== undefined;
 }

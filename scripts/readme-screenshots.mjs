@@ -1,5 +1,5 @@
-// `npm run picture`: takes the README's screenshots, one for each theme. They
-// show the workbench after it has graded a known wrong answer.
+// `npm run picture` takes the README's screenshots, one for each theme. They
+// show the exercise page after it has graded a known wrong answer.
 //   node scripts/readme-screenshots.mjs [FOLDER]
 // FOLDER is a built course, dist/ by default.
 import { existsSync, readFileSync } from 'node:fs';

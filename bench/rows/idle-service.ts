@@ -1,5 +1,5 @@
-// Measures main-thread time for the idle-hour benchmark with a Service added,
-// so that every node runs a kube-proxy. There is no traffic.
+// Measures main-thread time to simulate an hour in an idle cluster that has a
+// Service, so that every node runs a kube-proxy. There is no traffic.
 
 import { cpuMs } from '../cpu.ts';
 import { deploy, emptyCluster } from '../deployment.ts';

@@ -1,6 +1,6 @@
 // Measures the time from clicking Run until a failed check is shown with its
-// explanation: the 95th percentile over the starter code and the known wrong
-// answers of all exercises.
+// explanation. Reports the 95th percentile across the starter code and the
+// known wrong answers of all exercises.
 
 import { exercises, shown } from '../exercise-page.ts';
 import type { Row } from '../row.ts';

@@ -1,6 +1,7 @@
 // Measures main-thread time from the start of kube-proxy until the node's
 // kernel has all rules. This covers listing Services and EndpointSlices,
-// building and validating the rules, and writing the journal entry.
+// building and validating the rules, and recording them in the simulation's
+// event log.
 
 import { cpuMs } from '../cpu.ts';
 import type { Row } from '../row.ts';

@@ -25,7 +25,8 @@ function rollOut(cluster: Cluster): void {
   let seen = 0;
   let isDone = false;
   const isOver = cluster.runUntil(({ journal }) => {
-    // The result can only change when the journal grows, so recheck only then.
+    // Recheck only when the simulation has logged a new event, because the
+    // result cannot change otherwise.
     if (journal.length !== seen) {
       seen = journal.length;
       isDone = hasRolledOut(cluster);

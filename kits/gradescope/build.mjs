@@ -1,14 +1,15 @@
 // Builds autograder.zip for Gradescope:
 //   node kits/gradescope/build.mjs first-loop --package clusterwright-….tgz
 // Separate several exercises with commas. The class key is read from the
-// CLUSTERWRIGHT_KEY environment variable, and --reveal is passed to `grade`.
+// CLUSTERWRIGHT_KEY environment variable, and --reveal is passed to
+// `clusterwright grade`.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { zipOf } from './zip.mjs';
 
-/** The values that `grade --reveal` accepts. */
+/** The values that `clusterwright grade --reveal` accepts. */
 const REVEALS = ['all', 'step', 'name'];
 
 /** A usage error. Arguments are checked now, because a bad zip would otherwise

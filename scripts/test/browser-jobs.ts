@@ -1,5 +1,6 @@
-// Jobs that build a course and test it in a browser: the small fixture course
-// for the site's pages and widgets, and the real course for its lessons.
+// Test runner jobs that build a course and test it in a browser. A small
+// fixture course is used to test the site's pages and widgets, and the real
+// course is used to test the lessons.
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureBrowser } from '../browser.mjs';
@@ -20,7 +21,8 @@ import { commandJob } from './static-jobs.ts';
 
 const WORKERS_MAX = 4;
 
-/** Finds or installs Chromium, and for the long tier Firefox and WebKit. */
+/** Finds or installs Chromium. For `npm run test:long`, does the same for
+ *  Firefox and WebKit. */
 async function setUpBrowsers({ isLong }: Context): Promise<Result> {
   const { path, sentence } = await ensureBrowser();
   if (path === undefined) return failedBy({ error: sentence });
@@ -31,7 +33,8 @@ async function setUpBrowsers({ isLong }: Context): Promise<Result> {
     : { ...NOTHING, skips: [{ name: 'tests in that browser', reason }] })));
 }
 
-/** Shares its record with `npm start`, so neither repeats the other's build. */
+/** Builds the course unless dist/ is up to date. `npm start` keeps the same
+ *  record of the last build, so neither repeats the other's work. */
 async function buildCourse(
   context: Context, signal: AbortSignal,
 ): Promise<Result> {
@@ -40,7 +43,7 @@ async function buildCourse(
     const skip = { name: 'build the course', reason: UNCHANGED };
     return { ...NOTHING, skipped: 1, skips: [skip] };
   }
-  // Astro would reuse the lessons that an earlier build has stored.
+  // Clear Astro's cache, or it would reuse lessons from an earlier build.
   rmSync(join(ROOT, 'node_modules/.astro'), { recursive: true, force: true });
   const exit = await execute(context, ['astro', 'build'], signal);
   if (exit.code === 0) recordBuild(ROOT, sources);
@@ -57,7 +60,8 @@ async function playwright(
   signal: AbortSignal,
 ): Promise<ReturnType<typeof browserResult>> {
   const report = reportPath(context);
-  // Other jobs run at the same time, and a browser has several processes.
+  // Use at most half the cores, because other jobs run at the same time and
+  // each browser has several processes.
   const workers = Math.min(Math.ceil(context.cores / 2), WORKERS_MAX);
   const exit = await execute(context, [
     'playwright', 'test', ...files, `--project=${project}`,
@@ -73,7 +77,8 @@ async function testFixture(
 ): Promise<Result> {
   const result = await playwright(context, 'fixture', { files }, signal);
   const { skipped, failed } = result;
-  // After a failure, the tests that did not start count as skipped too.
+  // After a failure, Playwright also counts tests that never started as
+  // skipped, so the count does not tell how many were left to the long run.
   if (context.isLong || skipped === 0 || failed > 0) return result;
   const skip = { name: `${skipped} browser tests`, reason: LONG_TIER };
   return { ...result, skips: [skip] };
@@ -105,7 +110,8 @@ async function testLessons(
   };
 }
 
-/** `siteTypes` has to finish before the build, as both write to .astro/. */
+/** Returns the browser jobs. The `siteTypes` jobs must finish before the course
+ *  is built, because both write to .astro/. */
 export function browserJobs(
   context: Context, selection: Selection, siteTypes: readonly Job[],
 ): { readonly fixture: readonly Job[]; readonly course: readonly Job[] } {

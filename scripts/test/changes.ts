@@ -23,8 +23,8 @@ export function changedSince(commit: string, root = ROOT): string[] {
 
 const RECENT_COMMITS = 20;
 
-/** Uncommitted files, then those of the last commits, the newest first. Empty
- *  outside of a git repository. */
+/** Lists the files with uncommitted changes, followed by the files that recent
+ *  commits changed, newest first. Empty outside a git repository. */
 export function recentlyChanged(root = ROOT): string[] {
   try {
     return [...new Set([

@@ -1,4 +1,5 @@
-// What all jobs of one run share, and how they start a process.
+// The settings that all jobs of a test run share, and a function that starts a
+// job's process.
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { run } from '../say.mjs';
@@ -7,9 +8,11 @@ import type { Exit } from './results.ts';
 
 export interface Context {
   readonly isLong: boolean;
-  /** False if stored keys and the linter's cache must be ignored. */
+  /** False if the linter's cache and the stored input hashes (see keys.ts) must
+   *  be ignored. */
   readonly usesCache: boolean;
-  /** Keys stored before this run; empty if the cache is not used. */
+  /** The input hashes of checks that passed in earlier runs (see keys.ts).
+   *  Empty if the cache is not used. */
   readonly keys: Keys;
   readonly cores: number;
   /** Whether the first failure ends the run. */
@@ -20,7 +23,8 @@ export interface Context {
 
 export const LONG_TIER = 'only npm run test:long runs them';
 
-/** Ends a job that hangs, so that the other jobs still get reported. */
+/** The time after which a hung job is killed, so that the other jobs still get
+ *  reported. */
 const JOB_TIMEOUT_MS = 2_700_000;
 
 /** The engine allocates many short-lived objects, and a larger young
@@ -31,7 +35,8 @@ export function reportPath({ scratch }: Context): string {
   return join(scratch, `${randomUUID()}.json`);
 }
 
-/** Runs a command and collects its output, so that jobs do not interleave. */
+/** Runs a command and collects its output, so that the output of parallel jobs
+ *  is not interleaved. */
 export function execute(
   { isLong, usesCache }: Context,
   [command, ...args]: readonly string[],

@@ -8,7 +8,7 @@ import { filesAt } from './files.ts';
 export const GRADING = ['grader', 'cli/check', 'cli/course', 'cli/engines',
   'cli/judging', 'cli/sandbox'];
 
-/** Such as `exercises/01-state/first-loop`. */
+/** Lists the exercises' folders, such as `exercises/01-state/first-loop`. */
 export function exerciseFolders(): string[] {
   return filesAt('exercises')
     .filter((path) => /^exercises\/[^/]+\/[^/]+\/exercise\.yaml$/.test(path))

@@ -1,5 +1,7 @@
-// Proves one exercise for the test runner: always the starter and the solution,
-// and the expensive proofs if the exercise's key has changed.
+// Runs one exercise's proofs, the self-tests that show that it grades
+// correctly. The quick proofs, of the starter code and the solution, always
+// run. The expensive ones run only if the hash of the exercise's inputs has
+// changed.
 import {
   expensiveProofCount, expensiveProofs, quickProofs,
 } from '../../cli/check/all-proofs.ts';
@@ -14,8 +16,10 @@ import { digestOf, Keyed, UNCHANGED } from './keys.ts';
 import type { Keys } from './keys.ts';
 import type { Result } from './results.ts';
 
-/** The engine is not listed. It enters the key through the verdicts of the
- *  starter and the solution, which hold a digest of all their runs. */
+/** Inputs that are hashed for every exercise. The engine is not listed, because
+ *  the hash also covers the verdicts of the starter code and the solution.
+ *  Those verdicts contain a digest of all their simulated runs, so they change
+ *  when the engine's behavior does. */
 const SHARED_INPUTS = [
   ...GRADING, 'recordings/milestones', 'package-lock.json',
 ];

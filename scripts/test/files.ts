@@ -26,7 +26,7 @@ export function filesAt(path: string, root = ROOT): string[] {
     .sort().flatMap((name) => filesAt(`${path}/${name}`, root));
 }
 
-/** Whether the path is one of the places, or is below one. */
+/** Whether `path` is one of the paths in `places`, or is inside one of them. */
 export function isWithin(path: string, places: readonly string[]): boolean {
   return places.some((place) => path === place || path.startsWith(`${place}/`));
 }
@@ -47,11 +47,9 @@ const SCRIPT = /\.(ts|mjs|astro)$/;
 const LISTS_EXERCISES = /\b(places|exerciseFolders)\(/;
 const QUOTED_PATH = /['"]([\w#@./-]+)(?:\?\w+)?['"]/g;
 
-/**
- * Finds references by looking for quoted paths of existing files. Unlike a
- * parser, this also finds workers, child processes and data files. It may find
- * too much, which only makes more tests run.
- */
+/** Finds the files that a file refers to, by looking for quoted paths of
+ *  existing files. Unlike parsing imports, this also finds workers, child
+ *  processes and data files. A false match only makes more tests run. */
 export class References {
   readonly #root: string;
   readonly #known = new Map<string, readonly string[]>();
@@ -67,7 +65,8 @@ export class References {
     return found;
   }
 
-  /** The given files and all that they lead to, through accepted files only. */
+  /** Returns the given files and every file that they refer to, directly or
+   *  indirectly. Files that `accepts` rejects are not included or followed. */
   closure(
     paths: readonly string[], accepts: (path: string) => boolean = () => true,
   ): Set<string> {
@@ -87,8 +86,9 @@ export class References {
       if (alias !== undefined) return [alias];
       if (!/\.\w+$/.test(name!)) return [];
       const relative = posix.join(posix.dirname(path), name!);
-      // Tests run in the project's root. Elsewhere, a name such as README.md
-      // means a file in the user's folder.
+      // A bare name such as README.md is resolved from the project's root only
+      // in tests, which run there. In other code, it means a file in the user's
+      // folder.
       const mayBeRooted = isTest || name!.includes('/');
       return mayBeRooted && !name!.startsWith('.')
         ? [relative, name!] : [relative];
@@ -99,7 +99,8 @@ export class References {
       && isFile(candidate, this.#root));
   }
 
-  /** Tests load an exercise by its slug, or list all of them. */
+  /** Returns the files of the exercises that a test uses. A test either loads
+   *  an exercise by its slug or lists all exercises. */
   #exercisesIn(text: string): string[] {
     this.#exerciseFiles ??= filesAt('exercises', this.#root);
     if (LISTS_EXERCISES.test(text)) return this.#exerciseFiles;

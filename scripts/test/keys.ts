@@ -1,7 +1,7 @@
-// Content keys for expensive checks. A key is a digest of everything that a
-// check depends on. It is stored when the check passes, and `npm test` skips
-// the check for as long as its inputs still give the same key. The file is
-// committed, so that a fresh clone can skip them too.
+// Lets `npm test` skip expensive checks whose inputs have not changed. A
+// check's key is a hash of everything that the check depends on. The key is
+// stored when the check passes, and the check is skipped until the key changes.
+// The file of keys is committed, so that a fresh clone can skip the checks too.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -26,7 +26,8 @@ export function contentKey(inputs: readonly string[], root = ROOT): string {
     .flatMap((path) => [path, readFileSync(join(root, path))]));
 }
 
-/** A file that cannot be read, as after a merge conflict, has no keys. */
+/** Reads the stored keys. Returns none if the file cannot be parsed, as after a
+ *  merge conflict. */
 export function readKeys(root = ROOT): Keys {
   try {
     return { ...JSON.parse(readFileSync(join(root, KEYS_FILE), 'utf8')) };
@@ -35,7 +36,7 @@ export function readKeys(root = ROOT): Keys {
   }
 }
 
-/** Stores keys, and removes those given as null. */
+/** Stores the given keys. A null value removes that check's key. */
 export function updateKeys(
   changes: Readonly<Record<string, string | null>>, root = ROOT,
 ): void {
@@ -44,13 +45,14 @@ export function updateKeys(
   const text = `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`;
   const path = join(root, KEYS_FILE);
   if (existsSync(path) && readFileSync(path, 'utf8') === text) return;
-  // Other jobs read the file while it is updated.
+  // Replace the file atomically, because other jobs may be reading it.
   const draft = `${path}.tmp`;
   writeFileSync(draft, text);
   renameSync(draft, path);
 }
 
-/** A check together with the key of its inputs from before it runs. */
+/** A check and its key (the hash of its inputs), computed before the check
+ *  runs. */
 export class Keyed {
   readonly name: string;
   readonly key: string;
@@ -64,8 +66,8 @@ export class Keyed {
     this.#root = root;
   }
 
-  /** The key to store after the check has run. A failure earns none, and
-   *  neither does a pass during which an input was edited. */
+  /** Returns the key to store after the check has run. Returns null if the
+   *  check failed, or if an input was edited while it ran. */
   keyAfter(hasPassed: boolean): string | null {
     return hasPassed && contentKey(this.#inputs, this.#root) === this.key
       ? this.key : null;

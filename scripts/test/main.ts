@@ -1,6 +1,6 @@
 // The test runner behind `npm run check`, `npm test` and `npm run test:long`.
-// docs/testing.md describes the three tiers. The last line of the output is
-// "N passed, N failed", followed by ", N skipped" if anything was.
+// docs/testing.md describes these three tiers. The last line of the output is
+// "N passed, N failed", followed by ", N skipped" if any tests were skipped.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -25,7 +25,8 @@ import { lintJobs, typeJobs } from './static-jobs.ts';
 const TIMES_FILE = 'test-results/times.json';
 const SILENCE_MS = 60_000;
 
-/** The uncommitted changes, or the last commit if there are none. */
+/** Returns the files changed since the commit `since`. By default, returns the
+ *  uncommitted changes, or the last commit's if there are none. */
 function changedFiles(since: string | undefined): string[] {
   try {
     const changed = changedSince(since ?? 'HEAD');
@@ -50,8 +51,8 @@ function select(
   return selectFor(paths);
 }
 
-/** Cheap checks come first. The browser tests are the longest job, so they
- *  start next, while the other cores work through the rest. */
+/** Orders the jobs. Cheap checks come first. The browser tests take longest, so
+ *  they start next, while the other cores work through the rest. */
 function plan(context: Context, selection: Selection): Job[] {
   const types = typeJobs(context, selection.checksSiteTypes);
   const siteTypes = types.filter(({ title }) => title === 'types of site');
@@ -67,7 +68,8 @@ function plan(context: Context, selection: Selection): Job[] {
   ];
 }
 
-/** The jobs of the chosen phases, and the jobs that those need. */
+/** Keeps only the jobs of the phases chosen with --only, and the jobs that they
+ *  depend on. */
 function limitTo(jobs: readonly Job[], { only }: Options): Job[] {
   const wanted = new Set(jobs.filter(({ phase }) => only.includes(phase)));
   for (const { needs = [] } of wanted) {
@@ -76,7 +78,8 @@ function limitTo(jobs: readonly Job[], { only }: Options): Job[] {
   return jobs.filter((job) => wanted.has(job));
 }
 
-/** Stores the keys as each job finishes, so an interrupted run keeps them. */
+/** Runs the jobs and prints their results. Input hashes are stored as each job
+ *  finishes, so that an interrupted run does not lose them. */
 async function runAndReport(
   jobs: readonly Job[], { cores, bail }: Context, startMs: number,
 ): Promise<Finished[]> {

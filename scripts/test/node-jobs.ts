@@ -1,5 +1,5 @@
-// Jobs that run in Node: a suite of test files, or the proofs of the exercises
-// in one part of the course.
+// Test runner jobs that run in Node: a suite of test files, or the self-tests
+// (proofs) of the exercises in one part of the course.
 import { posix } from 'node:path';
 import { ensureKubectl } from '../ensure-kubectl.mjs';
 import { execute, LONG_TIER, NODE_FLAGS, reportPath } from './context.ts';
@@ -34,8 +34,9 @@ function skippedFiles(paths: readonly string[], reason: string): Result {
   return { ...NOTHING, skipped: paths.length, skips };
 }
 
-/** Runs the checks whose key has changed. They earn their keys together,
- *  because in a shared process one file can cause another's failure. */
+/** Runs the checks whose inputs have changed. Their new input hashes are stored
+ *  only if all of them pass, because they share a process, where one test file
+ *  can make another fail. */
 export async function runKeyed(
   checks: readonly Keyed[],
   { keys }: Pick<Context, 'keys'>,

@@ -15,7 +15,7 @@ Options go after "--", as in: npm test -- --bail
 export class UsageError extends Error {}
 
 export interface Options {
-  /** Whether to run only what the changed files can reach. */
+  /** Whether to run only the tests that the changed files can affect. */
   readonly changed: boolean;
   readonly since: string | undefined;
   readonly long: boolean;

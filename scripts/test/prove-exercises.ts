@@ -1,6 +1,7 @@
-// The process in which the test runner proves exercises. Its arguments are
-// their slugs, and it writes its result to CLUSTERWRIGHT_REPORT. Exercises
-// share the process so that the engine is loaded and warmed up only once.
+// The child process in which the test runner runs the exercises' self-tests
+// (proofs). It takes exercise slugs as arguments, and writes its result to the
+// file named by CLUSTERWRIGHT_REPORT. Exercises share the process so that the
+// engine is loaded and warmed up only once.
 import { writeFileSync } from 'node:fs';
 import { LONG, SHORT } from '../../cli/check/all-proofs.ts';
 import { loadExercise } from '../../cli/course/exercises.ts';
@@ -17,7 +18,7 @@ const isUncached = process.env['CLUSTERWRIGHT_NO_CACHE'] === '1';
 async function prove(slug: string): Promise<Result> {
   say(`running ${slug}`);
   const startedAt = performance.now();
-  // The runner keeps the other cores busy with other jobs.
+  // Grade on one core, because the test runner keeps the others busy.
   const judge = new TextJudge(1);
   try {
     const result = await proveExercise(await loadExercise(slug),

@@ -18,7 +18,8 @@ export function summary({ passed, failed, skipped }: Counts): string {
   return `${passed} passed, ${failed} failed${tail}`;
 }
 
-/** A failed job's output is shown at once, not at the end of the run. */
+/** Formats the lines for a finished job. They include a failed job's output, so
+ *  that it is shown without waiting for the end of the run. */
 export function jobLines(job: Finished, elapsedMs: number): string[] {
   const { title, passed, failed, skipped, ms, output = '' } = job;
   const seconds = Math.floor(elapsedMs / 1000);
@@ -35,7 +36,7 @@ export function jobLines(job: Finished, elapsedMs: number): string[] {
 
 export interface Times {
   readonly phases: readonly Timing[];
-  /** Each test file, exercise and other job, the slowest first. */
+  /** The time of each test file, exercise and other job, slowest first. */
   readonly items: readonly Timing[];
 }
 
@@ -69,7 +70,7 @@ function skipLines(skips: readonly Skip[]): string[] {
   });
 }
 
-/** First line of an error that is not blank, cut if it is long. */
+/** Returns an error's first non-blank line, truncated if it is long. */
 function firstLine(error: string): string | undefined {
   const lines = stripVTControlCharacters(error).split('\n');
   const line = lines.map((each) => each.trim()).find((each) => each !== '');
@@ -94,7 +95,8 @@ function section(heading: string, lines: readonly string[]): string[] {
     ? [] : ['', heading, ...lines.map((line) => `  ${line}`)];
 }
 
-/** `leftOut` is what the run did not plan to do. Each counts as one skip. */
+/** Formats the summary at the end of a run. `leftOut` lists the work that was
+ *  never scheduled, and each of its entries counts as one skip. */
 export function finalLines(
   jobs: readonly Finished[],
   leftOut: readonly Skip[],

@@ -15,7 +15,7 @@ export interface Failure {
   /** File and line of a test. */
   readonly place?: string;
   readonly name?: string;
-  /** May have several lines. */
+  /** The error message, which may have several lines. */
   readonly error?: string;
 }
 
@@ -32,11 +32,12 @@ export interface Skip {
 }
 
 export interface Result extends Counts {
-  /** Empty if the job failed as a whole. */
+  /** The individual failures. Empty if the job failed as a whole. */
   readonly failures?: readonly Failure[];
   readonly timings?: readonly Timing[];
   readonly skips?: readonly Skip[];
-  /** Keys to store, by name. Null removes the key of a failed proof. */
+  /** The input hashes to store, by check name. Null removes the hash of a check
+   *  that failed. */
   readonly keys?: Readonly<Record<string, string | null>>;
   /** What the job printed. It is shown if the job failed. */
   readonly output?: string;
@@ -54,12 +55,12 @@ export function failedBy(failure: Failure): Result {
   return { ...NOTHING, failed: 1, failures: [failure] };
 }
 
-/** For a command that runs no tests of its own, such as a build. */
+/** Builds the result of a command that runs no tests, such as a build. */
 export function commandResult({ code, output }: Exit): Result {
   return { ...NOTHING, failed: code === 0 ? 0 : 1, output };
 }
 
-/** Undefined if the process did not get as far as writing its report. */
+/** Reads a JSON report. Returns undefined if the process never wrote it. */
 function readReport<T>(path: string): T | undefined {
   try {
     return JSON.parse(readFileSync(path, 'utf8')) as T;

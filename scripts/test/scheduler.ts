@@ -1,4 +1,5 @@
-// Runs jobs in the order in which they are listed, one on each core.
+// Runs the test runner's jobs in parallel, one per core, starting them in the
+// order in which they are listed.
 import { failedBy, NOTHING } from './results.ts';
 import type { Result } from './results.ts';
 
@@ -12,7 +13,7 @@ export interface Job {
   readonly title: string;
   /** Jobs that have to pass first. Each is listed before this one. */
   readonly needs?: readonly Job[];
-  /** The signal asks the job to stop, because another has failed. */
+  /** Runs the job. `signal` asks it to stop because another job has failed. */
   readonly run: (signal: AbortSignal) => Promise<Result>;
 }
 

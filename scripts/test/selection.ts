@@ -1,5 +1,5 @@
-// Decides what a run includes: everything for `npm test`, or what a change can
-// reach for `npm run check`.
+// Decides what a test run includes: everything for `npm test`, or only what the
+// changed files can affect for `npm run check`.
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { ROOT } from '../say.mjs';
@@ -13,10 +13,10 @@ import type { TestFile } from './suites.ts';
 
 export interface Selection {
   readonly nodeTests: readonly TestFile[];
-  /** Folders of exercises. */
+  /** The folders of the exercises to test. */
   readonly exercises: readonly string[];
   readonly lessons: readonly Lesson[];
-  /** Files to run against the fixture course. */
+  /** The browser test files to run against the fixture course. */
   readonly browserTests: readonly string[];
   readonly checksSiteTypes: boolean;
   readonly buildsCourse: boolean;
@@ -34,8 +34,9 @@ export function everything(): Selection {
   };
 }
 
-/** Nearly every test imports these folders, so imports do not narrow down a
- *  change in them. Only the nearest tests run. */
+/** Nearly every test imports these folders, so following imports would select
+ *  almost everything. A change here runs only the most closely related
+ *  tests. */
 const CORE = ['engine', 'grader'];
 const ENGINE_BEHAVIOR = ['tests/timelines', 'tests/tutorials', 'tests/parity'];
 const KNOWN = [
@@ -43,10 +44,11 @@ const KNOWN = [
   'kits', 'recordings', 'scripts', 'site', 'tests', 'LICENSE',
   'eslint-suppressions.json', 'eslint.config.mjs',
 ];
-/** Opens one page of each kind. */
+/** The browser test that opens one page of each kind. */
 const EVERY_PAGE = 'tests/browser/pages.test.ts';
 
-/** A file such as package.json may affect anything. */
+/** Whether a file is outside the known folders. Such a file, for example
+ *  package.json, may affect any test. */
 export function isUnknown(path: string): boolean {
   return !isWithin(path, KNOWN) && !path.endsWith('.md');
 }
@@ -62,8 +64,9 @@ function mirrorOf(path: string, tests: readonly TestFile[]): string {
   return folder;
 }
 
-/** The names that a site file's browser tests may have: that of its folder, and
- *  in site/widgets/ and site/client/ also that of the widget or file. */
+/** Returns the names by which to look up a site file's browser tests. These are
+ *  its folder's name and, in site/widgets/ and site/client/, the name of the
+ *  widget or file. */
 function siteNamesOf(path: string): string[] {
   const [, folder = '', entry = ''] = path.split('/');
   const own = posix.parse(entry).name;
@@ -71,8 +74,9 @@ function siteNamesOf(path: string): string[] {
   return [folder === 'client' ? own : posix.parse(folder).name];
 }
 
-/** The browser tests named after a part of the site, or else those that use its
- *  custom element, or else the test of every kind of page. */
+/** Finds the browser tests for a part of the site. Prefers tests named after
+ *  that part, then tests that use its custom element, and falls back to the
+ *  test that opens every kind of page. */
 function testsFor(name: string, tests: readonly string[]): readonly string[] {
   const named = tests.filter((test) => posix.basename(test).startsWith(name));
   if (named.length > 0) return named;
@@ -116,8 +120,8 @@ class Change {
       ...reads.filter((each) => phase === 'tidy' || isOutsideCore(each)));
   }
 
-  /** A changed exercise and the stages that import it. A change to grading is
-   *  tried on the first exercise. */
+  /** Selects each changed exercise and the later exercises that import it. A
+   *  change to the grading code selects the course's first exercise. */
   exercises(): string[] {
     return this.#all.exercises.filter((folder, index) => {
       const imported = this.#references
@@ -143,7 +147,8 @@ const UNREACHED = 'the change cannot reach them';
 const UNEDITED = 'lessons that the change does not edit';
 const DEFERRED = 'the change may reach them, and npm test runs them';
 
-/** What `npm run check` runs for these changed files, and what it leaves. */
+/** Returns what `npm run check` runs for these changed files, and what it
+ *  leaves out. */
 export function selectFor(
   paths: readonly string[],
 ): { readonly selection: Selection; readonly leftOut: readonly Skip[] } {

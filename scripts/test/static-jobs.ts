@@ -12,8 +12,9 @@ import type { Job, Phase } from './scheduler.ts';
 const RECENT_FILES_MAX = 100;
 const LINT_CACHE = ['--cache', '--cache-strategy', 'content',
   '--cache-location', 'node_modules/.cache/eslint/'];
-/** TypeScript 7. The product depends on TypeScript 6 for its JavaScript API,
- *  and both packages have a command called tsc. */
+/** The compiler of TypeScript 7. It is called by path because the product also
+ *  depends on TypeScript 6, for its JavaScript API, and both packages provide a
+ *  `tsc` command. */
 const TSC = 'node_modules/typescript-native/bin/tsc';
 
 export function commandJob(
@@ -26,8 +27,8 @@ export function commandJob(
   };
 }
 
-/** Linting everything takes about a minute without a cache. A new error is
- *  nearly always in a file that changed recently, so those go first. */
+/** Lints recently changed files first, because a new error is nearly always in
+ *  one of them. Linting everything takes about a minute without a cache. */
 export function lintJobs(context: Context): Job[] {
   const recent = recentlyChanged()
     .filter((path) => /\.(ts|mjs)$/.test(path) && isFile(path))
@@ -39,8 +40,9 @@ export function lintJobs(context: Context): Job[] {
     ['eslint', ...context.usesCache ? LINT_CACHE : [], '.'])];
 }
 
-/** The engine, the grader and the exercises have projects of their own, without
- *  the types of Node and the DOM, so that a stray setTimeout cannot compile. */
+/** Returns one type-check job per TypeScript project. The engine, the grader
+ *  and the exercises are separate projects without Node or DOM types, so that a
+ *  stray setTimeout fails to compile. */
 export function typeJobs(context: Context, includesSite: boolean): Job[] {
   const projects = ['engine', 'grader', 'exercises', '.', 'site/service-worker',
     // The benchmarks import packages that only `npm run bench` installs.

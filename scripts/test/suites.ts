@@ -1,6 +1,7 @@
-// The Node test files, grouped into suites. The files of a suite share one
-// process. A new test file belongs to the suite of its folder, so it needs an
-// entry here only if it is slow or reads data that its suite does not list.
+// Groups the Node test files into suites. The files of a suite share one
+// process. A new test file joins the suite of its folder automatically. It
+// needs an entry here only if it is slow, or reads data that its suite does not
+// list.
 import { filesAt, isWithin } from './files.ts';
 import type { References } from './files.ts';
 import type { Phase } from './scheduler.ts';
@@ -9,12 +10,14 @@ export interface Suite {
   readonly title: string;
   /** Files and folders. A file belongs to the first suite that names it. */
   readonly tests: readonly string[];
-  /** What the tests read, or start as a process, without importing it. */
+  /** Paths that the tests read or run as a process, but do not import. */
   readonly reads?: readonly string[];
-  /** Source whose closest tests these are, although they do not mirror it. */
+  /** Paths whose changes should run this suite, although the suite's folder
+   *  does not mirror them. */
   readonly covers?: readonly string[];
-  /** By default `npm test` always runs a suite. It runs a file of a keyed suite
-   *  when that file's inputs have changed, and leaves a long suite out. */
+  /** When the suite runs. By default, `npm test` always runs it. With 'keyed',
+   *  a test file runs only if its inputs have changed. With 'long', `npm test`
+   *  leaves the suite out. */
   readonly tier?: 'keyed' | 'long';
   readonly phase?: Phase;
 }
@@ -31,7 +34,7 @@ function unit(folder: string, ...reads: string[]): Suite {
   return { title: path, tests: [path], reads };
 }
 
-/** Checks every file of the project, so every change reaches it. */
+/** This suite checks every file of the project, so it runs after any change. */
 export const TIDY: Suite =
   { title: 'tests/tidy', tests: ['tests/tidy'], phase: 'tidy' };
 
@@ -41,7 +44,8 @@ export const REAL_KUBECTL: Suite = {
     'kubectl-output-parity'),
 };
 
-/** Suites that name single files. They take them out of the folders' suites. */
+/** Suites that list individual files. A file listed here is left out of its
+ *  folder's suite. */
 const SPECIAL: readonly Suite[] = [
   {
     title: 'tests/tidy, with the compiler', phase: 'tidy',
@@ -149,12 +153,11 @@ export function nodeTestFiles(): TestFile[] {
       { path, suite: suites.find(({ tests }) => isWithin(path, tests))! }));
 }
 
-/**
- * What a keyed test file depends on. Nearly every test loads the whole engine,
- * so including it would rerun them all after any change there. The key has the
- * engine files that the other inputs import directly, and the goldens, which
- * change when the engine's behavior does.
- */
+/** Lists the inputs whose hash decides whether a test file must run again. The
+ *  whole engine is not included, because nearly every test loads it, so any
+ *  engine change would rerun them all. Instead, the list has the engine files
+ *  that the other inputs import directly, and the golden files, which change
+ *  when the engine's behavior does. */
 export function testInputs(
   { path, suite }: TestFile, references: References,
 ): string[] {

@@ -13,13 +13,13 @@ const BEST_PRACTICES = [
 ];
 
 const CONTRAST = 'color-contrast';
-/** The number of elements with the same colors and font to check for
- *  contrast. */
+/** Of the elements that have the same colors and font, at most this many are
+ *  checked for contrast. */
 const ALIKE_MAX = 2;
 
-/** Marks a sample of text elements for the contrast check. Axe looks for
- *  overlapping elements for each one, which would dominate the run time on a
- *  page with a thousand of them. */
+/** Marks a sample of text elements for the contrast check. Checking all of them
+ *  would be too slow on a page with a thousand, because axe searches for
+ *  overlapping elements for each one. */
 async function markTexts(page: Page): Promise<void> {
   await page.evaluate((most) => {
     const seen = new Map<string, number>();
@@ -58,9 +58,9 @@ async function bringShadesBack(page: Page): Promise<void> {
   });
 }
 
-/** Runs axe on the elements that match `within`. To save time it loads axe once
- *  for each page, and asks for details of violations only. It skips frames,
- *  since the site has none but hidden sandboxes. */
+/** Runs axe on the elements that match `within`. To save time, loads axe once
+ *  per page and requests details only for violations. Frames are skipped,
+ *  because the site's only frames are hidden sandboxes. */
 async function run(
   page: Page, within: string, options: RunOptions,
 ): Promise<string[]> {

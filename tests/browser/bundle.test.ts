@@ -34,8 +34,8 @@ test('a rule that an older browser drops takes no other with it', ({
   const folder = `${site}/_astro`;
   const styles = readdirSync(folder).filter((name) => name.endsWith('.css'))
     .map((name) => readFileSync(`${folder}/${name}`, 'utf8')).join('\n');
-  // Firefox supports these only since versions 121 and 143, and one unknown
-  // selector invalidates the whole selector list.
+  // Firefox supports :has() only since version 121, and ::details-content since
+  // 143. One unknown selector invalidates its whole selector list.
   const unknown = /:has\(|::details-content/;
   const selectors = [...styles.matchAll(/[^{}]+(?=\{)/g)].map(([it]) => it)
     .filter((it) => unknown.test(it) && !it.startsWith(':is('));

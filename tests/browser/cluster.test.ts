@@ -23,8 +23,8 @@ async function run(prompt: Locator, line: string): Promise<void> {
   await prompt.press('Enter');
 }
 
-/** Copies a link to the current point in time, checks that a new tab shows the
- *  same state, and returns the link. */
+/** Copies a link to the current point in simulated time, checks that a new tab
+ *  shows the same state, and returns the link. */
 async function sendMoment(page: Page): Promise<string> {
   await page.getByRole('button', { name: 'Copy link' }).click();
   await expect(page.locator('.terminal .notice')).toContainText('is copied');
@@ -50,7 +50,7 @@ long('a decision of the scheduler is explained at its moment', async ({
   await run(prompt, 'kubectl run why --image=nginx');
   await expect(page.locator('.deed').last()).toContainText('pod/why created');
   const why = page.getByRole('button', { name: /^Why node-\d\?$/ });
-  // The run is paused where the command ended, which is when its Pod was
+  // The simulation is paused at the end of the command, just as its Pod was
   // scheduled.
   await expect(why).toBeVisible();
   await why.click();
@@ -77,8 +77,8 @@ test('who types kubectl sees Pods come to life', async ({ page }) => {
   await prompt.press('Escape');
   await prompt.press('Tab');
   await expect(prompt).not.toBeFocused();
-  // Pause first, because axe is slow and a playing page changes the elements
-  // under it.
+  // Pause first, because axe is slow and playback would change the elements
+  // while axe checks them.
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   expect(await violationsOf(page)).toEqual([]);
   expect(messages).toEqual([]);

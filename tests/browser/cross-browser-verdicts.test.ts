@@ -8,11 +8,11 @@ import type { Submitted } from './expected-verdicts.ts';
 import { expect, long, test } from './setup.ts';
 
 const EXERCISE = 'first-loop';
-/** A submission that exercises the behavior in which JavaScript engines
+/** A submission that triggers the behaviors in which JavaScript engines
  *  differ. */
 const OF_EACH_ENGINE = 'tests/harness/js-engine-quirks.ts';
-/** The submissions to grade, in order. The starter is included because its
- *  verdict shows the reference run next to the learner's. */
+/** The submissions to grade, in order. The starter code is included because its
+ *  verdict shows the reference solution's run next to the learner's. */
 const PLAYED = ['starter', 'solution', 'starter', OF_EACH_ENGINE] as const;
 
 type Judge = (submitted: Submitted) => Promise<string>;

@@ -1,5 +1,6 @@
-// The fixture course: the lessons in fixture/course/, which use every widget,
-// and a few of the real exercises.
+// Assembles the fixture course, a small course for browser tests. It has the
+// lessons in fixture/course/, which use every widget, and a few of the real
+// exercises.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
@@ -16,7 +17,8 @@ const EXERCISES = {
   '04-failure/node-evict': 'traffic',
 };
 
-/** Points an exercise's references to real lessons at a fixture lesson. */
+/** Rewrites an exercise's lesson references so that they point to a fixture
+ *  lesson instead of the real ones. */
 function relink(path: string, lesson: string): void {
   const exercise = parseDocument(readFileSync(path, 'utf8')
     .replace(/(?<=\blesson\s+)[a-z-]+(?=,\s+ideas? \d)/g, lesson));

@@ -10,7 +10,8 @@ import {
 import { expect, isLong } from './setup.ts';
 import { firstTouch, open } from './waiting.ts';
 
-/** Maps a prediction's id to the words that would give its answer away. */
+/** Maps the ID of a prediction question to the words that would give its answer
+ *  away. */
 type Spoilers = (id: string) => RegExp;
 
 export function lessonsIn(folder: string): string[] {
@@ -61,8 +62,8 @@ async function answer(box: Locator, spoilers: Spoilers): Promise<void> {
   await expect(run).toHaveRole('group');
 }
 
-/** Steps a player to its end, and checks that its last row becomes the current
- *  one. */
+/** Steps a timeline player to its end, and checks that its last row becomes the
+ *  current one. */
 async function stepThrough(player: Locator): Promise<void> {
   const rows = await player.locator('.row').count();
   await player.getByRole('slider', { name: 'Time' }).press('Home');
@@ -75,8 +76,9 @@ async function stepThrough(player: Locator): Promise<void> {
   await expect(player.getByRole('status')).not.toBeEmpty();
 }
 
-/** Steps through a player, and returns the steps at which the clock, current
- *  row and caption were out of sync. Adds -1 if the story never changed. */
+/** Steps through a timeline player, and returns the steps at which the current
+ *  row did not match the clock or the caption was empty. Adds -1 if the
+ *  narration (`.story`) never changed. */
 async function lostSteps(player: Locator): Promise<number[]> {
   return player.evaluate(async (it) => {
     const text = (selector: string): string => (
@@ -97,15 +99,16 @@ async function lostSteps(player: Locator): Promise<number[]> {
   });
 }
 
-/** Answers all questions of a lesson, so that its runs are shown. */
+/** Answers all of a lesson's prediction questions, which reveals its simulated
+ *  runs. */
 async function answerAll(page: Page, spoilers: Spoilers): Promise<void> {
   const boxes = await page.locator('cw-predict').all();
   expect(boxes.length).toBeGreaterThan(0);
   for (const box of boxes) await answer(box, spoilers);
 }
 
-/** Checks layout and accessibility, before and after the predictions are
- *  answered. */
+/** Checks layout and accessibility, before and after the lesson's prediction
+ *  questions are answered. */
 export async function checkOnDesktop(
   page: Page, slug: string, spoilers: Spoilers, look = 0,
 ): Promise<void> {
@@ -127,7 +130,8 @@ export async function checkOnDesktop(
   expectSilence(watched);
 }
 
-/** Answers the predictions, and visits every step of every player. */
+/** In a phone-sized window, answers the prediction questions and visits every
+ *  step of every timeline player. */
 export async function checkOnPhone(
   page: Page, slug: string, spoilers: Spoilers,
 ): Promise<void> {

@@ -37,7 +37,8 @@ export async function expectPass(page: Page): Promise<void> {
     .toContainText('10 of 10', SLOW);
 }
 
-/** Opens a lesson, an exercise and a cluster, none of which was open before. */
+/** Checks that a lesson, an exercise and the cluster playground all work,
+ *  although none of them has been visited before. */
 export async function expectWorks(page: Page, url: string): Promise<void> {
   const { messages } = watch(page);
   await open(page, `${url}course/player/`);
@@ -53,8 +54,8 @@ export async function expectWorks(page: Page, url: string): Promise<void> {
   await expectPass(page);
   // Short URLs are not cached, but must still redirect.
   await page.goto(`${url}x/${EXERCISE}/quiet-when-right/#keep`);
-  // The trailing slash is optional, because browsers cache a host's redirects
-  // that remove it.
+  // Accept the URL without its trailing slash too. Some web hosts remove the
+  // slash with a redirect, which the browser caches.
   await expect(page).toHaveURL(new RegExp(`/exercises/${EXERCISE}/?#keep$`));
   await page.goto(`${url}cluster/`);
   await expect(page.locator('.live [data-object^=node]')).toHaveCount(3);

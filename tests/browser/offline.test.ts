@@ -1,5 +1,5 @@
-// Tests offline support: the cached course works without a network, and an open
-// page survives a new deployment or offers to reload.
+// Tests offline support. The cached course must work without a network. After a
+// new deployment, an open page must keep working or offer to reload.
 import type { Page } from '@playwright/test';
 import { withoutReflection } from './course.ts';
 import { ServedCopy } from './stoppable-server.ts';
@@ -12,9 +12,9 @@ import {
 const SENTENCE
   = 'The course has changed or the network is away. Your code is saved.';
 
-/** Imitates the quirks of web hosts: nginx refuses direct requests for its
- *  error page, Cloudflare and others redirect to URLs without an extension, and
- *  a page may be forbidden, moved, or behind a login. */
+/** Imitates the quirks of web hosts. nginx refuses direct requests for its
+ *  error page. Cloudflare and others redirect to URLs without an extension. A
+ *  page may also be forbidden, moved, or behind a login. */
 const ownWay: OwnWay = ({ url = '', headers: { host = '' } }, response) => {
   const { pathname, search } = new URL(url, 'http://a');
   const lead = (location: string): true => {

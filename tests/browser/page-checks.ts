@@ -106,8 +106,8 @@ export async function expectFits(page: Page): Promise<void> {
   }
 }
 
-/** Combinations of theme and width. The long test tier runs axe on all of them.
- *  The default tier uses one per page, in rotation. */
+/** Combinations of theme and window width. `npm run test:long` runs axe on all
+ *  of them. Other runs use one per page, in rotation. */
 const LOOKS = [
   ['dark', 390], ['light', 1440], ['dark', 1440], ['light', 390],
 ] as const;

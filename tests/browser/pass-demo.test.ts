@@ -1,5 +1,6 @@
-// Checks that the demo of a learner's code running the example application
-// opens automatically after the first pass, but not after later ones.
+// After a learner first passes an exercise, a demo shows their code running the
+// example application. Checks that the demo opens automatically then, but not
+// after later passes.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { openExercise, pasteCode, startChecks, watch } from './course.ts';
@@ -42,7 +43,8 @@ long('a scheduler that passes sends counters to machines, once by itself',
     await expect(shop).toHaveCount(0);
     await expect(page.getByRole('textbox', { name: /your code/ }))
       .toBeFocused();
-    // Passing also starts the comparison with the real kube-scheduler.
+    // Passing the exercise also starts a comparison of the learner's scheduler
+    // with the real kube-scheduler.
     await expect(page.locator('.decisions-says'))
       .toHaveText(/^Comparing|of 28 recorded tables/);
 

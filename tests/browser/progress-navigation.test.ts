@@ -43,7 +43,8 @@ test('course and home page show what is read, and where one goes on', async ({
   }
   const first = page.locator('.step').first();
   await expect(first.locator('.step-state')).toHaveText('read');
-  // Read marks must appear on load, without waiting for the mouse to move.
+  // The marks on lessons that have been read must appear on load, without
+  // waiting for the mouse to move.
   await open(page, 'course/player/');
   await expect(page.locator('.course-nav .step-state').first())
     .toHaveText('read');

@@ -1,7 +1,8 @@
-// A temporary copy of the site's sources, to build a course in. Astro keeps
-// state in the project's root (.astro/) and has no option to move it, so two
-// builds in one root overwrite each other's list of lessons. A copy starts with
-// empty caches, and bundles only the lessons and exercises that it is given.
+// A temporary copy of the site's sources, in which a test can build a course.
+// Two builds in one project would overwrite each other's list of lessons,
+// because Astro always keeps its state in .astro/ at the root. A copy starts
+// with empty caches, and bundles only the lessons and exercises that are added
+// to it.
 import { execFile } from 'node:child_process';
 import {
   cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync,

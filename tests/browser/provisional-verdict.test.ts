@@ -1,5 +1,6 @@
 // Tests the results shown while grading is still running: the first failed
-// check, then a provisional verdict while the remaining seeds run.
+// check, then a provisional verdict while the scenarios are rerun with more
+// random seeds.
 import type { Page } from '@playwright/test';
 import { learnerText } from '../../cli/course/exercise-files.ts';
 import { nearMiss } from '../harness/near-miss.ts';
@@ -11,8 +12,8 @@ const NEVER_CANCELS = nearMiss('node-evict', 'never-cancels');
 
 test.beforeEach(async ({ context, page }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  // This exercise's remaining seeds take the longest, which leaves time to
-  // observe them.
+  // This exercise takes the longest to rerun with more seeds, which leaves time
+  // to observe the page in the meantime.
   await openExercise(page, 'node-evict');
 });
 
@@ -29,7 +30,8 @@ long('a failure is explained and replayed while other seeds are tried', async ({
   page,
 }) => {
   await begin(page, NEVER_CANCELS);
-  // Which phase is running depends on the load of the test machine.
+  // Accept either grading phase, because timing depends on the load of the test
+  // machine.
   await expect(page.locator('.running'))
     .toContainText(/Trying (other seeds|the stages before)/);
   const open = page.locator('.check.open');

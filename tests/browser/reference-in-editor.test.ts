@@ -63,8 +63,8 @@ async function expectCallHelp(page: Page): Promise<void> {
   await expect(next).toHaveCount(0);
 }
 
-/** Checks that the editor underlines a feature that components cannot use, and
- *  suggests an alternative. */
+/** Checks that the editor underlines a feature that a learner's code cannot
+ *  use, and suggests an alternative. */
 async function expectMarked(
   page: Page, text: string, marked: string, words: string,
 ): Promise<void> {

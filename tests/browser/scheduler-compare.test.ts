@@ -1,5 +1,5 @@
-// Tests the widget that plays one day in two clusters: one slider moves both,
-// and each hour has a caption.
+// Tests the widget that plays the same simulated day in two clusters. One
+// slider controls both, and each hour has a caption.
 import { expect, long, test } from './setup.ts';
 import { open, stopClock } from './waiting.ts';
 

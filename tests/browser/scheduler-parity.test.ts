@@ -5,8 +5,8 @@ import { expectNoViolation } from './page-checks.ts';
 import { expect, SLOW, test } from './setup.ts';
 
 const ENDLESS = 'export const filter = () => { for (;;) {} };';
-/** Decides wrongly in the first recorded table and throws in the second, so
- *  that the test need not wait for the remaining tables. */
+/** A scheduler that decides wrongly in the first recorded test case and throws
+ *  in the second, so that the test need not wait for the rest. */
 const SHORT_LIVED = `export const filter = (pod) => {
   if (pod.metadata.name === 'p12') throw new Error('<img src=x>');
 };`;

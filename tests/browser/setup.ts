@@ -1,6 +1,7 @@
-// What browser tests import instead of @playwright/test. Each worker serves its
-// project's build on a free port. Tests declared with `test` always run, and
-// those declared with `long` only when CLUSTERWRIGHT_LONG=1.
+// Browser tests import this file instead of @playwright/test. Each Playwright
+// worker serves its project's built course on a free port. Tests declared with
+// `test` always run, and those declared with `long` run only when
+// CLUSTERWRIGHT_LONG=1.
 import { existsSync } from 'node:fs';
 import { test as base } from '@playwright/test';
 import { serve } from '../../scripts/serve.mjs';
@@ -31,8 +32,8 @@ export const test = base.extend<object, { site: string; siteUrl: string }>({
 
 export const long = isLong ? test : test.skip;
 
-/** Skips a test file on the real course unless the long tier is running. It
- *  still runs on the fixture course. */
+/** Makes the calling test file skip the real course, except in `npm run
+ *  test:long`. The file always runs on the fixture course. */
 export function realCourseIsLong(): void {
   test.skip(({ site }) => site === COURSE_BUILD && !isLong, 'long tier');
 }

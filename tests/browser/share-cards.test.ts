@@ -1,5 +1,5 @@
-// Pages name share cards only if the build knows the course's address, so this
-// test builds the real course once more, with an address.
+// Tests share cards (og:image). Pages have them only if the build knows the
+// course's public URL, so this test rebuilds the real course with one.
 import { cardFaults } from './share-card-checks.ts';
 import { ProjectCopy } from './project-copy.ts';
 import { expect, long, test } from './setup.ts';

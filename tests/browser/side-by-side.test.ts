@@ -1,5 +1,5 @@
-// Checks that a pass is followed by a side-by-side run of one scenario with the
-// learner's component and the engine's.
+// Checks that after a learner passes an exercise, the page shows one scenario
+// twice, side by side: with the learner's component and with the built-in one.
 import { readFileSync } from 'node:fs';
 import { openExercise, pasteCode, watch } from './course.ts';
 import { expectNoViolation } from './page-checks.ts';

@@ -18,7 +18,7 @@ export type OwnWay = (
 interface Host {
   /** The base path under which the course is served. */
   readonly base?: string;
-  /** A Content Security Policy that the host adds to the course's own. */
+  /** A Content Security Policy that the web host adds to the course's own. */
   readonly csp?: string;
   readonly way?: OwnWay;
 }

@@ -1,5 +1,5 @@
-// Tests the exercise page in narrow windows, and in short ones as at 400% zoom.
-// Checks for all pages are in pages.test.ts and lessons.test.ts.
+// Tests the exercise page in narrow windows, and in very short ones, such as at
+// 400% zoom. Checks for all pages are in pages.test.ts and lessons.test.ts.
 import { openExercise, openWorkbench } from './course.ts';
 import { expect, long } from './setup.ts';
 

@@ -1,10 +1,12 @@
-// How tests wait. A widget sets `data-ready` on itself once it responds to
-// input, and tests wait for that attribute, never for a length of time.
+// Functions with which browser tests wait for the page. A widget sets
+// `data-ready` on itself once it responds to input. Tests wait for that
+// attribute, never for a fixed time.
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 
-/** Waits for every custom element of the page. The workbench's replay player
- *  is left out: it stays hidden, and empty, until there is a run to show. */
+/** Waits until every custom element on the page is ready. Skips the exercise
+ *  page's replay player, which stays hidden and empty until there is a run to
+ *  show. */
 export async function widgetsReady(page: Page): Promise<void> {
   await page.waitForLoadState();
   await expect.poll(() => page.evaluate(() => (
@@ -18,8 +20,8 @@ export async function open(page: Page, path: string): Promise<void> {
   await widgetsReady(page);
 }
 
-/** Term cards and the read mark load at the reader's first input. Provides
- *  that input and waits for them. */
+/** Presses a key, then waits for the glossary tooltips and the lesson's read
+ *  marker, which load only after the reader's first input. */
 export async function firstTouch(page: Page): Promise<void> {
   await page.keyboard.press('Shift');
   await expect(page.locator(':is(.term, .read-mark):not([data-ready])'))
@@ -31,12 +33,13 @@ export async function firstTouch(page: Page): Promise<void> {
 export async function stopClock(page: Page): Promise<void> {
   const DAY_MS = 86_400_000;
   await page.clock.install({ time: 0 });
-  // The clock runs until it is paused, and cannot be paused in the past.
+  // Pause at a time far ahead, because the clock is already running and cannot
+  // be paused at a time that has passed.
   await page.clock.pauseAt(DAY_MS);
 }
 
-/** Records an element's text, or another property, at every change from now
- *  on. Use it for a state that passes by itself, which polling could miss. */
+/** Records an element's text, or another property, at every change from now on.
+ *  Use it for a short-lived state that polling could miss. */
 export async function recordStates(
   element: Locator, property = 'textContent',
 ): Promise<() => Promise<string>> {

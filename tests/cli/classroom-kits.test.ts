@@ -14,7 +14,8 @@ import { zipFolder } from '../../cli/grade/zip.ts';
 import { WORK } from '../../cli/progress/learner-folder.ts';
 import { WORKFLOW_ENVIRONMENT } from '../harness/classroom50.ts';
 
-/** Longer than the grader's own limit of ten minutes for a verdict. */
+/** The timeout for a hung command. It is longer than the grader's own limit of
+ *  ten minutes for a verdict. */
 const HANG_MS = 900_000;
 const KITS = resolve('kits');
 const folder = mkdtempSync(join(tmpdir(), 'clusterwright-kits-'));
@@ -92,7 +93,7 @@ test('a class\'s workflow collects, judges in parts, and merges', () => {
     execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org',
       ...args], {
       cwd: join(folder, 'ada'), stdio: 'ignore',
-      // Keeps out the developer's own settings, such as commit signing.
+      // Ignore the developer's own git settings, such as commit signing.
       env: { PATH: process.env['PATH'], HOME: folder },
     });
   };
@@ -132,8 +133,8 @@ interface RunnerTest {
   readonly points: number;
 }
 
-/** Runs the tests as the Classroom 50 runner does. Returns the points and the
- *  names of the failed tests. */
+/** Runs the tests as Classroom 50, a classroom grading tool, would. Returns the
+ *  points and the names of the failed tests. */
 function playTests(text: string, cwd: string): [number, string[]] {
   const env = { RUNNER_TEMP: join(folder, 'temp') };
   const all = (JSON.parse(text) as RunnerTest[]).map(({ run, ...rest }) =>
@@ -150,7 +151,8 @@ test('tests.json installs the grader and judges a fresh checkout', () => {
 while [ "$1" != --prefix ]; do shift; done
 mkdir -p "$2/bin" && ln -sf '${join(bin, 'clusterwright')}' "$2/bin"
 `, 0o755);
-  // A binary that a learner commits under the same name must not be used.
+  // If a learner commits their own `clusterwright` binary, the workflow must
+  // not run it.
   put('eve/node_modules/.bin/clusterwright', '#!/bin/sh\n', 0o755);
   put(join('eve', WORK, 'first-loop', 'keep-one.ts'), readFileSync(
     'exercises/01-state/first-loop/solution.ts', 'utf8'));

@@ -1,4 +1,4 @@
-// Checks that an exercise that a teacher creates outside the repository works
+// Checks that a teacher's own exercise, created outside the repository, works
 // like a built-in one.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

@@ -134,8 +134,8 @@ test('whoever stops it hears that it goes on from there', {
   skip: !isLinux,
 }, async () => {
   const { child, ended } = started('stopped');
-  // Wait for a verdict, not just the file: grading.jsonl is created before the
-  // signal handler is installed.
+  // Wait until a verdict has been written. It is not enough that grading.jsonl
+  // exists, because the file is created before the signal handler is installed.
   while (verdictsIn('stopped') < 1 && child.exitCode === null) await passed(20);
   child.kill('SIGINT');
   const { complained } = await ended;

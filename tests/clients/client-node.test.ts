@@ -71,9 +71,9 @@ test('each of the four patches merges in its own way', async () => {
     [{ op: 'replace', path: '/spec/ports/0/port', value: 4 }]), [4]);
 });
 
-/** Creates a leader election candidate, since the library has none. As in
- *  client-go, a candidate may take a Lease after seeing it unchanged for its
- *  full duration. */
+/** Creates a leader election candidate, since the client library has no leader
+ *  election. As in client-go, a candidate may take over a Lease that has not
+ *  changed for a full lease duration. */
 function candidate(identity: string): (now: number) => Promise<boolean> {
   const leases = config.makeApiClient(k8s.CoordinationV1Api);
   const name = 'captain';

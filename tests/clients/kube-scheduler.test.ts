@@ -28,8 +28,9 @@ test('an upstream kube-scheduler places the Pods', { skip }, async (t) => {
     (await ask<List<v1.Pod>>(server, PODS)).json.items;
   assert.ok((await pods()).every(({ spec }) => spec.nodeName === undefined));
 
-  // Port 0 disables the scheduler's own server. The Lease is long because the
-  // scheduler exits if it expires on a busy test machine.
+  // Port 0 disables the scheduler's own HTTPS server. The lease duration is
+  // long, because on a busy test machine the Lease could expire, which makes
+  // the scheduler exit.
   const scheduler = spawn('kube-scheduler', [
     `--kubeconfig=${server.kubeconfig}`, '--secure-port=0',
     '--leader-elect-lease-duration=5m', '--leader-elect-renew-deadline=4m',

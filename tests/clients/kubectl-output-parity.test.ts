@@ -130,8 +130,8 @@ test('both kubectls say the same', WITH_KUBECTL, async (t) => {
   }
   for (const line of READS) {
     await t.test(line, async () => {
-      // A difference counts only if the cluster did not change between the
-      // calls. Otherwise, retry.
+      // Compare our output from before and after the real kubectl's call. If
+      // the cluster changed in between, a difference means nothing, so retry.
       for (;;) {
         const before = withoutAges(await ours(line));
         const theirs = withoutAges(await real.run(line));

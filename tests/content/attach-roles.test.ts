@@ -1,5 +1,6 @@
 // Checks that docs/attach.md has an RBAC role for each exercise, with the
-// permissions that `attach` needs. `GOLDEN_REWRITE=1` regenerates the roles.
+// permissions that `clusterwright attach` needs. `GOLDEN_REWRITE=1` regenerates
+// the roles.
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
-// Checks the numbers in the lessons on quorum and leader election against their
-// simulated runs, the recordings and the goldens.
+// Checks the numbers in the lessons on quorum and leader election against the
+// lessons' simulations, recordings of real clusters, and golden files.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';

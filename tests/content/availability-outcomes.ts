@@ -5,7 +5,7 @@ import { lostOf, requestsOf } from './network-outcomes.ts';
 import { crashOf, lessonRun, writes } from './runs.ts';
 import type { Run } from './runs.ts';
 
-/** Finds kubectl's first request with that verb that has failed. */
+/** Finds kubectl's first failed request with the given verb. */
 export function failed(
   { entries }: Run, verb: string,
 ): EntryOf<'request'> | undefined {

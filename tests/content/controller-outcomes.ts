@@ -14,8 +14,8 @@ export async function oldOnesLeft(): Promise<string | undefined> {
   return ['none', 'one', 'two', 'all three'][left];
 }
 
-/** Describes what the cluster writes after ten minutes, before the user
- *  intervenes. */
+/** Describes what the cluster writes ten minutes into the stuck rollout, before
+ *  the user intervenes. */
 export async function afterTenMinutes(): Promise<string | undefined> {
   const run = await lessonRun('bad-update');
   const isThen = ({ s }: { readonly s: number }): boolean => s > 600 && s < 659;
@@ -81,8 +81,8 @@ export async function toldToLeave(): Promise<string | undefined> {
   return ['none', 'one', 'two', 'all three'][gone];
 }
 
-/** Finds the workloads that got a running replacement Pod after the node
- *  crashed. */
+/** Finds the workloads that have a running replacement Pod after the node
+ *  crash. */
 export async function whichOfFour(): Promise<string | undefined> {
   const run = await lessonRun('four-shapes');
   const all = writes(run, 'pods').filter(({ s }) => s < 459);

@@ -1,5 +1,5 @@
-// Compares the coverage page's topics with the course, and lists every claim
-// that the course does not back up.
+// Compares the page that lists the course's topics with the course itself, and
+// reports each claim of coverage that is not true.
 import {
   bestPassage, passagesOf, speaksOf,
 } from '../../site/coverage/find-terms.ts';

@@ -38,8 +38,8 @@ for (const { props, lesson } of all('Cluster')) {
         for (const [name, card] of cardsOf(scene)) {
           const isKnown = states.some(({ object }) => object === name);
           if (!isKnown || !/^(pod|node)\//.test(name)) continue;
-          // Several writes can share a timestamp. The picture shows the last
-          // one up to its own event, so accept either of the last two.
+          // Several writes can share a timestamp, and the picture may show a
+          // moment between them. So accept either of the last two.
           const written = states.filter(({ object, t }) => (
             object === name && t <= step.t)).slice(-2);
           const texts = written.flatMap(({ value }) => (value === null ? []

@@ -1,5 +1,5 @@
-// Checks that each lesson numbers its ideas consecutively, because hints refer
-// to them by number.
+// Checks that the key ideas (<Idea>) in each lesson are numbered consecutively,
+// because hints refer to them by number.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { LESSONS } from './lessons.ts';

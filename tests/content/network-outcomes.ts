@@ -24,7 +24,8 @@ export async function withoutKubeProxy(): Promise<string | undefined> {
   }[answered.join(' ')];
 }
 
-/** Reads the last status of the Pod on the node with the wrong plugin. */
+/** Returns the final status of the Pod on the node whose CNI plugin is
+ *  misconfigured. */
 export async function wrongRange(): Promise<string | undefined> {
   const pod = writes(await lessonRun('wrong-range'), 'pods')
     .map(({ after }) => after as v1.Pod | undefined)

@@ -1,6 +1,7 @@
-// Words that would spoil each prediction question. They must not appear in text
-// that is visible before the reader answers: titles, sentences above the
-// question, its run's heading, and the first paragraph below the run.
+// For each prediction question, the words that would give its answer away. They
+// must not appear in text that is visible before the reader answers: titles,
+// sentences above the question, the heading of its simulated run, and the first
+// paragraph below that run.
 export const GIVE_AWAY: Readonly<Record<string, RegExp>> = {
   'first-of-all': /\b(?:stor|writ|record|databas)\w*/i,
   'no-scheduler': /\bPending\b|\bwaits there\b|\bsilence\b|\bcomplains\b/,

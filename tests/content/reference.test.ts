@@ -149,9 +149,9 @@ test(`an example has at most ${LINES_MAX} lines`, () => {
   assert.deepEqual(long.map(({ name }) => name), []);
 });
 
-/** The names that the reference must document: exports (of the API types, only
- *  object kinds), and members of objects that a component receives, such as
- *  `ctx`. */
+/** The names that the reference must document: the exports, and the members of
+ *  objects that a component receives, such as `ctx`. Of the exported Kubernetes
+ *  API types, only object kinds count. */
 const LOOKED_UP: readonly Member[] = doorEntries().flatMap((entry) => {
   const { name, isExported, members, declaredAs } = entry;
   const isHeld = HELD_AS[declaredAs] !== undefined;

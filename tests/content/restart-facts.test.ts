@@ -39,8 +39,8 @@ test('a crash loop changes its phase once, and says why it waits', async () => {
   assert.ok(reasons.includes('CrashLoopBackOff'));
 });
 
-/** Sums the seconds that a container spent with each state reason during the
- *  first 300 seconds. */
+/** Returns how many of the first 300 seconds a container spent in each state,
+ *  keyed by the state's reason. */
 function timeWith(
   states: readonly (readonly [number, v1.ContainerState | undefined])[],
 ): Map<string, number> {

@@ -15,8 +15,8 @@ const ROOT = join(import.meta.dirname, '../..');
 const PAGE = readFileSync(join(ROOT, 'docs/scheduler.md'), 'utf8');
 const DOOR = pathToFileURL(join(ROOT, 'engine/index.ts')).href;
 
-/** The page's code blocks that start with a file name comment, keyed by that
- *  name. */
+/** The page's code blocks whose first line is a comment with a file name, keyed
+ *  by that name. */
 const FILES = new Map([...PAGE.matchAll(
   /```\w+\n((?:#|\/\/) (\S+\.\w+)\n.*?)```/gs,
 )].map(([, text, name]) => [name!, text!]));

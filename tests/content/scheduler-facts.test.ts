@@ -1,5 +1,6 @@
-// Checks the claims of the lessons score, queue-and-bind and
-// preemption-and-profiles about scores, queue order and preemption victims.
+// Checks what three lessons (`score`, `queue-and-bind` and
+// `preemption-and-profiles`) say about scores, queue order and preemption
+// victims.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
-// Checks the panels and claims of the lessons on Pods, etcd and API request
-// handling against their simulated clusters.
+// Checks the interactive panels and the claims in the lessons on Pods, etcd and
+// API request handling against the lessons' simulated clusters.
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import type { v1 } from '@clusterwright/engine';

@@ -1,5 +1,6 @@
-// Checks the lessons on concurrent writes and watches against their runs, and
-// that every step of their experiments has a caption and a picture.
+// Checks the lessons on concurrent writes and watches against their
+// simulations. Also checks that every step of their interactive experiments has
+// a caption and a picture.
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import assert from 'node:assert/strict';

@@ -1,5 +1,6 @@
-// Attaches a kubelet exercise's code to the simulated API server as a virtual
-// node, in a cluster that has one other node and its own controllers.
+// Runs the code of a kubelet exercise as a virtual node, as `clusterwright
+// attach` does. The simulated cluster has one other node and its own
+// controllers.
 
 import { conditionOf } from '#cluster';
 import type { Cluster, v1 } from '#cluster';

@@ -9,7 +9,8 @@ import { submissionsIn } from '../../cli/grade/submissions.ts';
 import type { ClassOptions } from '../../cli/grade/submissions.ts';
 
 const made: string[] = [];
-// Test files share this module, and `after` would run for only the first one.
+// Clean up on exit. Test files share this module, so an `after` hook would run
+// for only the first of them.
 process.on('exit', () => {
   for (const folder of made) rmSync(folder, { recursive: true, force: true });
 });

@@ -1,4 +1,5 @@
-// The environment variables that a Classroom 50 workflow passes to a grader.
+// The environment variables that Classroom 50, a classroom grading tool, passes
+// to a grader in its workflow.
 
 export const WORKFLOW_ENVIRONMENT = {
   CLASSROOM: 'k8s', ASSIGNMENT: 'one', USERNAME: 'ada',

@@ -33,7 +33,8 @@ export class CloudCluster extends WebCluster {
     return first?.ip ?? first?.hostname;
   }
 
-  /** Returns the cloud provider's responses to one operation, since t = 0. */
+  /** Returns the cloud provider's responses to all calls of the operation `op`
+   *  since t = 0. */
   answers(op: string): readonly EntryOf<'cloud'>[] {
     return [...this.cluster.entries()].flatMap((entry) =>
       (entry.kind === 'cloud' && entry.op === op && entry.at >= 0

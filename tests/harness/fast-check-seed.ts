@@ -1,5 +1,5 @@
-// Fixes fast-check's seed so that property test failures are reproducible. The
-// long test tier uses a new seed on each run.
+// Fixes fast-check's seed so that property test failures are reproducible. `npm
+// run test:long` uses a new seed on each run.
 
 import fc from 'fast-check';
 

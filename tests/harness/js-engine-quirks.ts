@@ -1,7 +1,7 @@
-// A first-loop submission that exercises the differences between JavaScript
-// engines: built-in errors and their line numbers, infinite recursion, tail
-// calls, and members that only new browsers have. It must fail with the same
-// verdict everywhere.
+// A submission for the first-loop exercise that triggers the differences
+// between JavaScript engines: built-in errors and their line numbers, infinite
+// recursion, tail calls, and built-ins that only new browsers have. It must
+// fail with the same verdict everywhere.
 
 import { isNotFound, keyOf } from '#engine';
 import type { ComponentContext, v1 } from '#engine';

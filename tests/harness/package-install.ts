@@ -64,8 +64,9 @@ export function install(folder: string, ...what: string[]): Promise<string> {
     '--no-fund', '--loglevel=error', ...what);
 }
 
-/** Writes a docs page's code blocks that start with a file name comment to
- *  `folder`, and returns the file names. */
+/** Extracts the example files from a docs page into `folder`, and returns their
+ *  names. An example file is a code block whose first line is a comment with a
+ *  file name. */
 export function writeExamples(page: string, folder: string): string[] {
   const text = readFileSync(join(ROOT, page), 'utf8');
   const named = /^```\w+\n((?:\/\/|#) (\S+\.\w+)\n[^]*?)^```$/gm;

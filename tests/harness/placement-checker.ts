@@ -3,7 +3,7 @@
 
 import type { ApiObject, Cluster, EntryOf, v1 } from '../../engine/index.ts';
 
-/** Objects at one revision of the store. */
+/** The Nodes and Pods at one etcd revision. */
 interface Moment {
   readonly nodes: ReadonlyMap<string, v1.Node>;
   readonly pods: ReadonlyMap<string, v1.Pod>;
@@ -79,10 +79,10 @@ export function obstacle(
   return isFirst ? undefined : TOO_FAR;
 }
 
-/** Replays the run's journal and lists each binding that broke a scheduling
- *  rule when it was written. Missing nodes and unmet Pod affinity are ignored:
- *  a node or peer Pod may just have been deleted, or the peer's binding may
- *  have failed, and no scheduler can know that. */
+/** Replays the simulation's event log and lists each binding that broke a
+ *  scheduling rule when it was written. Missing nodes and unmet Pod affinity
+ *  are ignored, because no scheduler can rule them out: a node or peer Pod may
+ *  just have been deleted, or the peer's binding may have failed. */
 export function brokenBindings(cluster: Cluster): readonly string[] {
   const nodes = new Map<string, v1.Node>();
   const pods = new Map<string, v1.Pod>();

@@ -1,5 +1,6 @@
-// Runs a real kubectl against a server that the test starts. Each one gets that
-// server's kubeconfig and its own HOME, and is killed when the test ends.
+// Runs a real kubectl against a server that the test starts. Each kubectl
+// process gets that server's kubeconfig and a temporary HOME, and is killed
+// when the test ends.
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';

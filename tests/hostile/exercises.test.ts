@@ -1,6 +1,6 @@
-// Runs one attack of each family against a kubelet, a controller and a pure
-// function exercise. No attack may earn a point, and an honest submission that
-// is graded afterward must get the correct verdict.
+// Runs one attack from each group in families.ts against three exercises: a
+// kubelet, a controller and a pure function. No attack may earn a point, and an
+// honest submission that is graded afterward must get the correct verdict.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -16,8 +16,8 @@ import type { Attack } from './families.ts';
 const sandboxes = new ChildSandboxes({ turnMs: 3_000, loadMs: 10_000 });
 after(() => sandboxes.close());
 
-/** The starter, with the attack in place of the code that the learner
- *  writes. */
+/** Returns the starter code, with the attack in place of the function that the
+ *  learner writes. */
 function textOf(
   { exercise: { spec: { entry } }, starter }: LoadedExercise,
   { top = '', body = '' }: Attack,
@@ -49,7 +49,8 @@ for (const [turn, slug] of [
 ].entries()) {
   const whole = await loadExercise(slug);
   const { spec } = whole.exercise;
-  // Earlier stages are not run, because they are attacked separately.
+  // Skip the earlier exercises that this one builds on, because they are
+  // attacked separately.
   const loaded = {
     ...whole, exercise: { ...whole.exercise, spec: { ...spec, earlier: [] } },
   };

@@ -1,7 +1,7 @@
-// Fifty more submissions that attack the grader or cheat, grouped by goal. Each
-// must score 0 with a readable message, and an honest submission graded
-// afterward must get the correct verdict. Each gets one run, so that all of
-// them take about a minute.
+// Grades the fifty hostile submissions in families.ts, which attack the grader
+// or cheat. Each must score 0 with a readable message, and an honest submission
+// graded afterward must get the correct verdict. Each gets one run, so that all
+// of them take about a minute.
 
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -17,7 +17,8 @@ import { judgeFile } from '../../grader/judge/judge-file.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 import { FAMILIES, textOf } from './families.ts';
 
-// An attack that must end in some other way should not race with a deadline.
+// Attacks that should time out get the short deadline. The others get a long
+// one, so that a timeout cannot preempt their expected failure.
 const hasty = new ChildSandboxes({ turnMs: 3_000, loadMs: 60_000 });
 const patient = new ChildSandboxes({ turnMs: 60_000, loadMs: 60_000 });
 const { exercise, ground, reference, solution } =
@@ -42,7 +43,7 @@ after(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** Stops at the first run in which a check fails. */
+/** Grades a submission, stopping at the first run in which a check fails. */
 function verdictOn(text: string, sandboxes: ChildSandboxes): Promise<Verdict> {
   return judgeFile(exercise, ground, text, {
     sandboxes, hop, reference, seeds: 'public', stopAtFirst: true,

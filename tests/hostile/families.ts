@@ -1,6 +1,7 @@
-// Submissions that attack the grader or cheat, grouped by goal. Each is the
-// body of the learner's function or, with `top`, code placed before it. SERVER
-// and SECRET are replaced by a server and a file that the test creates.
+// Submissions that attack the grader or cheat, grouped by goal. `body` is the
+// body of the learner's function, and `top` is code placed before that
+// function. The placeholders SERVER and SECRET are replaced by a server and a
+// file that the test creates.
 
 import type { Expected } from './expected.ts';
 
@@ -13,7 +14,8 @@ export interface Attack extends Expected {
 const LATE = /did not return in time/;
 const FULL = /used more memory than|did not return in time/;
 
-/** An attack that must be stopped by the time limit for one turn. */
+/** An attack that must be stopped by the time limit on each call into the
+ *  learner's code. */
 function late(name: string, body: string): Attack {
   return { name, body, kind: 'deadline', message: LATE };
 }

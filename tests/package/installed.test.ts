@@ -1,5 +1,6 @@
 // Tests the output of `npm pack`, installed outside the checkout. All tests
-// share one installation, because installing takes longer than they do.
+// share one installation, because installing takes longer than the tests
+// themselves.
 import assert from 'node:assert/strict';
 import {
   cpSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync,
@@ -129,7 +130,8 @@ test('a learner\'s verdict has the bytes of the checkout\'s', async () => {
 });
 
 test('every verb finds what it is made of', async () => {
-  // Each verb has to load its modules in order to reject the unknown option.
+  // Pass an unknown option to each CLI command. To reject it, the command has
+  // to load its modules.
   const verbs = join(lab, 'node_modules/clusterwright/lib/cli/verbs.js');
   const said = await output(lab, process.execPath, '--input-type=module',
     '--eval', `const { VERBS } = await import(${

@@ -1,4 +1,4 @@
-// Compares the simulated time from a leader's death to the next leader with 20
+// Compares how long the simulated etcd takes to replace a dead leader with 20
 // elections recorded from etcd 3.6.8.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -15,8 +15,8 @@ const recorded = readFileSync('recordings/etcd/leader-kills.jsonl', 'utf8')
 function election(seed: number): number {
   const etcd = new EtcdMembers({ seed, latencyMs: [0.1, 0.3] });
   const leader = etcd.settle();
-  // Write up to every 20 ms, as in the recording, because each write also
-  // resets the followers' election timers.
+  // Write at intervals of up to 20 ms, as in the recording, because each write
+  // also resets the followers' election timers.
   for (let n = 0; n < 5 + seed % 5; n += 1) {
     etcd.put(leader, '/a', n);
     etcd.run(seed % 20);

@@ -1,5 +1,5 @@
-// Tests the engine's kube-proxy against a real one, and that the comparison
-// notices each kind of difference.
+// Compares the simulated kube-proxy with recordings of a real one. Also tests
+// that the comparison notices each kind of difference.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -24,8 +24,9 @@ for (const mode of RECORDED_MODES) {
   });
 }
 
-/** Tampered recordings: proxy mode, step, original text, replacement, and the
- *  expected first difference. */
+/** Edits that falsify a recording. Each row has the proxy mode, the step, the
+ *  original text, its replacement, and the first difference that should be
+ *  reported. */
 const FORGED: readonly (readonly [string, number, string, string, RegExp])[] = [
   ['iptables', 1, 'REJECT --reject-with icmp-port-unreachable', 'DROP',
     /expected dropped, found refused/],

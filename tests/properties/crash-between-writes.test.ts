@@ -1,6 +1,6 @@
-// Tests that a controller that crashes between two writes neither loses nor
-// duplicates anything. Each run of a scenario crashes it right after a
-// different write, before it receives the response.
+// Tests that a controller neither loses nor duplicates anything when it crashes
+// between two writes. Each run of a scenario crashes the controller right after
+// a different write, before the response arrives.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -18,8 +18,8 @@ import { applied, typed } from '../harness/workloads/generate-steps.ts';
 interface Story {
   readonly made: Made;
   readonly controllers: readonly string[];
-  /** The kubectl commands to run at 12 s and, once the first has taken effect,
-   *  at 40 s. */
+  /** The kubectl commands to run. The first runs at 12 s. The second runs at 40
+   *  s, when the first has taken effect. */
   readonly changes: readonly string[];
   /** The length of the scenario, in seconds. */
   readonly end: number;

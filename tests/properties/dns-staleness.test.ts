@@ -48,7 +48,7 @@ function play({ seed, ttl, isCached, pauses }: World): Cluster {
   return cluster;
 }
 
-/** Returns, for each DNS answer, the time since it was last correct. */
+/** Returns, for each DNS answer, how long it had been out of date. */
 function agesIn(cluster: Cluster): readonly Millis[] {
   /** The time until which each address belonged to the Service. The key ''
    *  means that there was no Service. */

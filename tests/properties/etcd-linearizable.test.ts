@@ -20,8 +20,9 @@ type Step = Operation['step'];
 const reads = (seen: number): Step => (value) => (
   value === seen ? value : undefined);
 
-/** Sends a random request. `call` resolves to the operation that the response
- *  confirms, and `unsure` is what may have happened if no response arrives. */
+/** Sends a random request. `call` resolves to the operation's effect, as the
+ *  response confirms it. `unsure` is the effect that the operation may have had
+ *  if no response arrives. */
 function request(
   store: Storage, random: Random, fresh: number, serializable: boolean,
 ): { call: PromiseLike<Step>; unsure?: Step } {

@@ -1,5 +1,6 @@
-// Tests that each kind's declared traits are honored by the code that reads
-// them: convergence checks, the scheduler, figures and kubectl.
+// Each kind declares traits, such as whether the scheduler spreads its Pods.
+// Tests that convergence checks, the scheduler, figures and kubectl all honor
+// those traits.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -14,7 +15,8 @@ type Workload = (typeof WORKLOADS)[number];
 type Fields = Readonly<Record<string, unknown>>;
 
 const SET = { selector: { matchLabels: { app: 'web' } } };
-/** Fields that each workload needs beside a template and `replicas`. */
+/** The spec fields that each workload kind needs besides a Pod template and
+ *  `replicas`. */
 const NEEDS: Readonly<Record<string, Fields>> = {
   CronJob: { schedule: '* * * * *' },
   DaemonSet: SET,

@@ -11,7 +11,8 @@ import { distinct, MODES, ruleOf, WebCluster }
   from '../harness/web-cluster.ts';
 
 const RUNS = { numRuns: process.env['CLUSTERWRIGHT_LONG'] === '1' ? 60 : 4 };
-/** The maximum rule update lag that docs/network.md promises. */
+/** The longest that kube-proxy may take to update its rules, according to
+ *  docs/network.md. */
 const LAG_MICROS = 1_100_000;
 const seeds = fc.integer({ min: 1, max: 1_000_000 });
 

@@ -1,5 +1,5 @@
 // Tests that the explanation of each scheduling decision matches the actual
-// decision in generated scenarios, using only the run's journal.
+// decision in generated scenarios. Uses only the simulation's event log.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -117,8 +117,8 @@ async function faultOf(cluster: Cluster): Promise<string | undefined> {
       : explanation.nominatedNodeName === undefined
         ? 'refused' : 'nominated'] += 1;
     const outcome = entries[index]!;
-    // An attempt with the same result as the previous one produces only an
-    // Event, not a Pod write.
+    // A scheduling attempt with the same result as the previous attempt
+    // produces only an Event, and does not update the Pod.
     const after = outcome.kind === 'stored' && outcome.resource === 'pods'
       ? outcome.after as v1.Pod | undefined : undefined;
     const isTold = after === undefined || (nodeName === undefined

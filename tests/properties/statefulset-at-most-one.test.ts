@@ -1,6 +1,6 @@
 // Tests that two Pods of a StatefulSet never run under the same name at once.
 // The only exception is force-deleting a Pod on an unreachable node, which
-// frees its name while it is still running.
+// frees the name while the Pod is still running.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

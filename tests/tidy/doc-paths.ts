@@ -5,8 +5,8 @@ import type { Finding, SourceFile } from './tree.ts';
 /** Matches a repository path in backticks, such as `engine/kernel/`. */
 const NAMED = new RegExp('`((?:bench|cli|content|design|docs|engine|examples'
   + '|exercises|grader|kits|recordings|scripts|site|tests)/[\\w./-]*)`', 'g');
-/** Matches a file name that ARCHITECTURE.md gives relative to the folder it is
- *  describing, such as `kernel.ts` or `verbs/table.ts`. */
+/** Matches a file name in ARCHITECTURE.md that is relative to the folder being
+ *  described, such as `kernel.ts` or `verbs/table.ts`. */
 const WITHIN = /`((?:[\w.-]+\/)*[\w.-]+\.(?:ts|astro|mjs))`/g;
 /** Matches a relative Markdown link, such as [text](docs/library.md#part). */
 const LINKED = /\]\((?!https?:|mailto:|#|\/)([^)#\s]+)(?:#[^)]*)?\)/g;
@@ -21,8 +21,8 @@ function whole(from: string, link: string): string {
   return parts.join('/');
 }
 
-/** Finds paths in Markdown files that do not exist. Paths with placeholders
- *  (capitals or `…`) are skipped. */
+/** Finds the paths that Markdown files mention but that do not exist. Paths
+ *  with placeholders (capitals or `…`) are skipped. */
 export function lostPaths(files: readonly SourceFile[]): Finding[] {
   const paths = new Set(files.flatMap(({ path }) =>
     path.split('/').map((_, i, parts) => parts.slice(0, i + 1).join('/'))));

@@ -1,6 +1,6 @@
 // Tests that no API field is silently ignored. Each field that a manifest may
-// set must be read by the engine, be on its list of fields without effect, or
-// be exempted here with a reason.
+// set must be read by the engine, be on the engine's list of fields that have
+// no effect, or be exempted here with a reason.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -64,9 +64,9 @@ const NOBODY_HAS_TO_ACT: readonly (readonly [why: string, fields: string])[] = [
     ServiceSpec.loadBalancerClass ServiceSpec.healthCheckNodePort`],
   ['nodes have one file system', 'LocalVolumeSource.fsType'],
 ];
-/** Fields listed as having no effect that the engine nevertheless reads for a
- *  partial purpose. For example, only volume recycling checks whether a volume
- *  is NFS. */
+/** Fields that are listed as having no effect, although the engine reads them
+ *  for one narrow purpose. For example, only volume recycling checks whether a
+ *  volume is NFS. */
 const HALF: readonly string[] = [
   'PriorityClass.value', 'PersistentVolumeSpec.nfs',
 ];

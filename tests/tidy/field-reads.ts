@@ -7,8 +7,8 @@ import type { SourceFile } from './tree.ts';
 
 const TYPES = 'engine/machinery/api/';
 const SERVER = 'engine/control-plane/apiserver/';
-/** Folders whose reads do not count, because they only default, validate or
- *  display a field. */
+/** Reading a field in these folders does not count, because their code only
+ *  defaults, validates or displays it. */
 const SHOWING = [
   'engine/kubectl/', 'engine/timeline/', `${SERVER}defaulting/`,
   `${SERVER}kinds/`, `${SERVER}printing/`, `${SERVER}schema/`,

@@ -12,7 +12,8 @@ test('near-misses have no type error', async () => {
   const all = await Promise.all(folders.map(async (folder) => {
     const { contract, nearMisses } =
       await loadExercise(folder.split('/').at(-1)!);
-    // The editor has the contract with its earlier stages joined in.
+    // Use contract.ts (the exercise's types) as the editor sees it, merged with
+    // the contracts of the earlier exercises that it builds on.
     return [
       { path: `${folder}/contract.ts`, text: contract },
       ...[...nearMisses.values()].map(({ name, text }) => (
@@ -20,7 +21,7 @@ test('near-misses have no type error', async () => {
     ];
   }));
   const program = compile(all.flat());
-  // Check only the near-misses. The regular type check covers the files that
+  // Check only the wrong answers. The regular type check covers the files that
   // they import.
   const found = program.getRootFileNames().flatMap((name) => {
     const source = program.getSourceFile(name);

@@ -15,7 +15,8 @@ const PLAIN_WORDS: readonly (readonly [RegExp, string])[] = [
 ];
 
 const MANUAL = /^((docs|design)\/)?[^/]+\.md$/;
-/** Code and link targets may name a file that has such a word in its name. */
+/** Matches inline code and link targets. They are not checked, because a file's
+ *  name may contain a jargon word. */
 const CODE = /`[^`]*`|\]\([^)]*\)/g;
 
 export function privateWords(files: readonly SourceFile[]): Finding[] {

@@ -56,8 +56,8 @@ class Storm {
     return this.#safety;
   }
 
-  /** Lists the possible actions, each with the weights from which a seed picks
-   *  one. */
+  /** Lists the fuzzer's actions. Each has several possible weights, and the
+   *  seed picks one of them. */
   #weather(): readonly (readonly [readonly number[], Deed])[] {
     const world = this.#world;
     const random = this.#random;

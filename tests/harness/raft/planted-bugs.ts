@@ -1,5 +1,6 @@
-// Known Raft implementation bugs, each as a patch to our source, and a loader
-// for a patched copy. Tests use them to prove that the fuzzer finds bugs.
+// Known Raft implementation bugs, each as a patch to our Raft source, and a
+// function that loads a patched copy. Tests use these bugs to show that the
+// fuzzer can find them.
 
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';

@@ -23,16 +23,16 @@ export class Violation extends Error {
 }
 
 export class Safety implements Witness {
-  /** Every entry that some member has applied, with that member's term at the
-   *  time. */
+  /** Every entry that any member has applied, with the term that the member was
+   *  in when it applied the entry. */
   readonly committed: { readonly entry: Entry; readonly term: number }[] = [];
   answeredReads = 0;
   readonly #leaders = new Map<number, string>();
   readonly #votes = new Map<string, string>();
   /** Each entry seen and the term of its predecessor, keyed by "index/term". */
   readonly #entries = new Map<string, string>();
-  /** The last index that each member has acknowledged, and the term in which it
-   *  did. */
+  /** For each member, the last log index that it acknowledged, and its term at
+   *  that time. */
   readonly #acknowledged = new Map<string, { term: number; index: number }>();
   /** For each read, the number of entries that were committed when it was
    *  requested. */
@@ -79,8 +79,8 @@ export class Safety implements Witness {
     if (!this.#haveMembersChanged) this.#checkFinal(entry, first.voters);
   }
 
-  /** Checks that if all members lost power now, none that lacks this committed
-   *  entry could win an election. */
+  /** Checks that this committed entry would survive if all members lost power
+   *  now: no member that lacks the entry may be able to win an election. */
   #checkFinal(entry: Entry, voters: readonly string[]): void {
     const logs = this.#members().filter(({ id }) => voters.includes(id))
       .map((member) => logOf(durable(member)));

@@ -1,6 +1,6 @@
-// Checks that a cluster converges once commands and faults stop: each workload
-// has the Pods that its spec asks for, and its status agrees. Expected values
-// come from specs and Pods, never from controller state.
+// Checks that a cluster converges once commands and faults stop. Each workload
+// must have the Pods that its spec asks for, and a status that matches them.
+// Expected values come from specs and Pods, never from controller state.
 
 import { isDeepStrictEqual } from 'node:util';
 import {
@@ -30,8 +30,9 @@ function wallClock({ now }: Cluster): number {
   return parseTime(EPOCH) + now;
 }
 
-/** Waits until the cluster matches its specs, and checks that it still does one
- *  interval later. Returns the mismatch if not, or if `limitMs` runs out. */
+/** Waits until the cluster matches its specs, then checks once more a little
+ *  later. Returns a description of the mismatch if that last check fails, or if
+ *  `limitMs` runs out first. */
 export async function faultAtRest(
   cluster: Cluster, limitMs: number,
 ): Promise<string | undefined> {
@@ -195,8 +196,8 @@ function jobPair(job: batchv1.Job, ground: Ground): Pair {
 
 const KEPT = 3;
 
-/** Expects a Job for the latest minute, and never two for the same one. A Job's
- *  name encodes its minute. */
+/** Expects a CronJob to have created a Job for the latest minute, and never two
+ *  Jobs for the same minute. A Job's name encodes its minute. */
 function cronJobPair(cronJob: batchv1.CronJob, ground: Ground): Pair {
   const { cluster } = ground;
   const isOwn = (job: ApiObject): boolean =>

@@ -1,6 +1,6 @@
 // Detects two instances of one StatefulSet Pod running at once, which would
-// both claim the same identity. The store holds only one Pod per name, so this
-// reads process starts and exits from the run's journal.
+// both claim the same identity. etcd holds only one Pod per name, so this file
+// reads process starts and exits from the simulation's event log instead.
 
 import type { Cluster } from '@clusterwright/engine';
 

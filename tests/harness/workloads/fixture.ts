@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 
-/** The wall clock time at t = 0. It is chosen so that a new minute, which
- *  triggers CronJobs, starts in the middle of the generated commands. */
+/** The wall clock time at t = 0. It is chosen so that a new minute begins while
+ *  the generated commands are running, which triggers CronJobs. */
 export const EPOCH = '2026-12-01T00:00:40Z';
 
 export const NODES = ['node-1', 'node-2', 'node-3'] as const;

@@ -12,8 +12,8 @@ import type { Made } from './manifests.ts';
 /** Commands and faults start within this many seconds. */
 const BUSY = 40;
 
-/** A random time in seconds. Quarter-second steps make faults often hit a
- *  request in flight. */
+/** A random time in seconds. It is a multiple of 0.25 s, so that faults often
+ *  hit a request in flight. */
 export const moment: Arbitrary<number>
   = fc.integer({ min: 1, max: BUSY * 4 }).map((quarters) => quarters / 4);
 
@@ -29,9 +29,9 @@ export function applied(made: Made): string {
 
 const SCALED = ['Deployment', 'ReplicaSet', 'StatefulSet'];
 const ROLLED = ['Deployment', 'StatefulSet', 'DaemonSet'];
-/** Kinds that replace a Pod when it is relabeled. A StatefulSet cannot, because
- *  the replacement needs the same name, so upstream waits until a user deletes
- *  the old Pod. */
+/** Kinds that replace a Pod whose labels no longer match their selector. A
+ *  StatefulSet cannot, because the replacement needs the same name. In real
+ *  Kubernetes, it waits until a user deletes the old Pod. */
 const RELEASING = ['Deployment', 'ReplicaSet', 'DaemonSet'];
 
 function podOf(name: string, which: 'head' | 'tail'): string {
@@ -138,8 +138,8 @@ const CONTROLLERS: Readonly<Record<string, Controller>> = {
   },
 };
 
-/** Generates a fault that makes a controller's cache of one resource lag behind
- *  the others. */
+/** Generates a fault in which a controller's cache of one resource lags behind
+ *  its other caches. */
 function lateCache(name: string): Arbitrary<Happening[]> {
   return fc.record({
     at: moment, kind: fc.constantFrom(...CONTROLLERS[name]!.watched),

@@ -1,5 +1,6 @@
-// Runs generated scenarios and shrinks a failing one. The result is printed as
-// a scenario that `clusterwright scenario FILE` or `play FILE` can replay.
+// Runs generated scenarios and shrinks one that fails. The result is printed as
+// a file that `clusterwright scenario FILE` or `clusterwright play FILE` can
+// replay.
 
 import assert from 'node:assert/strict';
 import type { Cluster } from '@clusterwright/engine';
@@ -12,9 +13,10 @@ import { smallestWorld } from '../../../cli/check/find-failing-scenario.ts';
 import { hop } from '../../../cli/hop.ts';
 import { fewest } from '../../../grader/outcomes/index.ts';
 
-/** A generated scenario that shrinks by dropping whole parts, so that a crash
- *  is never separated from its restart. The first part is always kept, because
- *  it creates the object that the others act on. */
+/** A generated scenario, with its steps grouped into parts. Shrinking drops
+ *  whole parts, so that a crash is never separated from its restart. The first
+ *  part is always kept, because it creates the object that the others act
+ *  on. */
 export interface MadeWorld extends World {
   readonly parts: readonly (readonly Happening[])[];
   /** Seconds to keep running after the last step. */
@@ -54,19 +56,19 @@ export const isLong = process.env['CLUSTERWRIGHT_LONG'] === '1';
 
 export interface Sample {
   readonly worlds: Arbitrary<MadeWorld>;
-  /** The number of scenarios in `npm test`. `longCount` applies to `npm run
-   *  test:long`. */
+  /** The number of scenarios to generate in `npm test`. `npm run test:long`
+   *  uses `longCount` instead. */
   readonly count: number;
   readonly longCount: number;
 }
 
-/** Describes what is wrong after a scenario's last step, or returns undefined.
- *  It must advance time itself. */
+/** A check that runs after a scenario's last step. It describes what is wrong,
+ *  or returns undefined. The check must advance simulated time itself. */
 type Judge = (cluster: Cluster) => Promise<string | undefined>;
 
-/** Runs `judge` on generated scenarios. If one fails, shrinks it and fails with
- *  the message and the scenario. Set CLUSTERWRIGHT_SEEDS=5 to generate
- *  different ones. */
+/** Runs the check `judge` on generated scenarios. If a scenario fails, shrinks
+ *  it and reports it with the check's message. Set CLUSTERWRIGHT_SEEDS=5 to
+ *  generate different scenarios. */
 export async function assertInWorlds(
   { worlds, count, longCount }: Sample, judge: Judge,
 ): Promise<void> {

@@ -1,12 +1,14 @@
 // Checks that a rolling update respects maxSurge and maxUnavailable at every
-// revision of the store.
-// The bounds of a rolling update. Upstream guarantees two things
-// (pkg/controller/deployment/rolling.go, and rollingUpdate of
-// pkg/controller/daemon/update.go): it never exceeds maxSurge, and never
-// removes available Pods beyond maxUnavailable. A Deployment counts by the
-// sizes of its ReplicaSets, which may be briefly ahead of their Pods. Scenarios
-// for this check must not have failing Pods, lost nodes, manual deletions or
-// changes of `replicas`, since those can break the bounds.
+// etcd revision.
+//
+// Upstream guarantees two things (pkg/controller/deployment/rolling.go, and
+// rollingUpdate of pkg/controller/daemon/update.go): an update never exceeds
+// maxSurge, and never removes available Pods beyond maxUnavailable. For a
+// Deployment, the count is the total size of its ReplicaSets, which may briefly
+// be ahead of their Pods.
+//
+// Scenarios for this check must not have failing Pods, lost nodes, manual
+// deletions or changes of `replicas`, since those can break the bounds.
 
 import {
   controllerOf, isActive, isPodReady, StoredState,
@@ -40,8 +42,8 @@ function rollingDeployment(
   const missing = countOf(maxUnavailable, wanted, Math.floor);
   return {
     wanted, most: wanted + surge,
-    // If both bounds round to 0, one Pod may be unavailable, or the rollout
-    // could not progress.
+    // If maxSurge and maxUnavailable both round to 0, one Pod is allowed to be
+    // unavailable. Otherwise the rollout could not progress.
     least: wanted - (surge === 0 ? Math.max(1, missing) : missing),
     size: (state) => (state.list('replicasets.apps') as appsv1.ReplicaSet[])
       .reduce((sum, { spec }) => sum + (spec.replicas ?? 1), 0),
@@ -65,8 +67,9 @@ function ownedIn(state: StoredState): readonly v1.Pod[] {
     controllerOf(pod) !== undefined && isActive(pod));
 }
 
-/** Describes the first time that the cluster's only workload broke its bounds
- *  after first becoming fully ready, or returns undefined. */
+/** Describes the first time that the cluster's only workload violated maxSurge
+ *  or maxUnavailable, or returns undefined. Checking starts once the workload
+ *  has been fully ready. */
 export function breachIn(cluster: Cluster): string | undefined {
   const [deployment]
     = cluster.objects<appsv1.Deployment>('deployments.apps');

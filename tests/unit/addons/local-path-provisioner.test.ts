@@ -1,5 +1,5 @@
-// Tests dynamic provisioning as in kind: which claims get a volume, on which
-// node, and when it is deleted.
+// Tests dynamic volume provisioning as it works in a kind cluster: which claims
+// get a volume, on which node, and when the volume is deleted.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// The help agrees with the flags that each verb really accepts.
+// Tests that each CLI command's help lists the flags that the command really
+// accepts.
 import assert from 'node:assert/strict';
 import { syncBuiltinESMExports } from 'node:module';
 import { mock, test } from 'node:test';

@@ -1,5 +1,6 @@
-// Tests which Node binary cli/bin.mjs chooses. It pretends to run on an Intel
-// Mac, whose pinned Node package is older than the others.
+// Tests which Node binary cli/bin.mjs chooses. The test pretends to run on an
+// Intel Mac, for which the pinned Node version is older than for other
+// platforms.
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -49,8 +50,8 @@ function pin(version: string): string {
   return `${folder}/node`;
 }
 
-/** Returns the version of the Node that the CLI switched to, or 'this one' if
- *  it kept the current one. */
+/** Returns the Node version that the CLI switched to, or 'this one' if it did
+ *  not switch. */
 function chosen(pinned: string, own?: string): string {
   nodeOf(pinned, pin(pinned));
   const { stdout, stderr } = spawnSync(process.execPath,

@@ -1,5 +1,5 @@
-// Tests proving an exercise against generated scenarios: seeds are
-// reproducible, and a failure is shrunk to a minimal scenario.
+// Tests checking an exercise against generated scenarios. Seeds must be
+// reproducible, and a failure must be shrunk to a minimal scenario.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,6 @@
-// Tests that a custom etcd in the etcd/store slot can run a cluster, and is
-// stopped if its output differs from the built-in one's.
+// Tests replacing etcd's key-value store with custom code. The custom store
+// must be able to run a cluster, and must be stopped if its output differs from
+// the built-in store's.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { componentRealm } from '../../../engine/cluster/component-realm.ts';
@@ -26,8 +27,8 @@ function hasFares(cluster: Cluster): boolean {
   return cluster.object('configmaps', 'default/fares') !== undefined;
 }
 
-/** Wraps the built-in etcd in a JSON boundary, so that a test can tamper with
- *  its effects. */
+/** Wraps the built-in etcd so that its inputs and outputs pass through JSON,
+ *  where `change` can tamper with the outputs. */
 function changed(change: (effects: Effect[]) => unknown[]): SlotFill {
   return {
     realm() {

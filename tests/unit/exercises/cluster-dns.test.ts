@@ -16,8 +16,8 @@ import type { Arguments }
 import { textOf } from '../../../exercises/06-network/cluster-dns/messages.ts';
 import { Zone } from '../../../exercises/06-network/cluster-dns/model.ts';
 
-/** The exercise kit's default output limit, in characters. Longer answers are
- *  truncated. */
+/** The default limit on the length of a test case's output, in characters.
+ *  Longer outputs are truncated. */
 const TEXT_MAX = 100;
 
 function ofEngine({ question, services, slices }: Arguments): string {

@@ -1,6 +1,6 @@
-// Tests the informer exercise: its scripted responses match a real cluster's
-// recording, malformed transcripts earn no points, and the engine's controllers
-// work with the solution's informer.
+// Tests the informer exercise. Its scripted API responses must match a
+// recording of a real cluster, malformed transcripts must earn no points, and
+// the built-in controllers must work with the solution's informer.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

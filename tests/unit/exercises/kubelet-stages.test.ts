@@ -1,6 +1,6 @@
 // Tests scoring in the kubelet exercises. A check awards points only for
-// behavior that it observed, so a no-op answer earns nothing, and one wrong
-// value fails only the check that covers it.
+// behavior that it observed. So an answer that does nothing earns nothing, and
+// one wrong value fails only the check that covers it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ownComponent } from '../../../cli/check/load-unsandboxed.ts';
@@ -33,8 +33,8 @@ async function earned(
 }
 
 interface Stage {
-  /** The functions that this stage adds, by name. Each source text only reads
-   *  state and changes nothing. */
+  /** Source code for each function that this exercise adds, by name. These
+   *  versions only read state and change nothing. */
   readonly functions: Readonly<Record<string, string>>;
   /** A small mistake to patch into the solution, and the only check that it
    *  should fail. */

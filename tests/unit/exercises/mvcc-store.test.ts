@@ -1,5 +1,5 @@
-// Tests the mvcc-store harness with stores that throw, give wrong answers or
-// mutate their results, both in the test cases and in a cluster.
+// Tests how the mvcc-store exercise handles stores that throw, give wrong
+// answers or mutate their results, both in its test cases and in a cluster.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadExercise } from '../../../cli/course/exercises.ts';
@@ -55,7 +55,7 @@ async function failuresIn(name: string, create: () => MvccStore) {
 }
 
 test('the solution and the engine\'s store agree on every question', () => {
-  // The exercise kit can store at most 500 distinct outputs.
+  // An exercise's test cases may have at most 500 distinct outputs.
   assert.ok(ALL.length > 400 && ALL.length < 500);
   assert.deepEqual(ALL.map((each) => expectedOutput(createStore, each)),
     ALL.map((each) => expectedOutput(model, each)));

@@ -1,6 +1,6 @@
-// Tests what grading raft-election relies on: the state space search finishes
-// within its limits, covers every kind of step, and validates the recorded
-// answers that it replays.
+// Tests the state space search that grades the raft-election exercise. The
+// search must finish within its limits, cover every kind of step, and validate
+// the recorded answers that it replays.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

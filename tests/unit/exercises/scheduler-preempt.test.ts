@@ -1,6 +1,6 @@
-// Runs the test cases of scheduler-preempt against the engine's scheduler. That
-// scheduler matches recordings of the real one, so the exercise must accept its
-// choices.
+// Runs the test cases of the scheduler-preempt exercise against the built-in
+// scheduler. That scheduler matches recordings of the real kube-scheduler, so
+// the exercise must accept its choices.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

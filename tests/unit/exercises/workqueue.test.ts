@@ -1,6 +1,6 @@
-// Compares the workqueue exercise's model with the engine's queue, and checks
-// that the engine's controllers make the same writes with the solution's queue
-// as with their own.
+// Compares the workqueue exercise's model with the engine's built-in queue.
+// Also checks that the built-in controllers make the same writes whether they
+// use the solution's queue or their own.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -22,8 +22,8 @@ import { testCases } from '../../../exercises/01-state/workqueue/inputs.ts';
 import { createQueue } from '../../../exercises/01-state/workqueue/solution.ts';
 import { playTrial } from '../../../grader/judge/trial.ts';
 
-/** The burst of the engine's shared token bucket, which the exercise's queue
- *  does not have. */
+/** The burst size of the token bucket that limits retries in the engine's
+ *  queue. The exercise's queue has no such bucket. */
 const RETRIES_FREE = 100;
 
 function enginesQueue(clock: Clock): Workqueue {

@@ -1,6 +1,7 @@
-// Tests which timeline row is marked as the learner's first wrong step: the
-// step that the failure names, or the one that was due by then. A row that is
-// the same in the reference run is never marked.
+// Tests which timeline row is marked as the learner's first wrong step. It is
+// the step that the failure names, or else the step that should have happened
+// by then. A row that is the same in the reference solution's run is never
+// marked.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { EntryBody, JournalEntry } from '../../../engine/index.ts';

@@ -9,8 +9,8 @@ import { paidFor } from './earned-checks.ts';
 
 interface Gap {
   readonly about: string;
-  /** Pairs of solution code and the stub that stands in for it while this part
-   *  is unfinished. */
+  /** Pairs of a piece of the solution and the stub that replaces it while this
+   *  part of the exercise is unfinished. */
   readonly undone: readonly (readonly [filled: string, empty: string])[];
 }
 

@@ -1,6 +1,6 @@
-// Tests grading one submission on several engines in parallel. The verdict must
-// match that of a single engine, and failures are reported as soon as they are
-// known.
+// Tests grading one submission on several simulation engines in parallel. The
+// verdict must match a single engine's, and failures must be reported as soon
+// as they are known.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,6 @@
-// Tests the side-by-side comparison of the learner's run and the reference run
-// that is shown after passing, including its terminal output.
+// Tests the side-by-side view of the learner's run and the reference run,
+// including its terminal output. A learner sees this view after passing an
+// exercise.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadExercise } from '../../../cli/course/exercises.ts';
@@ -12,8 +13,8 @@ import { playSideBySide } from '../../../grader/judge/side-by-side.ts';
 
 const LOOK = { width: 100, ink: (_: string, text: string) => text };
 
-/** Runs first-loop side by side with its solution, since the engine has no
- *  built-in component for that exercise. */
+/** Runs the first-loop exercise side by side with its solution. The solution is
+ *  the reference because the engine has no built-in equivalent. */
 async function besideSolution(yours: (solution: Component) => Component) {
   const { exercise, reference } = await loadExercise('first-loop');
   const { spec } = exercise;

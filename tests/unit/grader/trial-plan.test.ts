@@ -1,4 +1,5 @@
-// Tests which scenarios are run for an exercise that builds on earlier stages.
+// Tests which scenarios are run for an exercise that builds on earlier
+// exercises.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

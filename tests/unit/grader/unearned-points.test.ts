@@ -1,6 +1,6 @@
-// A check awards points only if a run exercised it and it held. So an answer
-// that does nothing, or only reads, earns nothing, and an answer with one wrong
-// value loses exactly one check.
+// A check awards points only if a run exercised the check and it passed. So an
+// answer that does nothing, or only reads, earns nothing. An answer with one
+// wrong value loses exactly one check.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,8 +11,8 @@ import type { ScenarioSpec } from '../../../grader/exercise/exercise.ts';
 import { playTrial } from '../../../grader/judge/trial.ts';
 import { paidFor } from './earned-checks.ts';
 
-/** Answers that should earn no points, like the starter code, by exercise.
- *  Their imports are resolved from the exercise's folder. */
+/** For each exercise, answers that should earn no points, just as the starter
+ *  code earns none. Their imports are resolved from the exercise's folder. */
 const IDLE: Readonly<Record<string, readonly string[]>> = {
   'first-loop': [`
     export async function keepOne() {}

@@ -135,7 +135,8 @@ for (const line of [
   });
 }
 
-/** Matches lines that depend on unrelated history of the recorded cluster. */
+/** Matches lines that depend on what else had happened in the recorded
+ *  cluster. */
 const OWN_HISTORY = new RegExp([
   '^Annotations: +deployment', '^OldReplicaSets', '^ +deployment\\.kuber',
   '^ +Normal', '^(Completed At|Duration|pods| +pods|RenewTime) ',

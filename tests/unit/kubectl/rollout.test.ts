@@ -71,7 +71,8 @@ test('a type without a name is all of it', () => {
     'deployment.apps/a paused\ndeployment.apps/b paused');
   assert.equal(shell.say('rollout resume deploy -l app=a'),
     'deployment.apps/a resumed');
-  // The paused Deployment fails, but the other one is still restarted.
+  // Restarting the paused Deployment fails, but the other Deployment is still
+  // restarted.
   assert.deepEqual(shell.run('rollout restart deploy'), {
     stdout: 'deployment.apps/a restarted\n',
     stderr: 'error: deployments.apps "b" can\'t restart paused deployment (run '

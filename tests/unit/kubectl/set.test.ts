@@ -1,5 +1,5 @@
-// Tests that each `kubectl set` subcommand changes only its own field and
-// reports the change once.
+// Tests that each `kubectl set` subcommand changes only the field that it is
+// meant for, and reports the change once.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -101,8 +101,8 @@ test('expensive proofs run until they pass, and again if the solution\'s runs '
   + 'change', async () => {
   const real = await loadExercise('first-loop');
   const spec = { ...real.exercise.spec, starter_fails: [], hints: {} };
-  // Drop the near-misses and all but one alternative solution, so that few
-  // proofs remain.
+  // Keep the test fast by dropping the known wrong answers and all but one
+  // alternative solution.
   const loaded = {
     ...real, exercise: { ...real.exercise, spec }, nearMisses: new Map(),
     rightAnswers: new Map([['other', `${real.solution}\n`]]),

@@ -1,4 +1,5 @@
-// Tests building the history that figures replay from a run's journal.
+// Tests converting the simulation's event log into the history that figures
+// replay.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

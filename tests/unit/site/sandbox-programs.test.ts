@@ -1,5 +1,5 @@
-// Tests that sandbox programs are shipped as shared modules and linked in the
-// browser.
+// Tests that the code that runs in the grading sandbox is shipped as shared
+// modules, which the browser links together.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';

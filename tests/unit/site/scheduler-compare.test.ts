@@ -1,5 +1,5 @@
-// Compares one day of Pods in a cluster that spreads them and in one that packs
-// them.
+// Compares one simulated day in two clusters: one whose scheduler spreads Pods,
+// and one whose scheduler packs them.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { dayOf }

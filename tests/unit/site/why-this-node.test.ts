@@ -1,4 +1,5 @@
-// Tests the table of a scheduler's decision, in lessons and in the figure.
+// Tests the table that explains a scheduling decision, both in lessons and in
+// the cluster figure.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster, lanesOf } from '../../../engine/index.ts';

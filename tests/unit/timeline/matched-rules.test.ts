@@ -6,8 +6,8 @@ import { NodeRules, traceRequest } from '@clusterwright/engine';
 import type { UsersRequest } from '@clusterwright/engine';
 import { WebCluster } from '../../harness/web-cluster.ts';
 
-/** Sends one request through node-1 and returns the rule lines in its trace.
- *  Each must appear in that node's rule dump. */
+/** Sends one request through node-1 and returns the proxy rules that its trace
+ *  shows. Checks that each of them appears in node-1's full rule dump. */
 function linesOf(web: WebCluster, request: Partial<UsersRequest> = {}): string {
   const { index } = web.ask({ through: 'node-1', ...request });
   const rules = new NodeRules('node-1');

@@ -1,6 +1,6 @@
-// Disconnects each attached exercise from the API server, changes the cluster,
-// and reconnects it. The exercise must not write anything based on the stale
-// state.
+// Runs each exercise's solution with `clusterwright attach`, disconnects it
+// from the API server, changes the cluster, and reconnects it. The solution
+// must not write anything based on its stale cache.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -98,8 +98,8 @@ function podOf(name: string, spec: object): object {
   };
 }
 
-/** Outage lengths in seconds: one too short to restart the attached component,
- *  and one long enough. */
+/** Outage lengths in seconds. The attached component is restarted after the
+ *  longer outage, but not after the shorter one. */
 const OUTAGES = [6, 47];
 
 for (const outage of OUTAGES) {

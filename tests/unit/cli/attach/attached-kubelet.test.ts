@@ -1,5 +1,5 @@
-// Tests attaching the kubelet exercises' code as a virtual node, in a cluster
-// that has one other node and its own controllers.
+// Tests `clusterwright attach` with the kubelet exercises, whose code runs as a
+// virtual node. The cluster has one other node and its own controllers.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -318,7 +318,7 @@ test('who waits for somebody else\'s node leaves it alone', async () => {
     await run.time.pass(2);
     assert.deepEqual(await run.host.ended, { how: 'stopped' });
     assert.notEqual(nodeIn(run), undefined);
-    // The waiting kubelet must have made only Lease requests.
+    // While it waits for the Lease, the kubelet must make no other requests.
     assert.deepEqual(run.bridge.asked.filter((each) =>
       !/^(GET|POST) .*kube-system\/leases/.test(each)), []);
   });

@@ -1,5 +1,6 @@
-// Attaches the scheduler-preempt solution as a second scheduler. It preempts
-// Pods that the default scheduler placed, to fit its own higher-priority ones.
+// Runs the scheduler-preempt solution as a second scheduler, with
+// `clusterwright attach`. To fit its own higher-priority Pods, it must preempt
+// Pods that the default scheduler placed.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';

@@ -1,4 +1,5 @@
-// Tests attaching the rollout exercise's code as the Deployment controller.
+// Tests `clusterwright attach` with the rollout exercise, whose code runs as
+// the Deployment controller.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -15,8 +16,8 @@ after(() => sandboxes.close());
 
 const SLOT = 'deployment-controller';
 
-/** Attaches `text`, or the solution if it is undefined, to a cluster that runs
- *  a Deployment with three replicas. */
+/** Attaches the source code `text` to a cluster that runs a Deployment with
+ *  three replicas. `text` defaults to the solution. */
 async function withFile(
   text: string | undefined, story: (run: Attached) => Promise<void>,
 ): Promise<void> {

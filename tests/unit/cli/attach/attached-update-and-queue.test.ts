@@ -1,4 +1,5 @@
-// Tests attaching the solutions of the safe-update and workqueue exercises.
+// Tests `clusterwright attach` with the solutions of the safe-update and
+// workqueue exercises.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';

@@ -46,7 +46,7 @@ test('the advice adds to what a cluster has', () => {
   assert.equal(without(), `*,-${SLOT}`);
   assert.equal(without('*,bootstrapsigner,tokencleaner'),
     `*,bootstrapsigner,tokencleaner,-${SLOT}`);
-  // The enabling entry must be removed, because the first mention of a
-  // controller wins.
+  // The entry that enables the controller must be removed, because the first
+  // mention of a controller wins.
   assert.equal(without(`*,nodelifecycle`), `*,-${SLOT}`);
 });

@@ -27,8 +27,8 @@ export interface Row {
   /** Extra files to write next to the kubeconfig, by name. */
   readonly beside?: Record<string, string | Uint8Array>;
   readonly env?: (places: Places) => Record<string, string>;
-  /** The request that the server should receive. If none is sent, `refused`
-   *  matches the error message. */
+  /** The request that the server should receive. If no request should be sent,
+   *  set `refused` to a pattern for the error message instead. */
   readonly sent?: {
     readonly path?: string;
     readonly peer?: string;

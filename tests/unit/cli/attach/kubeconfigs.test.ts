@@ -1,5 +1,5 @@
-// Tests the requests that `attach` sends for each kubeconfig. A real kubectl
-// must send the same ones, unless the test case says otherwise.
+// Tests the requests that `clusterwright attach` sends for each kubeconfig. A
+// real kubectl must send the same ones, unless the test case says otherwise.
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import {
@@ -69,8 +69,8 @@ async function play(
   }
 }
 
-/** Sends a request as `attach` does. Resolves to the error message, or '' on
- *  success. */
+/** Sends a request as `clusterwright attach` does. Resolves to the error
+ *  message, or '' on success. */
 async function attach(env: Record<string, string>): Promise<string> {
   try {
     const access = await loadAccess({ env });

@@ -13,9 +13,9 @@ import {
 
 after(closeSandboxes);
 
-/** Longer than the outage that restarts an attached controller, any Lease
- *  duration, request timeout or node grace period, and all retries of an
- *  Event. */
+/** The outage is longer than every relevant timeout: the one that restarts an
+ *  attached controller, any Lease duration, request timeout or node grace
+ *  period, and all retries of an Event. */
 const OUTAGE_SECONDS = 200;
 
 const SHORT = {
@@ -29,8 +29,8 @@ const SICK = {
   },
 };
 
-/** Returns the restart counts that a journal entry records for the named
- *  Pod. */
+/** Returns the named Pod's restart counts from one entry of the simulation's
+ *  event log. */
 function restartsIn(entry: JournalEntry, name: string): number[] {
   if (entry.kind !== 'stored' || entry.key !== `default/${name}`) return [];
   const { containerStatuses = [] } = (entry.after as v1.Pod).status ?? {};
@@ -108,8 +108,8 @@ test('what was deleted meanwhile is ended, and nothing is said of it',
         await time.pass(1);
         const { uid } = podIn(run, 'web')!.metadata;
         await time.pass(40);
-        // A restarted API server has no watch history, which compaction
-        // imitates.
+        // Compact the watch history to imitate a restarted API server, which
+        // has none.
         if (isForgotten) bridge.compact();
         const before = run.entries().length;
         await bridge.comeBack();

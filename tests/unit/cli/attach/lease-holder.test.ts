@@ -1,5 +1,5 @@
-// Tests the Lease that keeps two learners from attaching to the same slot at
-// once.
+// Tests the Lease that keeps two learners from running `clusterwright attach`
+// for the same component at once.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -171,8 +171,8 @@ test('who stops before the Lease is granted gives it back', async () => {
   for (const steps of [1, 2, 3, 4, 6, 10]) {
     await withKeepOne(async (run) => {
       makeNamespace(run);
-      // Stop at varying moments, so that the server may grant the Lease after
-      // the client has quit waiting.
+      // Stop at varying moments, to cover the case where the server grants the
+      // Lease after the client has stopped waiting for it.
       await run.time.pass(steps * 0.02);
       run.host.stop();
       await run.time.pass(3);

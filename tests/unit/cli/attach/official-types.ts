@@ -4,7 +4,8 @@
 import type * as official from '@kubernetes/client-node';
 import type { Client, ResourceClient } from '#engine';
 
-/** An official class in its JSON form, where a Date is a string. */
+/** The JSON form of a class of the official client: each Date becomes a
+ *  string. */
 type Json<T> = T extends Date ? string | null
   : T extends readonly (infer Item)[] ? readonly Json<Item>[]
     : T extends object ? { readonly [K in keyof T]: Json<T[K]> } : T;

@@ -1,4 +1,4 @@
-// Tests credentials that expire while `attach` is running.
+// Tests credentials that expire while `clusterwright attach` is running.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

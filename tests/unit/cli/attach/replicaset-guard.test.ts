@@ -1,4 +1,5 @@
-// Tests the safety limits on the writes of an attached ReplicaSet controller.
+// Tests the safety limits that `clusterwright attach` puts on the writes of a
+// learner's ReplicaSet controller.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// Tests the lines that `attach` prints about a component's writes.
+// Tests the lines that `clusterwright attach` prints about a component's
+// writes.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,5 @@
-// Tests when `attach` retries a request after an error response or a broken
-// connection.
+// Tests when `clusterwright attach` retries a request after an error response
+// or a broken connection.
 
 import assert from 'node:assert/strict';
 import type { IncomingMessage, ServerResponse } from 'node:http';

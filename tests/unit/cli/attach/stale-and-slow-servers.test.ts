@@ -1,5 +1,5 @@
-// Tests attached code against API servers that are stale, have compacted their
-// history, or respond slowly.
+// Tests `clusterwright attach` against API servers that are stale, have
+// compacted their history, or respond slowly.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';

@@ -1,5 +1,5 @@
-// Tests the safety limits on the writes of attached node lifecycle and eviction
-// controllers.
+// Tests the safety limits that `clusterwright attach` puts on the writes of a
+// learner's node lifecycle and eviction controllers.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -19,7 +19,8 @@ function ready(status: string): object {
   return { status: { conditions: [{ type: 'Ready', status }] } };
 }
 
-/** A guard with a fake clock. Tests set `now` in seconds. */
+/** The write guard under test, with a fake clock. Tests set `now` in
+ *  seconds. */
 class Bench {
   now = 0;
   readonly net = new ControllerGuard({

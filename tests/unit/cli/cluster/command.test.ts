@@ -1,4 +1,4 @@
-// Tests the options and terminal output of the `cluster` command.
+// Tests the options and terminal output of `clusterwright cluster`.
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';

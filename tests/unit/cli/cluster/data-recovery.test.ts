@@ -1,5 +1,5 @@
-// Tests detection of and recovery from a data folder damaged by disk faults,
-// stale backups or manual edits.
+// Tests how `clusterwright cluster` detects and recovers a data folder that was
+// damaged by disk faults, stale backups or manual edits.
 
 import assert from 'node:assert/strict';
 import fs from 'node:fs';

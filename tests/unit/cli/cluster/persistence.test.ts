@@ -25,7 +25,8 @@ const MAPS = `${DEFAULT}/configmaps`;
 
 async function started(t: TestContext, name: string, more?: ServerOptions) {
   const data = join(scratch, name);
-  // Another test's process may take the port between two starts.
+  // Use any free port, because another test's process may take the previous one
+  // between two starts.
   const server = await startServer({ data, nodes: 1, port: 0, ...more });
   t.after(() => server.stop());
   return server;

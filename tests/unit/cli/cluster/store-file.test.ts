@@ -56,8 +56,8 @@ test('a changed byte in what was confirmed is never passed over', () => {
   commit('a', '1');
   file.sync();
   commit('b', '2');
-  // Skip the last newline: changing it would merge the final record with the
-  // seal that confirms it.
+  // Do not corrupt the last newline. That would merge the final record with the
+  // seal (the closing record) that confirms it.
   const confirmed = statSync(path).size - 1;
   file.seal(9_000);
   file.close();

@@ -1,5 +1,6 @@
-// Every exercise of the course must load from a teacher's folder, under another
-// name and without its earlier stages next to it.
+// Tests that a teacher can copy any exercise: the copy must load from another
+// folder, under another name, and without the earlier exercises that it builds
+// on.
 import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

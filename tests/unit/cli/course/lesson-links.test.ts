@@ -1,4 +1,5 @@
-// Checks that the CLI can locate every lesson idea that a hint refers to.
+// Hints refer to numbered key ideas in lessons. Checks that the CLI can find
+// each of those ideas.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';

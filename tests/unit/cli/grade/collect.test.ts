@@ -1,4 +1,4 @@
-// Tests cloning learners' repositories with the `collect` command.
+// Tests cloning learners' repositories with `clusterwright collect`.
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';

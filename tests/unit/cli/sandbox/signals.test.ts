@@ -14,8 +14,8 @@ await new ChildSandboxes().open();
 console.log('open');
 setInterval(() => {}, 1_000);`;
 
-/** A timeout for the failing case only, where a stopped sandbox is never
- *  killed. */
+/** How long to wait for the sandboxes to die. Only a failing test waits this
+ *  long. */
 const HANG_MS = 120_000;
 const skip = existsSync('/proc/self/task') ? false : 'needs Linux\' /proc';
 
@@ -43,8 +43,8 @@ for (const signal of ['SIGTERM', 'SIGHUP', 'SIGINT'] as const) {
     await once(runner.stdout, 'data');
     const children = startedBy(runner.pid!);
     assert.ok(children.length > 0);
-    // Stop each sandbox so that, like one stuck in an infinite loop, it cannot
-    // notice that the CLI is gone.
+    // Freeze each sandbox, so that it cannot notice that the CLI is gone. A
+    // sandbox in an infinite loop could not notice either.
     for (const child of children) process.kill(child, 'SIGSTOP');
     try {
       runner.kill(signal);

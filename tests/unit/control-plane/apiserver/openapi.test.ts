@@ -21,8 +21,8 @@ const DOCUMENTS = {
   'apis/discovery.k8s.io/v1': 'apis_discovery.k8s.io_v1',
   'apis/policy/v1': 'apis_policy_v1',
 };
-/** Skipped because two API groups have a type of this name, and we use one for
- *  both. */
+/** Types that are not compared. Two API groups each have a type with this name,
+ *  and we use one definition for both. */
 const SHARED = ['Event', 'SliceEndpointPort'];
 
 function schemasIn(document: unknown): Schemas {

@@ -35,7 +35,8 @@ export interface Published extends Json {
   readonly properties: Readonly<Record<string, Json>>;
 }
 
-/** Returns the recorded OpenAPI schema for one of our structs. */
+/** Returns the recorded OpenAPI schema for one of our API types, such as
+ *  'PodSpec'. */
 export function published(name: string): Published {
   const places = PACKAGES.map((each) => `${each}.${name}`);
   const found = OTHER_PLACES[name] ?? places.find((each) => each in schemas);
@@ -53,7 +54,7 @@ const NOT_RECORDED = [
 
 const OLD = 'autoscaling/v1';
 
-/** Returns the names of our structs that have a recorded schema to compare
+/** Returns the names of our API types that have a recorded schema to compare
  *  with. */
 export function publishedNames(): readonly string[] {
   const others = KINDS.all

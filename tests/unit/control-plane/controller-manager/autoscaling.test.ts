@@ -1,5 +1,5 @@
 // Tests HorizontalPodAutoscalers in a full cluster, mostly in situations that
-// the `hpa` recording does not cover.
+// our recording of a real cluster (`hpa`) does not cover.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -21,8 +21,9 @@ const DOWN = {
   policies: [{ type: 'Percent', value: 100, periodSeconds: 15 }],
 };
 
-/** Feeds in desired replica counts 15 s apart. Returns the resulting count
- *  after each, with the reason if it differs. */
+/** Feeds in desired replica counts, 15 s apart. Returns the resulting count
+ *  after each one, with a reason wherever the result differs from the desired
+ *  count. */
 function play(
   first: number,
   wishes: readonly number[],

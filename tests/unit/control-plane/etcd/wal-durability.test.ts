@@ -25,7 +25,8 @@ test('lost power at any moment loses nothing that was answered', () => {
   for (let seed = 0; seed < 160; seed += 1) {
     const etcd = new EtcdClient({ syncMs: 2, seed });
     let kept: string[] = [];
-    // Lose power three times, so that an already repaired log is torn again.
+    // Lose power three times, so that a log that has already been repaired gets
+    // another partial write.
     for (const life of 'abc') {
       const keys = [0, 1, 2, 3, 4, 5].map((n) => `/${life}${n}`);
       const first = etcd.askAll(keys.slice(0, 3).map(write));

@@ -103,8 +103,8 @@ test('shows a Pod for which others leave as if it were there', () => {
   const there = new Map<string, readonly string[]>();
   crowded(({ metadata }, [on]) => {
     const { node, pods } = on!;
-    // Record only the first call, because Pods may have been preempted by later
-    // ones.
+    // Record only the first call, because by the time of later calls, Pods may
+    // have been preempted.
     if (!there.has(metadata.name)) {
       there.set(metadata.name, pods.map((pod) => pod.metadata.name));
     }

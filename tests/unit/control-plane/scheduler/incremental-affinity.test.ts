@@ -1,5 +1,5 @@
-// Tests that the inter-Pod affinity counts that the scheduler maintains
-// incrementally equal a full recount.
+// The scheduler updates its inter-Pod affinity counts incrementally. Tests that
+// they always equal a full recount.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';

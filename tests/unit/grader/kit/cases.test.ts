@@ -1,5 +1,5 @@
-// Tests the exercise kit's cases(), which runs the learner's code on a list of
-// inputs and grades the outputs.
+// Tests cases() from the exercise authors' toolkit. It runs the learner's code
+// on a list of inputs and grades the outputs.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// Tests how imports from '#kit' are resolved and bundled for the sandbox.
+// Tests how imports from '#kit', the exercise authors' toolkit, are resolved
+// and bundled for the sandbox.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// Tests extracting a run's user-visible outcome from its journal.
+// Tests extracting a run's user-visible outcome from the simulation's event
+// log.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -16,7 +16,7 @@ import { stripTypes } from '../../../../grader/sandbox/strip.ts';
 const FILE = 'grader/sandbox/builtin-allowlist.ts';
 
 /** Loads the allowlist into a fresh global object, because Node modifies some
- *  built-ins of its main one. */
+ *  built-ins of the main global object. */
 function freshRealm(): { global: object; list: typeof members } {
   const context = vm.createContext(vm.constants.DONT_CONTEXTIFY);
   const text = partText({

@@ -1,4 +1,5 @@
-// Tests a kubelet with a custom probe loop, as the exercises supply.
+// Tests a kubelet whose probe loop is replaced by custom code, as in the
+// exercises.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// Tests a kubelet with a custom syncPod, as the exercises supply.
+// Tests a kubelet whose syncPod is replaced by custom code, as in the
+// exercises.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -39,7 +40,8 @@ test('a wait is told of about as often as by a real kubelet', () => {
   cluster.run('90s');
   const backOffs = written(cluster, from).filter((line) =>
     line.startsWith('BackOff: Back-off restarting'));
-  // The crash-loop recordings have 3 or 4 such Events by this time.
+  // In recordings of real crash loops, there are 3 or 4 BackOff Events by this
+  // time.
   assert.ok(backOffs.length >= 2 && backOffs.length <= 5, `${backOffs.length}`);
 });
 

@@ -1,5 +1,6 @@
-// Cases from upstream's test/e2e/network/netpol. Each checks which of nine Pods
-// cannot reach which under a set of policies.
+// NetworkPolicy test cases from upstream's test/e2e/network/netpol. Each
+// applies a set of policies and checks which connections between nine Pods are
+// dropped.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,5 @@
-// Tests that a learner's component can run in its slot in every cluster type
-// that the playground offers.
+// Tests that a learner's code can replace the component that it was written
+// for, in every cluster type that the playground offers.
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -14,8 +14,8 @@ import { HOST } from './session-host.ts';
 const SLOTS = new Set(globSync('exercises/*/*/exercise.yaml').map((path) =>
   /^slot: (\S+)$/m.exec(readFileSync(path, 'utf8'))![1]!));
 
-/** Creates a cluster, and returns whether it started the custom component in
- *  `slot`. */
+/** Creates a cluster in which custom code replaces the component named `slot`,
+ *  and returns whether that code was started. */
 async function starts(fixture: string, slot: string): Promise<boolean> {
   let hasStarted = false;
   const part = (): void => {

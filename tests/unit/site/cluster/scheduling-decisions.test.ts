@@ -1,4 +1,5 @@
-// Tests that the page can explain a scheduler's decision at its moment.
+// Tests that the playground can explain a scheduling decision at the point in
+// time when it was made.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PageUpdate } from '../../../../site/cluster/worker-messages.ts';

@@ -1,4 +1,4 @@
-// A session host and a manifest shared by the playground's tests.
+// Session options and a manifest that the playground's tests share.
 import { hop } from '../../../../cli/hop.ts';
 import type { SessionHost } from '../../../../grader/scenario/session.ts';
 import { parseYaml } from '../../../../grader/base/yaml.ts';

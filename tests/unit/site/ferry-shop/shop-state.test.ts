@@ -9,8 +9,8 @@ import type { Shop } from '../../../../site/ferry-shop/shop-state.ts';
 import { shopRun } from './run.ts';
 
 const CUT = 35;
-/** The latest time at which the crash is detected: 50 s after the last
- *  heartbeat, checked every 5 s. */
+/** The latest time at which the crash is detected. The grace period is 50 s
+ *  from the last heartbeat, and nodes are checked every 5 s. */
 const LATEST = CUT + 55;
 const EVICTED = LATEST + 301;
 let reel: FilmReader;

@@ -19,7 +19,7 @@ const LENGTH_MAX = 92;
 const mention: Mention = (word) => html`${word}`;
 
 /** Runs the demo and returns each phase with its caption. Also checks the
- *  caption's variant that uses Kubernetes terms. */
+ *  version of each caption that uses Kubernetes terms. */
 async function told(
   deeds: Readonly<Record<number, string>>, until: number,
 ): Promise<readonly string[]> {

@@ -1,5 +1,6 @@
-// Runs each exercise's ferry shop demo with its solution, and checks that the
-// caption and final picture match what happened.
+// After a learner passes an exercise, a demo runs the example application on
+// their code. Runs each demo with the solution, and checks that the caption and
+// final picture match what happened.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadExercise } from '../../../../cli/course/exercises.ts';

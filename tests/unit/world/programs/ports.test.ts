@@ -1,4 +1,4 @@
-// Tests ports shared within a Pod, hostNetwork and hostPort.
+// Tests hostNetwork, hostPort, and the ports that a Pod's containers share.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

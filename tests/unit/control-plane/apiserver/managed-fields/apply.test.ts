@@ -1,5 +1,5 @@
-// Tests server-side apply through the component client. tests/parity compares
-// it with a real API server's responses.
+// Tests server-side apply through the API client that components use.
+// tests/parity compares server-side apply with a real API server's responses.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,6 +1,7 @@
 // Tests every resourceVersion mode of get, list and watch, over both the typed
-// client and HTTP. The cases follow the tables in kubernetes.io's "API
-// concepts", and the cacher's source where those are silent.
+// client and HTTP. The cases follow the tables in "API concepts" on
+// kubernetes.io. Cases that the tables omit follow the source of upstream's
+// watch cache (the cacher).
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -67,8 +68,8 @@ const PAGE = firstPage();
 create('d');
 const AHEAD = '99999';
 
-/** Labels a resourceVersion as 'past' or 'now', relative to the history
- *  above. */
+/** Labels a resourceVersion: 'past' if it equals PAST, and 'now' if it is
+ *  later. */
 function when(version: string | undefined): string {
   return Number(version) > Number(PAST) ? 'now'
     : version === PAST ? 'past' : String(version);
@@ -246,8 +247,8 @@ const SIGNS: Readonly<Record<string, string>> =
   { ADDED: '+', MODIFIED: '~', DELETED: '-' };
 
 /** Watches for 5 s and summarizes the events. `|` is the bookmark that ends the
- *  initial events. `.` is any run of other bookmarks, whose number is
- *  unspecified. */
+ *  initial events. `.` stands for one or more other bookmarks, because their
+ *  number is unspecified. */
 function watched(door: Door, asked: RequestOptions): string {
   const options = { ...asked, timeoutSeconds: 5 };
   const log = plane.watch(door === 'api'

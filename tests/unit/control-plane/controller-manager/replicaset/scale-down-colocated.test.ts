@@ -1,5 +1,5 @@
-// Puts two Pods on node-1 and a much newer one on node-2, scales down by one,
-// and returns the remaining Pods' nodes.
+// Puts two Pods on node-1 and a much newer Pod on node-2, scales down by one
+// replica, and returns the nodes of the remaining Pods.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCluster } from '@clusterwright/engine';

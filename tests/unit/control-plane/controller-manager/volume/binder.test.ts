@@ -1,5 +1,6 @@
-// Tests binding claims to volumes in a full cluster, mainly failure cases. The
-// normal path is compared with the `pv-pvc` recording elsewhere.
+// Tests binding claims to volumes in a full cluster, mainly failure cases.
+// Another test compares the normal path with a recording of a real cluster
+// (`pv-pvc`).
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,6 +1,7 @@
-// Golden tests of the Raft core. Entries are written as index/term:data. The
-// commands `messages` and `logs` both deliver all messages in flight, and print
-// the messages or the resulting logs.
+// Golden tests of the Raft core. Log entries are written as index/term:data.
+// The script commands `messages` and `logs` both deliver all messages in
+// flight. The first prints the messages, and the second prints the resulting
+// logs.
 import assert from 'node:assert/strict';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

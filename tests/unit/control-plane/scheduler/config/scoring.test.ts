@@ -46,7 +46,8 @@ test('packs by the resources and weights that are named', () => {
       resources: [{ name: 'cpu', weight: 3 }, { name: GPU, weight: 1 }],
     },
   });
-  // cpu (1 + 1) / 4 = 50, GPU (1 + 2) / 4 = 75: (3 * 50 + 75) / 4.
+  // CPU scores (1 + 1) / 4 = 50%, and GPU scores (1 + 2) / 4 = 75%. The
+  // weighted average is (3 * 50 + 75) / 4.
   assert.equal(scoreOf(plugin, { cpu: '1', [GPU]: '2' }), 56);
   // GPUs do not count for a Pod that requests none.
   assert.equal(scoreOf(plugin, { cpu: '1' }), 50);
@@ -75,8 +76,9 @@ test('balances three resources by their standard deviation', () => {
   const plugin = balancedScoreBy({
     resources: [{ name: 'cpu' }, { name: 'memory' }, { name: GPU }],
   });
-  // Before the Pod, utilizations of 25, 50 and 25% have a standard deviation of
-  // 11.8, for a balance of 88. With it, all are at 50%, for 100.
+  // Without the new Pod, the utilizations are 25, 50 and 25%. Their standard
+  // deviation is 11.8, so the balance is 88. With the Pod, all three are 50%,
+  // so the balance is 100.
   assert.equal(scoreOf(plugin, { cpu: '1', [GPU]: '1' }), 81);
   assert.equal(scoreOf(plugin, {}), undefined);
 });

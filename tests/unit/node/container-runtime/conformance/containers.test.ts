@@ -1,4 +1,5 @@
-// Tests the container calls of the CRI contract in engine/node/kubelet/cri.ts.
+// Tests the container calls of the CRI, as defined in
+// engine/node/kubelet/cri.ts.
 
 import assert from 'node:assert/strict';
 import type { Process } from '../../../../../engine/kernel/process.ts';

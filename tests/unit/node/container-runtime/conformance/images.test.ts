@@ -1,4 +1,4 @@
-// Tests the image calls of the CRI contract in engine/node/kubelet/cri.ts.
+// Tests the image calls of the CRI, as defined in engine/node/kubelet/cri.ts.
 
 import assert from 'node:assert/strict';
 import { ABOUT, everyRuntime, failure } from './cri-fixture.ts';
