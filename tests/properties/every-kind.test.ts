@@ -133,7 +133,8 @@ for (const kind of WORKLOADS) {
   }
 }
 
-// Upstream: pkg/scheduler/framework/plugins/helper/spread.go
+// Upstream lists these kinds in
+// pkg/scheduler/framework/plugins/helper/spread.go.
 test('the scheduler spreads the kinds that upstream\'s does', () => {
   assert.deepEqual(WORKLOADS.filter(({ workload }) => workload.isSpread)
     .map(({ kind }) => kind),

@@ -40,8 +40,8 @@ test('the exercise asks for what the engine answers, or for less', () => {
     const right = textOf(new Zone(asked).answer(asked.question));
     assert.ok(right.length < TEXT_MAX, right);
     const ours = ofEngine(asked);
-    // CoreDNS also returns A records for a port's name, and SRV records for
-    // every other name.
+    // Unlike the exercise's zone, CoreDNS also returns A records for a port's
+    // name, and SRV records for all other names.
     const isExtra = type === (name.startsWith('_') ? 'A' : 'SRV');
     if (isExtra && right === 'an empty list' && ours.startsWith(type)) {
       generous += 1;

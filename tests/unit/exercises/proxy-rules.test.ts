@@ -137,8 +137,9 @@ test('a port that two protocols share gets a rule for each', () => {
   assert.deepEqual(rules, compileRules(services, slices, NODE));
 });
 
-/** Known wrong answers, each with a scenario whose connections alone expose the
- *  mistake and fail the expected check, without the test cases. */
+/** Known wrong answers, each with a scenario. The connections in that scenario
+ *  must be enough to fail the expected check, without the exercise's test
+ *  cases. */
 const SHOWN = [
   ['equal-chances', 'closing-time'], ['divides-by-zero', 'closing-time'],
   ['ignores-conditions', 'closing-time'], ['skips-the-empty', 'closing-time'],

@@ -65,7 +65,8 @@ test('each test case has the answer of kube-scheduler', () => {
     answers.get(input.plugin)!.add(right.join(' '));
   }
   for (const [plugin, all] of answers) assert.ok(all.size > 5, plugin);
-  // The ConfigMap that carries the outputs holds 500 distinct ones.
+  // The outputs reach the grader in a ConfigMap, which has room for 500
+  // distinct ones.
   const count = new Set([...answers.values()].flatMap((all) => [...all])).size;
   assert.ok(count < 250, `${count} different answers`);
 });

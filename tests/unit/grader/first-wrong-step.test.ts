@@ -95,6 +95,7 @@ test('no near-miss of first-loop has its mark on an equal row', async () => {
   } finally {
     judge.close();
   }
-  // One wrong answer only makes too many reads, which timelines do not show.
+  // One of the wrong answers gets no mark. Its only mistake is making too many
+  // reads, and timelines do not show reads.
   assert.equal(marks, misses.size - 1);
 });

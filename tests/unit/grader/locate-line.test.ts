@@ -74,8 +74,8 @@ test('a wrong answer is pointed at where it was decided', async () => {
 
 test('what one function lets pass, another question tells', async () => {
   const { lens } = await filterFailure('taint-first-only');
-  // The marked line is the end of tainted(), the function that returns the
-  // missing reason in other test cases.
+  // The failure points to the end of tainted(), because in other test cases
+  // that function returns the rejection reason that is missing here.
   assert.equal(lens!.code, 'return undefined;');
   assert.equal(lens!.other?.isCaller, false);
   assert.match(lens!.other.code, /tolerates\(/);

@@ -126,7 +126,8 @@ test('a file that breaks its sandbox ends alone', async (t) => {
     for (;;);
   }`);
   const server = await served(t, '--with', 'first-loop', '--file', file);
-  // Creating its namespace makes the exercise's harness call the file.
+  // The exercise starts calling the learner's code once the namespace `ferry`
+  // exists.
   await ask(server, '/api/v1/namespaces',
     { body: { metadata: { name: 'ferry' } } });
   await until(() => /keep-one: stopped: .*loop without an end/

@@ -22,8 +22,8 @@ const SETTINGS = {
 const LOG = 'store.log';
 const WATERMARK = 'store.log.watermark';
 
-/** Creates a data folder with an open store. Closing it without sealing leaves
- *  the same files as `kill -9`. */
+/** Creates a data folder with an open store. Closing the store without writing
+ *  its seal (the closing record) leaves the same files as `kill -9`. */
 function running(slackBytes?: number) {
   const path = fs.mkdtempSync(join(scratch, 'data-'));
   const folder = openFolder(path);

@@ -194,8 +194,8 @@ for (const [name, options] of Object.entries(SCHEDULERS)) {
     cluster.run('5s');
     assert.equal(podIn(cluster, 'web').spec.nodeName, undefined);
     assert.match(reasonOf(cluster, 'web')!, /Insufficient cpu/);
-    // The rejected bind of the old Pod must not be reported against the new
-    // one.
+    // The old Pod's failed binding must not be reported as an error of the new
+    // Pod.
     const said = timelineText([...cluster.entries()]);
     assert.match(said, /Insufficient cpu/);
     assert.doesNotMatch(said, /SchedulerError/);

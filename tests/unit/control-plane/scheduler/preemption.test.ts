@@ -263,8 +263,8 @@ test('a Pod that is leaving already is not asked again', () => {
 
 test('victims that are gone at once do not leave a Pod waiting', () => {
   const cluster = clusterOf({ name: 'a' });
-  // The port filter rejects the Pod first, so only the deletion of the Pod that
-  // holds the port would requeue it.
+  // The Pod `high` fails the port filter first, so the only event that would
+  // requeue it is the deletion of the Pod that holds the port.
   create(cluster, pod('port', 'middle', { cpu: '1', port: 80, grace: 0 }),
     pod('cpu', 'low', { cpu: '2', grace: 0 }));
   cluster.run('5s');

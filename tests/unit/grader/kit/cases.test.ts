@@ -20,7 +20,8 @@ const DOUBLING = {
 };
 const run = (learner, input) => learner(input);
 
-/** Runs a suite's harness in a cluster, and returns the run. */
+/** Runs a suite of test cases on the learner's code in a cluster, and returns
+ *  the run. */
 async function play(suite, learner, annotation = 'all') {
   const actor = 'controllers/test';
   const cluster = createCluster({

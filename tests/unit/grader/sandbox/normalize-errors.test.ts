@@ -45,7 +45,8 @@ test('the engine\'s own words are ours, however an error is heard of',
     const lines = [3, 4, 6, 8].map((line) => `${UNDEFINED} (go.ts:${line})`);
     lines[1] = `TypeError${lines[1]}`;
     assert.deepEqual(texts.slice(0, 4), lines);
-    // The fifth effect is the sleep's timer, which this test never fires.
+    // The fifth output is the request for the sleep's timer, which this test
+    // never fires.
     assert.equal(texts.length, 5);
   });
 

@@ -10,8 +10,9 @@ test('a Pod that is deleted during its admission gets no sandbox', () => {
     cluster.kubectl(args);
     cluster.run('100ms');
   };
-  // The kubelet rejects the Pod at first, because it sees the Pod before the
-  // label. While it reads its node again, it learns that the Pod is gone.
+  // The kubelet sees the Pod before the node's label, so it rejects the Pod at
+  // first. While it is fetching its Node again, it learns that the Pod has been
+  // deleted.
   cluster.pause('kubelet/node-1');
   kubectl('run', 'web', '--image=nginx:1.27', `--overrides=${JSON.stringify(
     { spec: { nodeName: 'node-1', nodeSelector: { disk: 'ssd' } } })}`);
