@@ -24,7 +24,8 @@ interface Said {
 }
 
 interface Asked {
-  /** The server's host, or '' to connect over the local Unix socket. */
+  /** The server's host, or '' if none was given, which means the local
+   *  server. */
   readonly host: string;
   readonly port: number;
   readonly options: Options;

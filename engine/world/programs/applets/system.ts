@@ -21,7 +21,7 @@ import { wholeText } from './read-lines.ts';
 import { optionsOf, valueOf } from './getopt.ts';
 
 /** The simulation treats a script as idle during a sleep longer than this. A
- *  shorter sleep counts as work in progress. */
+ *  shorter sleep counts as work in progress, unless it is inside a loop. */
 const IDLE_SLEEP_MS: Millis = 30_000;
 const UNITS: Readonly<Record<string, number>> = {
   s: 1, m: 60, h: 3_600, d: 86_400,
