@@ -27,7 +27,7 @@ subjects:
     docker run:
   lessons: [images-and-runtimes]
   exercises: [kubelet-start]
-  engine: [node/container-runtime/products]
+  engine: [node/container-runtime/profiles]
 - title: What became of Docker
   terms:
     Docker is dropped: [removed its support for Docker]

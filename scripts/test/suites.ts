@@ -58,9 +58,8 @@ const SPECIAL: readonly Suite[] = [
     tests: [
       ...testsIn('unit/grader', 'scheduler-parity/compare', 'earlier',
         'parallel-grading', 'partial-credit', 'first-wrong-step', 'grown-file',
-        'monotonic-scoring', 'kubelet-witnesses', 'locate-line',
-        'unearned-points'),
-      ...testsIn('unit/exercises', 'raft-election'),
+        'monotonic-scoring', 'locate-line', 'unearned-points'),
+      ...testsIn('unit/exercises', 'kubelet-stages', 'raft-election'),
     ],
   },
   {

@@ -8,7 +8,8 @@ import { open } from './waiting.ts';
 async function openPanel(page: Page, kind: string): Promise<Locator> {
   const scripts: string[] = [];
   page.on('request', (request) => scripts.push(request.url()));
-  const isLoaded = (): boolean => scripts.some((url) => /\/live\./.test(url));
+  const isLoaded = (): boolean =>
+    scripts.some((url) => /\/interaction\./.test(url));
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, 'course/panels/');
