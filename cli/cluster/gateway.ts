@@ -41,7 +41,8 @@ export class Gateway {
   #nextId = 1;
   #isOver = false;
 
-  /** `wake` asks the code that runs the kernel to call `enter` soon. */
+  /** The gateway calls `wake` when it has queued a request. The simulation loop
+   *  should then call `enter` soon. */
   constructor(kernel: Kernel<object>, wake: () => void) {
     this.#kernel = kernel;
     this.#wake = wake;
@@ -71,7 +72,8 @@ export class Gateway {
     };
   }
 
-  /** Submits the queued requests to the kernel, which must be idle. */
+  /** Submits the queued client requests to the simulation kernel. Call it only
+   *  while the simulation is not running. */
   enter(): void {
     if (this.#effects.length === 0) return;
     const kernel = this.#kernel;

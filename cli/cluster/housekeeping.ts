@@ -8,8 +8,8 @@ import { weigh } from '../../engine/entry/served-cluster.ts';
 import type { Kernel, Revision } from '../../engine/entry/served-cluster.ts';
 
 export interface Bounds {
-  /** History is divided into spans, each limited to this many writes and bytes.
-   *  Only the current span and the one before it are kept. */
+  /** Old revisions are dropped in batches, called spans. A span ends after this
+   *  many writes or bytes, and only the current and previous spans are kept. */
   readonly spanWrites: number;
   readonly spanBytes: number;
   readonly events: number;
@@ -29,7 +29,8 @@ type Stored = Extract<EntryBody, { readonly kind: 'stored' }>;
 interface KeptEvent {
   readonly resource: string;
   readonly rv: Revision;
-  /** When the Event was written. Undefined until the next `tidy`. */
+  /** The simulated time of the Event's last write. Undefined until the next
+   *  call of `Housekeeping.tidy` sets it. */
   at: Micros | undefined;
 }
 
@@ -41,7 +42,8 @@ export class Housekeeping {
   #writes = 0;
   #bytes = 0;
   #revision: Revision = 0;
-  /** The last revision of the last complete span, or 0 if there is none yet. */
+  /** The revision up to which the next compaction drops history, or 0 if
+   *  nothing can be dropped yet. */
   #spanEnd: Revision = 0;
 
   constructor(bounds: Bounds) {
@@ -51,8 +53,8 @@ export class Housekeeping {
   note({ resource, key, rv, before, after }: Stored): void {
     this.#revision = Math.max(this.#revision, rv);
     this.#writes += 1;
-    // The only memory that a write adds to the history is the replaced version
-    // of the object.
+    // Count only the object's previous version, because that is the extra
+    // memory that the revision history holds after this write.
     if (before !== undefined) this.#bytes += weigh(before);
     if (!EVENTS.includes(resource)) return;
     this.#events.delete(key);

@@ -46,8 +46,8 @@ export async function loadLearner(
   return { slot: place.spec.slot, file, fill, close };
 }
 
-/** Wraps the environment that runs the learner's code, so that an error there
- *  fails only that component and not the whole cluster. */
+/** Wraps the sandbox that runs the learner's code, so that a sandbox error
+ *  fails only the learner's component and not the whole cluster. */
 function contained(realm: RealmEnd): RealmEnd {
   return {
     async turn(turn) {

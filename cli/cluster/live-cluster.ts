@@ -108,8 +108,9 @@ export class LiveCluster {
       // UIDs are derived from the seed, so every start needs a new one.
       seed: randomUUID(),
       epoch: new Date(Math.max(Date.now(), saved?.at ?? 0)).toISOString(),
-      // A warm boot starts the clock a minute before `epoch`, so a restored
-      // cluster must boot cold.
+      // A 'warm' boot starts the clock a minute before `epoch`, which could be
+      // earlier than the saved objects' timestamps. A cluster restored from
+      // disk therefore boots 'cold'.
       boot: saved === undefined ? 'warm' : 'cold',
       dns: hasDns ? 'pods' : 'built-in',
     };
@@ -142,9 +143,9 @@ export class LiveCluster {
     this.#file?.write(this.date, () => this.#store.present());
   }
 
-  /** Persists the writes of the last time slice, and then sends its responses.
-   *  One fsync covers all the writes, and is skipped if there are no
-   *  responses. */
+  /** Runs after each batch of simulation steps: saves its writes to disk, and
+   *  only then sends its responses to clients. One fsync covers all the writes,
+   *  and is skipped if there are no responses. */
   #confirm(): void {
     this.#write();
     if (!this.gateway.hasHeard) return;

@@ -60,9 +60,9 @@ export class ServedStore {
     };
   }
 
-  /** Records the restored objects in the simulation's event log. The live view
-   *  reads them from there. So do components that start only once an object of
-   *  their kind exists. */
+  /** Records each object restored from disk as a create in the simulation's
+   *  event log. The live cluster view reads that log, and so do controllers
+   *  that start only once an object of their kind exists. */
   #introduce({ record, name: by }: EtcdContext): void {
     const names = new Map(RESOURCES.map((each) =>
       [`${apiVersionOf(each)} ${each.kind}`, groupResource(each)]));

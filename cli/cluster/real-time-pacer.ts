@@ -17,9 +17,9 @@ export interface PacerOptions {
   readonly failed: (error: unknown) => void;
 }
 
-/** How far the simulation may run ahead of the real clock. This avoids delays:
- *  one request involves several messages 50 µs apart, but a Node timer takes at
- *  least a millisecond. */
+/** How far simulated time may run ahead of real time. An API request involves
+ *  several messages 50 µs apart, and waiting on a Node timer for each would
+ *  take at least a millisecond. */
 const AHEAD_MICROS: Micros = 3_000;
 const SLICE_MS = 4;
 /** How many scheduled events run between two checks of the real clock. */
@@ -35,7 +35,8 @@ export class Pacer {
   readonly #start: Micros;
   #slice: Promise<void> | undefined;
   #cancel: (() => void) | undefined;
-  /** Whether the next slice should start immediately. */
+  /** Whether the simulation should run again at once instead of waiting for its
+   *  next scheduled event. */
   #isWoken = false;
   #isOver = false;
 
@@ -52,14 +53,15 @@ export class Pacer {
     return Math.max(0, this.#clock() - agenda.nextAt);
   }
 
-  /** Schedules a slice to run as soon as Node has handled pending I/O. */
+  /** Runs the simulation again as soon as Node has handled pending I/O. */
   wake(): void {
     if (this.#isWoken || this.#isOver) return;
     this.#isWoken = true;
     if (this.#slice === undefined) this.#plan();
   }
 
-  /** Stops the pacer, and resolves once the last slice has finished. */
+  /** Stops running the simulation, and resolves once the current time slice has
+   *  finished. */
   async end(): Promise<void> {
     this.#isOver = true;
     this.#cancel?.();
@@ -102,8 +104,9 @@ export class Pacer {
     const until = clock + AHEAD_MICROS;
     const endsAt = performance.now() + SLICE_MS;
     let entries = 0;
-    // Stop at the last due event instead of advancing to `until`, so that the
-    // next request can still run ahead of the clock.
+    // End the time slice at the last due event instead of moving the simulated
+    // clock to `until`. That leaves time in which the next client request can
+    // be served without waiting.
     const isDone = (): boolean => {
       entries += 1;
       return agenda.nextAt > until || this.#isOver

@@ -36,7 +36,8 @@ export interface ServerOptions {
   /** If the `data` folder has lost writes, whether to start anyway with the
    *  records that are still intact. */
   readonly recover?: boolean | undefined;
-  /** Receives a message for anything in `data` that is dropped or replaced. */
+  /** Receives a warning whenever startup drops or replaces something in the
+   *  `data` folder, such as an unfinished write. */
   readonly warn?: (message: string) => void;
   readonly limits?: Partial<Limits & Bounds>;
   /** Receives each entry of the simulation's event log, such as a write or a
@@ -50,7 +51,8 @@ export interface RunningServer {
   /** Path of the admin's kubeconfig. */
   readonly kubeconfig: string;
   readonly secrets: Secrets;
-  /** The simulated cluster, for inspection. Only the server may advance it. */
+  /** The simulated cluster. Callers may read it, but must not advance its
+   *  clock. */
   readonly cluster: Cluster;
   /** Resolves with the error after a fatal failure, such as a full disk. The
    *  server then responds with 503 and must be stopped. */

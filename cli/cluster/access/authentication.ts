@@ -29,8 +29,8 @@ export function authenticate(
   if (other === undefined) return own;
   if (own.token !== undefined) return { ...other, token: own.token };
   if (isMaster(own)) return withEverybody(other);
-  // The user from a client certificate is itself passed to the engine as an
-  // impersonation, and the engine does not support nested impersonation.
+  // The certificate's user is already passed to the simulated API server in
+  // Impersonate headers, so that user cannot impersonate a second one.
   throw new Refusal(403, 'Forbidden', `users "${other.user}" is forbidden: `
     + `User "${own.user}" cannot impersonate resource "users" in API group "" `
     + 'at the cluster scope');
@@ -42,7 +42,7 @@ export function isMaster({ token, groups }: Credentials): boolean {
 }
 
 /** Adds system:authenticated to an impersonated user's groups, as upstream
- *  does. The engine only adds it when no group is given. */
+ *  does. The simulated API server only adds it when no group is given. */
 function withEverybody(user: Credentials): Credentials {
   const { groups = [AUTHENTICATED] } = user;
   return groups.some((group) => /^system:(un)?authenticated$/.test(group))

@@ -32,9 +32,9 @@ const keyPair = z.object({ cert: z.string(), key: z.string() });
 const settings = z.object({
   port: z.int(),
   nodes: z.int(),
-  /** True if the last server kept a watermark file, which records how much of
-   *  the log was synced. Older releases without watermarks drop this field on
-   *  startup. */
+  /** True if the previous run of the server kept a watermark file, which
+   *  records how much of store.log was synced. Older releases without
+   *  watermarks drop this field on startup. */
   watermark: z.boolean().optional(),
   secrets: z.object({
     authority: keyPair, admin: keyPair, token: z.string(),
@@ -108,8 +108,8 @@ function claim(path: string): () => void {
   const made = fs.mkdirSync(path, { recursive: true, mode: OWNER_ONLY_FOLDER });
   if (made !== undefined) syncFolder(dirname(path));
   const names = fs.readdirSync(path);
-  // A server creates the lock file first. If there is no lock file, none of the
-  // other files can be ours.
+  // `clusterwright cluster` creates the lock file before any other. In a folder
+  // without one, every file belongs to another program.
   const own = names.includes(LOCK) ? OWN_NAMES : [];
   const stranger = names.find((name) => !HARMLESS.includes(name)
     && !(own.length > 0 && BACKUP_NAME.test(name))

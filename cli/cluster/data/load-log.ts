@@ -15,10 +15,11 @@ import {
 import type { Watermark } from './watermark.ts';
 
 export interface LoadOptions {
-  /** True if other files show that the folder has had a log. */
+  /** True if other files in the data folder show that store.log should
+   *  exist. */
   readonly expectsLog?: boolean;
-  /** Whether the last server kept a watermark (a record of how much of the log
-   *  was synced). Undefined if that is unknown. */
+  /** Whether the previous run of the server kept a watermark file, which
+   *  records how much of store.log was synced. Undefined if that is unknown. */
   readonly keptWatermark?: boolean | undefined;
   /** Rebuilds a damaged log from its intact records instead of refusing it. */
   readonly recover?: boolean | undefined;
@@ -79,7 +80,8 @@ function load(path: string, options: LoadOptions): LoadedLog {
   return { ...read, checksum: crc32(bytes.subarray(0, read.length)) };
 }
 
-/** Returns undefined for a folder that has never had a watermark. */
+/** Reads the watermark file, which records how much of the log was synced.
+ *  Returns undefined if the data folder has never had one. */
 function watermarkOf(
   path: string,
   { keptWatermark }: LoadOptions,
@@ -90,7 +92,8 @@ function watermarkOf(
     throw new Damage(`${watermarkPath(path)} is ${found}, so the server cannot `
       + 'check that the log has every confirmed write');
   }
-  // An older release may have compacted the log without updating the watermark.
+  // If the previous run was an older release, it may have compacted the log
+  // without updating the watermark, so only the revision can be checked.
   return keptWatermark === false ? revisionOnly(found.revision) : found;
 }
 

@@ -128,7 +128,8 @@ function follows(commit: Commit, previous: Revision, offset: number): boolean {
   if (durable === undefined || durable > offset) return false;
   const step = revision - previous;
   if (put.length + deleted.length === 0) return step === 0;
-  // A restart syncs the whole log, and then skips one revision.
+  // Revisions normally rise by one. After a server restart, which syncs the
+  // whole log, one revision is skipped.
   return step === 1 || (step === 2 && durable === offset);
 }
 

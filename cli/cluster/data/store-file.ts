@@ -128,8 +128,9 @@ export class StoreFile {
   }
 
   #replace(saved: Snapshot): void {
-    // After a crash, either the old or the compacted log may be on disk, so the
-    // watermark must accept both.
+    // If the process crashes during compaction, either the old or the compacted
+    // log may be on disk. Save a watermark (the log's integrity record) that
+    // matches both.
     this.sync();
     saveWatermark(this.#path, revisionOnly(this.#revision));
     // Windows cannot replace a file that is open.

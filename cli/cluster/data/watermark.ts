@@ -26,7 +26,8 @@ export function watermarkPath(logPath: string): string {
   return `${logPath}.watermark`;
 }
 
-/** Makes a watermark that accepts any log that reaches this revision. */
+/** Returns a watermark without a length or checksum, so that any log that
+ *  reaches `revision` passes the integrity check at startup. */
 export function revisionOnly(revision: number): Watermark {
   return { revision, bytes: 0, checksum: 0 };
 }

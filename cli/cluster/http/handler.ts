@@ -30,7 +30,8 @@ export interface HandlerOptions {
   readonly hosts: readonly string[];
   readonly adminToken: string;
   readonly speed: number;
-  /** Returns extra /metrics values, besides those that the handler counts. */
+  /** Returns additional metrics for the /metrics endpoint, such as memory
+   *  use. */
   readonly readings: () => readonly Reading[];
 }
 
@@ -116,9 +117,9 @@ export class Handler {
     const [path = ''] = request.url!.split('?');
     const route = path === '/metrics' ? this.#tellMetrics
       : plugs.route?.(request);
-    // Only the engine can verify a service account token. Ask it before opening
-    // a watch or running a route handler, so that a fake token uses no
-    // resources.
+    // Only the simulated API server can verify a service account token. Have it
+    // do so before opening a watch or running a route handler, so that a fake
+    // token uses no resources.
     const isUnproven = sender.credentials.token !== undefined
       && about?.verb === 'watch';
     if (route !== undefined || isUnproven) {

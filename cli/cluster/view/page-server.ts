@@ -12,7 +12,7 @@ import { hostsOf, listen, LOOPBACK } from '../http/listener.ts';
 import { CONTENT_POLICY, markupOf, pageOf } from './page-html.ts';
 
 export interface Page {
-  /** The page's URL, with the current unused key. */
+  /** The URL that opens the cluster's live view, with a single-use key. */
   readonly url: string;
   close(): Promise<void>;
 }

@@ -11,7 +11,8 @@ import { counted } from '../../terminal/wrap.ts';
 export function screenLines(
   banner: readonly string[], picture: Picture, look: Look, room: number,
 ): readonly string[] {
-  // Omit the view's first line, whose clock would change on every redraw.
+  // Drop the first line of `pictureLines`, because it shows a clock that would
+  // change on every redraw.
   const linesOf = (shown: Picture): readonly string[] =>
     [...banner, ...pictureLines(shown, look).slice(1)];
   if (linesOf({ ...picture, told: [] }).length <= room) return linesOf(picture);

@@ -11,7 +11,8 @@ import { proxyRoute } from './streams/proxy.ts';
 const PROTOBUF = 'application/vnd.kubernetes.protobuf';
 /** Matches an Accept header that allows JSON. */
 const TAKES_JSON = /(^|,)\s*(application\/(json|\*)|\*\/\*)/;
-/** Matches the OpenAPI document paths. The engine serves their index. */
+/** Matches the paths of the OpenAPI documents. The index at /openapi/v3 is left
+ *  to the simulated API server. */
 const OPEN_API = /^\/openapi\/(v2$|v3\/apis?\/)/;
 
 const protobuf = () => import('./protobuf/content-negotiation.ts');

@@ -44,7 +44,8 @@ const ON_ALL = new Set(['create', 'deletecollection', 'list']);
 const FLAG = /^(allowWatch|force|orphan|sendInitial|watch)/;
 const NUMBER = /^limit|Seconds$/;
 
-/** Subresources that are streams or text, and so have no schema. */
+/** Matches the Pod subresources that return streams or text, and so have no
+ *  OpenAPI schema. */
 const STREAMS = /^pods\/(attach|exec|log|portforward)$/;
 
 /** Builds a full OpenAPI v3 document from the engine's minimal one, which has

@@ -42,8 +42,8 @@ export function layoutOf(
   return layout;
 }
 
-/** JSON names that differ from the protobuf name, for fields that the engine
- *  has no description of. */
+/** Maps protobuf field names to JSON names where the two differ and the
+ *  engine's Go struct descriptions do not cover the field. */
 const RENAMED = new Map([['uID', 'uid']]);
 
 function isInlined({ fieldsArray }: Message, { fields }: Struct): boolean {

@@ -18,9 +18,10 @@ import { tar } from './tar.ts';
 /** Client input: text, end-of-file, Ctrl-C, or a disconnect. */
 export type Input = { readonly text: string } | 'end' | 'interrupt' | 'hangUp';
 
-/** The steps of a session, each sent as a separate exec request. `look` exits
- *  with 0 if the program exists. `run` runs the program and returns its exit
- *  code. `feed` delivers pending input. */
+/** The steps of a `kubectl exec` or `attach` session, each sent to the
+ *  simulated kubelet as a separate exec request. `look` exits with 0 if there
+ *  is something to run. `run` runs the program and returns its exit code.
+ *  `feed` delivers pending input. */
 export type Step = 'look' | 'run' | 'feed';
 
 export interface SessionOptions extends Pick<Streams, 'out' | 'error'> {
@@ -39,7 +40,7 @@ const NOT_FOUND = 127;
 const sessions = new Map<string, Session>();
 
 export class Session {
-  /** Input waiting for the next `feed` step. */
+  /** Client input that has not been delivered to the program yet. */
   readonly inputs: Input[] = [];
   /** True if the image has no such program, so that nothing has run. */
   isMissing = false;
@@ -55,7 +56,8 @@ export class Session {
     sessions.set(this.#token, this);
   }
 
-  /** Returns the exec command line that performs this step. */
+  /** Returns the command line of the internal exec request that performs one
+   *  step of this session, such as delivering input. */
   commandFor(step: Step): readonly string[] {
     return [STEPPER, step, this.#token];
   }
@@ -67,8 +69,8 @@ export class Session {
   take(step: string, place: Place): number | Process<number> {
     if (step === 'run') return this.#run(place);
     if (step === 'look') return this.#look(place);
-    // End this step's process first, so that it is not listed if the input runs
-    // `ps`.
+    // This `feed` step only delivers the client's input. End its process first,
+    // so that it is not listed if the client typed `ps`.
     place.task.end(0);
     if (place.container === this.#place?.container) this.#feed();
     return 0;
@@ -85,7 +87,8 @@ export class Session {
     const { container, task } = place;
     const { command, hasTerminal, out, error } = this.#options;
     const line = command ?? [container.first.title];
-    // The output of the container's main shell also goes to its log.
+    // Without a command, the client is attached to the container's main shell,
+    // whose output also goes to the container log.
     const isLogged = command === undefined;
     const streams: Streams = {
       stdin: this.#stdin,

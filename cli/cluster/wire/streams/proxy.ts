@@ -32,8 +32,9 @@ export function proxyRoute(request: IncomingMessage): Route | undefined {
   if (root === undefined) return undefined;
   return async (response, sender) => {
     const method = request.resume().method!.replace('HEAD', 'GET');
-    // The engine checks RBAC before it looks up the path, so a 404 means that
-    // the request is allowed.
+    // Send the client's request to the simulated API server only to authorize
+    // it. That server has no proxy subresource and checks RBAC first, so a 404
+    // means that the request is allowed.
     const answer = await sender.http(
       { method: method as HttpRequest['method'], path: root });
     if (answer.code !== 404) return writeAnswer(response, answer);

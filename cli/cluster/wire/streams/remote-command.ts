@@ -64,8 +64,8 @@ export class RemoteCommand {
   readonly #options: CommandOptions;
   readonly #session: Session;
   #channels: Channels | undefined;
-  /** False if there is nothing to run, in which case the client only follows
-   *  the container's log. */
+  /** False for a `kubectl attach` that cannot send input to a shell. The client
+   *  then only follows the container's log. */
   #isRun = true;
   #isFeeding = false;
   #isOver = false;
@@ -161,7 +161,8 @@ export class RemoteCommand {
   #hand(input: Input): void {
     if (!this.#isRun) return;
     this.#session.inputs.push(input);
-    // Ignore errors here: they also fail the `run` step, which reports them.
+    // Ignore errors in delivering input. The same error fails the request that
+    // runs the command, which reports it to the client.
     if (!this.#isFeeding) this.#feed().catch(() => {});
   }
 
