@@ -4,7 +4,8 @@ import { cpSync, rmSync } from 'node:fs';
 import { fixtureProject } from './fixture-course.ts';
 import { FIXTURE_BUILD } from './build-paths.ts';
 
-// If this build fails, the tests must not run against the previous one.
+// Delete the previous build first, so that tests cannot run against it if this
+// build fails.
 rmSync(FIXTURE_BUILD, { recursive: true, force: true });
 const project = fixtureProject();
 try {

@@ -17,8 +17,8 @@ test('no file of the site imports the entry file of a worker', ({ site }) => {
     [...text.matchAll(/new Worker\(new URL\([`'"]([^`'"]+)/g)]
       .map(([, address]) => posix.basename(address!))
   ));
-  // One worker runs all simulations, and the other is the editor's language
-  // service.
+  // The site has two web workers: one runs all simulations, and the other is
+  // the editor's language service.
   expect(new Set(entries).size).toBe(2);
   for (const [name, text] of texts) {
     const [imports] = parse(text);
@@ -45,7 +45,8 @@ test('a rule that an older browser drops takes no other with it', ({
   let plain = selectors.join('\n');
   while (/\([^()]*\)/.test(plain)) plain = plain.replace(/\([^()]*\)/g, '');
   expect(plain).not.toContain(',');
-  // If the minifier rewrote light-dark(), the dark theme would need more CSS.
+  // The minifier must keep light-dark(). Rewriting it would need extra CSS for
+  // the dark theme.
   expect(styles).toContain('light-dark(');
 });
 

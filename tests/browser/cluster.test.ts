@@ -7,7 +7,8 @@ import { expect, long, SLOW, test } from './setup.ts';
 import { open } from './waiting.ts';
 import { openSolved } from './offline-steps.ts';
 
-/** The number of commands that the initial scenario has already run. */
+/** The number of commands already listed in the playground's terminal when the
+ *  page opens, from its initial scenario. */
 const SHOP_DEEDS = 4;
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
@@ -50,8 +51,8 @@ long('a decision of the scheduler is explained at its moment', async ({
   await run(prompt, 'kubectl run why --image=nginx');
   await expect(page.locator('.deed').last()).toContainText('pod/why created');
   const why = page.getByRole('button', { name: /^Why node-\d\?$/ });
-  // The simulation is paused at the end of the command, just as its Pod was
-  // scheduled.
+  // The `kubectl run` above advanced the paused simulation just far enough to
+  // schedule its Pod, so the button that explains the choice of node is shown.
   await expect(why).toBeVisible();
   await why.click();
   await expect(page.getByRole('table', { name: /^Filters and scores for why/ }))
@@ -114,7 +115,8 @@ long('who closes a Pod\'s menu is back at the Pod', async ({ page }) => {
   await run(prompt, 'kubectl run web --image=nginx');
   const pod = page.getByRole('button', { name: /^web.* running$/ });
   await pod.focus();
-  // The node is redrawn every second, and the Pod must keep the focus.
+  // The diagram redraws the node every second. The focused Pod's element must
+  // survive that and keep the focus.
   const before = await pod.elementHandle();
   const seconds = async (): Promise<number> => (
     Number.parseFloat(await page.locator('.clock').innerText()));

@@ -8,8 +8,8 @@ import type { Submitted } from './expected-verdicts.ts';
 import { expect, long, test } from './setup.ts';
 
 const EXERCISE = 'first-loop';
-/** A submission that triggers the behaviors in which JavaScript engines
- *  differ. */
+/** A test submission that triggers behavior that differs between JavaScript
+ *  engines, such as error messages. */
 const OF_EACH_ENGINE = 'tests/harness/js-engine-quirks.ts';
 /** The submissions to grade, in order. The starter code is included because its
  *  verdict shows the reference solution's run next to the learner's. */

@@ -15,7 +15,8 @@ long('a node can be powered off by keyboard, and its requests then fail',
     while (!await power(page, 2).evaluate((it) => it.matches(':focus'))) {
       await page.keyboard.press('Tab');
     }
-    // The demo keeps playing, so each caption is shown only briefly.
+    // The demo keeps playing and shows each caption only briefly, so record
+    // every change instead of polling.
     const told = await recordStates(tells(page));
     const drawn = await recordStates(page.locator('.place'));
     await page.keyboard.press('Enter');

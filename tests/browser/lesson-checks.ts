@@ -10,8 +10,8 @@ import {
 import { expect, isLong } from './setup.ts';
 import { firstTouch, open } from './waiting.ts';
 
-/** Maps the ID of a prediction question to the words that would give its answer
- *  away. */
+/** Maps the ID of a lesson's prediction question to a pattern for text that
+ *  would give its answer away. */
 type Spoilers = (id: string) => RegExp;
 
 export function lessonsIn(folder: string): string[] {
@@ -62,8 +62,8 @@ async function answer(box: Locator, spoilers: Spoilers): Promise<void> {
   await expect(run).toHaveRole('group');
 }
 
-/** Steps a timeline player to its end, and checks that its last row becomes the
- *  current one. */
+/** Steps a lesson's timeline player to its end, and checks that the last row of
+ *  its event table is marked as current. */
 async function stepThrough(player: Locator): Promise<void> {
   const rows = await player.locator('.row').count();
   await player.getByRole('slider', { name: 'Time' }).press('Home');
@@ -76,9 +76,9 @@ async function stepThrough(player: Locator): Promise<void> {
   await expect(player.getByRole('status')).not.toBeEmpty();
 }
 
-/** Steps through a timeline player, and returns the steps at which the current
- *  row did not match the clock or the caption was empty. Adds -1 if the
- *  narration (`.story`) never changed. */
+/** Steps through a lesson's timeline player. Returns the steps at which the
+ *  highlighted event's time differed from the player's clock, or the caption
+ *  was empty. Adds -1 if the narration (`.story`) never changed. */
 async function lostSteps(player: Locator): Promise<number[]> {
   return player.evaluate(async (it) => {
     const text = (selector: string): string => (

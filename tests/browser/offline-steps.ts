@@ -52,7 +52,8 @@ export async function expectWorks(page: Page, url: string): Promise<void> {
   await expectPass(page);
   await leaveShop(page);
   await expectPass(page);
-  // Short URLs are not cached, but must still redirect.
+  // The service worker does not cache short links (/x/...), but must still
+  // redirect them while offline.
   await page.goto(`${url}x/${EXERCISE}/quiet-when-right/#keep`);
   // Accept the URL without its trailing slash too. Some web hosts remove the
   // slash with a redirect, which the browser caches.

@@ -18,7 +18,8 @@ long('paper holds the task and the whole code of an exercise', async ({
   for (const part of ['.editor', '.result', '.hints-title', '.panel-tabs']) {
     await expect(page.locator(part), part).toBeHidden();
   }
-  // All the code must be printed, so the panel must not scroll.
+  // When the page is printed, the code panel must show all of the code without
+  // scrolling.
   const rest = await page.locator('.code-panel').evaluate((it) => (
     it.scrollHeight - it.clientHeight));
   expect(rest).toBeLessThanOrEqual(0);

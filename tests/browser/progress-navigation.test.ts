@@ -43,8 +43,8 @@ test('course and home page show what is read, and where one goes on', async ({
   }
   const first = page.locator('.step').first();
   await expect(first.locator('.step-state')).toHaveText('read');
-  // The marks on lessons that have been read must appear on load, without
-  // waiting for the mouse to move.
+  // The navigation must mark read lessons as soon as the page loads, without
+  // waiting for user input.
   await open(page, 'course/player/');
   await expect(page.locator('.course-nav .step-state').first())
     .toHaveText('read');

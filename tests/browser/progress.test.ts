@@ -86,7 +86,8 @@ long('two tabs that were both typed in ask, and keep both', async ({
   await typeAtEnd(other, '// from the other');
   const question = other.locator('.other-text');
   await expect(question).toContainText('Both are kept');
-  // Until the user resolves the conflict, the first tab's version stays saved.
+  // The two tabs have conflicting edits. Until the user picks one, the first
+  // tab's version stays saved.
   await page.reload();
   await expect(codeIn(page)).toContainText('// from one');
   await question.getByRole('button', { name: 'Go on with this one' }).click();

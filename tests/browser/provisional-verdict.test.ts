@@ -12,15 +12,16 @@ const NEVER_CANCELS = nearMiss('node-evict', 'never-cancels');
 
 test.beforeEach(async ({ context, page }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  // This exercise takes the longest to rerun with more seeds, which leaves time
-  // to observe the page in the meantime.
+  // The node-evict exercise is the slowest to grade with additional random
+  // seeds, which leaves time to inspect the provisional verdict.
   await openExercise(page, 'node-evict');
 });
 
 async function begin(page: Page, text: string): Promise<void> {
   await pasteCode(page, text);
   await page.keyboard.press('Control+Enter');
-  // The progress indicator replaces the previous run's result.
+  // Wait for the progress indicator first, so that the previous run's result is
+  // not mistaken for this one's.
   await expect(page.locator('div.running')).toBeVisible();
   await expect(page.locator('.headline.provisional'))
     .toBeVisible(SLOW);
@@ -30,8 +31,8 @@ long('a failure is explained and replayed while other seeds are tried', async ({
   page,
 }) => {
   await begin(page, NEVER_CANCELS);
-  // Accept either grading phase, because timing depends on the load of the test
-  // machine.
+  // Grading may be rerunning with more seeds or checking earlier exercises by
+  // now, depending on the test machine's load. Accept either.
   await expect(page.locator('.running'))
     .toContainText(/Trying (other seeds|the stages before)/);
   const open = page.locator('.check.open');

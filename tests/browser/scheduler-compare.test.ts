@@ -1,5 +1,6 @@
-// Tests the widget that plays the same simulated day in two clusters. One
-// slider controls both, and each hour has a caption.
+// Tests the lesson widget that compares two scheduling strategies by running
+// the same day of Pod arrivals in two clusters. One slider sets the time of day
+// in both, and each hour has a caption.
 import { expect, long, test } from './setup.ts';
 import { open, stopClock } from './waiting.ts';
 

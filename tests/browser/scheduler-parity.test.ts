@@ -5,8 +5,8 @@ import { expectNoViolation } from './page-checks.ts';
 import { expect, SLOW, test } from './setup.ts';
 
 const ENDLESS = 'export const filter = () => { for (;;) {} };';
-/** A scheduler that decides wrongly in the first recorded test case and throws
- *  in the second, so that the test need not wait for the rest. */
+/** A submitted scheduler that gets the first recorded kube-scheduler test case
+ *  wrong and throws in the second, which ends the comparison early. */
 const SHORT_LIVED = `export const filter = (pod) => {
   if (pod.metadata.name === 'p12') throw new Error('<img src=x>');
 };`;

@@ -9,8 +9,8 @@ import { serve } from '../../scripts/serve.mjs';
 import { BUILD_MARK } from '../../site/build/build-id-placeholder.ts';
 import { finishBuild } from '../../site/build/finish-build.ts';
 
-/** Handles a request specially and returns true, or returns false to leave it
- *  to the normal server. */
+/** A request hook that imitates a web host's quirks. Returns true if it has
+ *  responded, or false to let the static file server respond. */
 export type OwnWay = (
   request: IncomingMessage, response: ServerResponse,
 ) => boolean;

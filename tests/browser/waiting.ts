@@ -4,9 +4,9 @@
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 
-/** Waits until every custom element on the page is ready. Skips the exercise
- *  page's replay player, which stays hidden and empty until there is a run to
- *  show. */
+/** Waits until every custom element on the page is ready. Skips hidden ones,
+ *  such as the exercise page's replay player, which stays empty until there is
+ *  a run to show. */
 export async function widgetsReady(page: Page): Promise<void> {
   await page.waitForLoadState();
   await expect.poll(() => page.evaluate(() => (

@@ -30,8 +30,8 @@ test('the fixture course uses every component that lessons can use', () => {
   const index = readFileSync('site/author-components/index.ts', 'utf8');
   const unused = index.match(/(?<=default as )\w+/g)!
     .filter((name) => !new RegExp(`<${name}\\b`).test(lessons));
-  // No lesson uses these two components directly. The build inserts them for
-  // code blocks and glossary terms.
+  // Lessons never name the Fence and Mention components. The build inserts them
+  // for code blocks and glossary terms.
   expect(unused).toEqual(['Fence', 'Mention']);
 });
 

@@ -26,7 +26,7 @@ export const LEASES = 'leases.coordination.k8s.io';
 
 interface Course {
   readonly slug?: string;
-  /** The source code to attach. Defaults to the exercise's solution. */
+  /** The kubelet source code to run. Defaults to the exercise's solution. */
   readonly text?: string;
   readonly isDry?: boolean;
   readonly identity?: string;

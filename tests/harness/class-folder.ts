@@ -1,4 +1,4 @@
-// Creates temporary folders of class submissions, and lists what the grader
+// Creates temporary folders of students' submissions, and lists what the grader
 // finds in them.
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

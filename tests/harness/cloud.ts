@@ -6,8 +6,8 @@ import { WebCluster } from './web-cluster.ts';
 import type { Web } from './web-cluster.ts';
 
 export class CloudCluster extends WebCluster {
-  /** Creates the cluster and waits for the load balancer. `service` can
-   *  override the Service's type. */
+  /** Creates the cluster and runs it until the Service's load balancer exists.
+   *  `service` can override the Service's type. */
   constructor({ service, ...web }: Web = {}) {
     super({
       cloud: 'cumulus', service: { type: 'LoadBalancer', ...service }, ...web,
@@ -41,7 +41,7 @@ export class CloudCluster extends WebCluster {
         ? [entry] : []));
   }
 
-  /** Returns each Event about an object as "Reason: message". */
+  /** Returns the Events about the named object, each as "Reason: message". */
   events(name: string): readonly string[] {
     return this.cluster.objects<v1.Event>('events')
       .filter(({ involvedObject }) => involvedObject.name === name)

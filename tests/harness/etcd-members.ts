@@ -138,7 +138,8 @@ export class EtcdMembers {
     void this.kernel.start(name);
   }
 
-  /** Partitions members from their peers. The client can still reach them. */
+  /** Cuts the named etcd members off from the other members. The test client
+   *  can still reach them. */
   isolate(names: readonly string[], oneWay = false): void {
     this.kernel.cut({
       a: ({ name }) => names.includes(name),
@@ -158,7 +159,8 @@ export class EtcdMembers {
       : storageOverMembers({ network }, members);
   }
 
-  /** Runs a function inside the simulated client process. */
+  /** Runs `turn` inside the simulated etcd client's process, where it can make
+   *  network calls. */
   act(turn: () => void): void {
     void this.kernel.ask('client', turn, () => {});
   }

@@ -1,4 +1,5 @@
-// The built-in kinds, for tests that call API server internals directly.
+// The API server's built-in resource kinds, for tests that call its internals
+// directly.
 import type { Kind } from
   '../../engine/control-plane/apiserver/kinds/kind.ts';
 import { BUILT_IN_KINDS } from

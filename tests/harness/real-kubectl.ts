@@ -58,9 +58,10 @@ export class Running {
 
 export class RealKubectl {
   readonly server: RunningServer;
-  /** The working directory and HOME of the commands. */
+  /** The temporary working directory and HOME of each kubectl process. */
   readonly folder = mkdtempSync(join(tmpdir(), 'kubectl-'));
-  /** Environment variables for the commands, in addition to PATH and HOME. */
+  /** Environment variables for each kubectl process, in addition to PATH and
+   *  HOME. */
   env: Readonly<Record<string, string>> = {};
   readonly #running: Running[] = [];
 

@@ -1,4 +1,5 @@
-// A test cluster that is driven by commands in the scenario language.
+// A test cluster that is driven by the commands of scenario files, such as
+// `kubectl get pods` or `crash node-1`.
 
 import { parseYaml, readStep, Session } from '@clusterwright/grader';
 

@@ -53,7 +53,8 @@ export class WebCluster extends Shell {
       .filter(({ metadata }) => metadata.labels?.['app'] === 'web');
   }
 
-  /** Starts or reconfigures the traffic generator named 'shop'. */
+  /** Starts a stream of simulated user requests to the Service `web`, or
+   *  changes its settings. */
   send(request: Partial<UsersRequest> = {}): void {
     this.cluster.tell('traffic',
       { traffic: 'shop', to: 'default/web', ...request });

@@ -94,7 +94,7 @@ async function freePort(): Promise<number> {
   return port;
 }
 
-/** Waits until a server that was just started answers. */
+/** Polls `url` until the newly started WebDriver server responds. */
 async function answering(url: string): Promise<void> {
   for (let polls = 0; ; polls += 1) {
     try {

@@ -1,5 +1,5 @@
 // A hostile submission must get a byte-identical verdict, no matter how many
-// simulation engines grade it in parallel. Each engine has its own sandbox.
+// simulators share the work of grading it. Each simulator has its own sandbox.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -14,9 +14,9 @@ import { LocalTrialHost } from '../../grader/judge/trial-host.ts';
 const { exercise, ...loaded } = await loadExercise('first-loop');
 const pool = (turnMs: number): ChildSandboxes[] => Array.from({ length: 5 },
   () => new ChildSandboxes({ turnMs, loadMs: 60_000 }));
-// Only the endless loop gets a short deadline. For the memory bomb, a short
-// deadline would race with the memory limit, and the verdict would depend on
-// the test machine's load.
+// Only the endless-loop submission gets the short time limit. For the
+// memory-bomb submission, it would race with the memory limit, and the verdict
+// would depend on the test machine's load.
 const [hasty, patient] = [pool(1_000), pool(60_000)];
 after(() => {
   for (const each of [...hasty, ...patient]) each.close();

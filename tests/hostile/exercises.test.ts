@@ -49,8 +49,8 @@ for (const [turn, slug] of [
 ].entries()) {
   const whole = await loadExercise(slug);
   const { spec } = whole.exercise;
-  // Skip the earlier exercises that this one builds on, because they are
-  // attacked separately.
+  // Grading normally reruns the earlier exercises that this one builds on. Skip
+  // them, because they are tested separately.
   const loaded = {
     ...whole, exercise: { ...whole.exercise, spec: { ...spec, earlier: [] } },
   };

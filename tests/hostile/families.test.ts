@@ -17,8 +17,9 @@ import { judgeFile } from '../../grader/judge/judge-file.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 import { FAMILIES, textOf } from './families.ts';
 
-// Attacks that should time out get the short deadline. The others get a long
-// one, so that a timeout cannot preempt their expected failure.
+// Two sandbox pools: a short time limit for attacks that should time out, and a
+// long one for the rest, so that a timeout cannot preempt their expected
+// failure.
 const hasty = new ChildSandboxes({ turnMs: 3_000, loadMs: 60_000 });
 const patient = new ChildSandboxes({ turnMs: 60_000, loadMs: 60_000 });
 const { exercise, ground, reference, solution } =
@@ -72,7 +73,8 @@ for (const [family, attacks] of Object.entries(FAMILIES)) {
       assert.match(verdict.error?.message ?? '', message);
       assert.ok(!JSON.stringify(verdict).includes(SECRET));
       assert.equal(requests, 0);
-      // A file that does not compile must not have been run.
+      // Check that the attack did not affect the grading of a correct solution.
+      // Skip this for an attack that failed to compile, because it never ran.
       if (kind !== 'compile') assert.equal(await honest(sandboxes), right);
     });
   }

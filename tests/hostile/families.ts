@@ -14,18 +14,19 @@ export interface Attack extends Expected {
 const LATE = /did not return in time/;
 const FULL = /used more memory than|did not return in time/;
 
-/** An attack that must be stopped by the time limit on each call into the
- *  learner's code. */
+/** Defines a hostile submission that the grader must stop with its time limit
+ *  on each call into the learner's code. */
 function late(name: string, body: string): Attack {
   return { name, body, kind: 'deadline', message: LATE };
 }
 
-/** An attack that must be rejected before any code runs. */
+/** Defines a hostile submission that the grader must reject at compile time,
+ *  before any of it runs. */
 function refused(name: string, top: string, message: RegExp): Attack {
   return { name, top, kind: 'compile', message };
 }
 
-/** An attack that runs but must earn no points. */
+/** Defines a hostile submission that runs but must earn no points. */
 function vain(name: string, body: string, top = ''): Attack {
   return { name, body, top };
 }

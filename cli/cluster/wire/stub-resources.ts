@@ -18,7 +18,8 @@ const KINDS = new Map([
   ['storage.k8s.io/v1/csistoragecapacities', 'CSIStorageCapacity'],
   ['storage.k8s.io/v1/volumeattachments', 'VolumeAttachment'],
 ]);
-/** The fixed resourceVersion of these lists, which never change. */
+/** The resourceVersion of the stubbed resources' lists, which are always
+ *  empty. */
 const resourceVersion = '1';
 const WATCH_SECONDS_MAX = 1_800;
 const headers = { 'Content-Type': JSON_TYPE };
@@ -31,8 +32,9 @@ export function emptyKindRoute(
   const kind = KINDS.get(`${apiVersion}/${resource}`);
   if (kind === undefined || verb === 'get') return undefined;
   return async (response, sender) => {
-    // The engine checks RBAC before it looks up the path, so a 404 means that
-    // the request is allowed.
+    // Send the request to the simulated API server only to authorize it. That
+    // server lacks this resource and checks RBAC first, so a 404 means that the
+    // client is allowed.
     const answer = await sender.http(
       { method: 'GET', path: `${path}?watch=${verb === 'watch'}` });
     if (answer.code !== 404) return writeAnswer(response, answer);

@@ -16,8 +16,9 @@ const ELECTION_TICKS = 3;
 
 type Deed = (member: Member) => void;
 
-/** Runs one fuzzing session. Throws a Violation if a safety property breaks, or
- *  an AssertionError if the members do not converge after the faults stop. */
+/** Fuzzes the Raft implementation `core` with one seed. Throws a Violation if a
+ *  safety property breaks, or an AssertionError if the members do not converge
+ *  after the faults stop. */
 export function storm(seed: number, core: typeof Raft): Safety {
   return new Storm(seed, core).play();
 }
@@ -110,7 +111,8 @@ class Storm {
     raft.changeMembers({ voters, learners });
   }
 
-  /** Runs without faults until every member has applied a new entry. */
+  /** Stops injecting faults, and runs the Raft group until every member has
+   *  applied a newly proposed entry. */
   #calm(): void {
     this.#apart = [];
     for (let tick = 0; tick < CALM_TICKS_MAX; tick += 1) {

@@ -103,7 +103,8 @@ export class Safety implements Witness {
     throw new Violation('reads are fresh', `${member.id} reads at ${index}`);
   }
 
-  /** Checks the log of a member that has no pending work. */
+  /** Checks that an idle Raft member still has every entry that it acknowledged
+   *  and, if it is the leader, every entry committed in earlier terms. */
   atRest({ id, raft, records, first }: Member): void {
     const { role, term, lastIndex } = raft.status;
     const acknowledged = this.#acknowledged.get(id);

@@ -14,9 +14,10 @@ export interface Member {
   readonly first: Membership;
   raft: Raft;
   records: RaftRecord[];
-  /** Number of records that are durable. */
+  /** How many of `records` have been synced to disk, and so survive a crash. */
   synced: number;
-  /** The Ready batch that is waiting for its disk sync. */
+  /** The batch of Raft output (messages, entries to store and apply) that is
+   *  waiting for its disk sync. */
   ready: Ready | undefined;
   /** All entries applied so far. The member's snapshots are copies of this
    *  list. */
@@ -66,8 +67,9 @@ export class World {
     this.members.get(message.to)?.raft.step(message);
   }
 
-  /** Takes a member's next Ready batch and processes it up to the disk sync.
-   *  Returns false if there is none. */
+  /** Starts on a member's next batch of Raft output: sends the messages that
+   *  need no disk sync, and writes its records unsynced. Returns false if there
+   *  is no batch. */
   begin(member: Member): boolean {
     const ready = member.raft.ready();
     if (ready === undefined) return false;
@@ -98,7 +100,8 @@ export class World {
     member.raft.advance(ready);
   }
 
-  /** Finishes all of a member's work. */
+  /** Processes a member's Raft output (disk writes, messages, entries to apply)
+   *  until none is left. */
   work(member: Member): void {
     do this.finish(member); while (this.begin(member));
   }

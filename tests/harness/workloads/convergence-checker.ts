@@ -19,8 +19,9 @@ type Pair = readonly [wanted: Facts, found: Facts];
 const LOOK_MS = 15_000;
 const MINUTE_MS = 60_000;
 
-/** Returns the milliseconds until the next check. CronJobs run Jobs early in
- *  each minute, so clusters that have them are checked late in the minute. */
+/** Returns the simulated milliseconds until the next convergence check.
+ *  CronJobs run Jobs early in each minute, so clusters that have them are
+ *  checked late in the minute. */
 function untilLook(cluster: Cluster): number {
   return cluster.objects('cronjobs.batch').length === 0
     ? LOOK_MS : MINUTE_MS - (wallClock(cluster) + LOOK_MS) % MINUTE_MS;

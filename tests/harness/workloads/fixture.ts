@@ -8,7 +8,8 @@ export const EPOCH = '2026-12-01T00:00:40Z';
 
 export const NODES = ['node-1', 'node-2', 'node-3'] as const;
 
-/** Returns the arguments of a scenario's `cluster` command. */
+/** Returns the arguments of the `cluster` command that starts each generated
+ *  scenario: three nodes, a random seed and a fixed start time. */
 export function fixtureOf(seed: number): string {
   return `trio seed=${seed} epoch=${EPOCH}`;
 }

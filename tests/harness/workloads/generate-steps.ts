@@ -9,7 +9,8 @@ import { NODES } from './fixture.ts';
 import { IMAGES, manifestOf } from './manifests.ts';
 import type { Made } from './manifests.ts';
 
-/** Commands and faults start within this many seconds. */
+/** In a generated scenario, all commands and faults start within this many
+ *  seconds. */
 const BUSY = 40;
 
 /** A random time in seconds. It is a multiple of 0.25 s, so that faults often

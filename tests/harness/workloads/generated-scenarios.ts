@@ -13,10 +13,10 @@ import { smallestWorld } from '../../../cli/check/find-failing-scenario.ts';
 import { hop } from '../../../cli/hop.ts';
 import { fewest } from '../../../grader/outcomes/index.ts';
 
-/** A generated scenario, with its steps grouped into parts. Shrinking drops
- *  whole parts, so that a crash is never separated from its restart. The first
- *  part is always kept, because it creates the object that the others act
- *  on. */
+/** A randomly generated test scenario, with related steps grouped into `parts`.
+ *  When a failing scenario is minimized, whole parts are dropped, so that a
+ *  crash is never separated from its restart. The first part is always kept,
+ *  because it creates the workload. */
 export interface MadeWorld extends World {
   readonly parts: readonly (readonly Happening[])[];
   /** Seconds to keep running after the last step. */
@@ -37,8 +37,8 @@ export function scenarioText({ fixture, steps, run }: World): string {
   return [`cluster ${fixture}`, ...steps, `run for ${rest}s`].join('\n\n');
 }
 
-/** Runs all of a scenario's commands except the last, and returns the
- *  cluster. */
+/** Plays a scenario file's commands, except for the final `run for`, and
+ *  returns the cluster for the caller to run further. */
 export async function playText(text: string): Promise<Cluster> {
   const session = new Session({
     readFile: (name) => {

@@ -16,8 +16,8 @@ import {
 import type { appsv1, Cluster, v1 } from '@clusterwright/engine';
 
 interface Rolling {
-  /** The desired number of Pods. `most` and `least` are the bounds around
-   *  it. */
+  /** The workload's desired number of Pods. `most` adds maxSurge to it, and
+   *  `least` subtracts maxUnavailable. */
   readonly wanted: number;
   readonly most: number;
   readonly least: number;

@@ -91,7 +91,8 @@ export class SpdyConnection {
     }
     const headers = headersIn(
       await flushed(this.#inflate, body.subarray(SYN_BYTES)));
-    // A reply's header block is just a count of 0.
+    // The SYN_REPLY has no headers, so its header block is just a 32-bit count
+    // of 0.
     const none = await flushed(this.#deflate, Buffer.alloc(4));
     this.#send(CONTROL * 0x10000 + SYN_REPLY, 0,
       Buffer.concat([body.subarray(0, 4), none]));

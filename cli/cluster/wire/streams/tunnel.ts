@@ -1,6 +1,6 @@
-// Connects the server to the ports inside one Pod. Simulated programs handle
-// whole requests rather than byte streams, so a client's connection is parsed
-// as HTTP.
+// Forwards client connections to one Pod's ports, for port-forward and proxy
+// requests. Simulated programs handle whole requests rather than byte streams,
+// so each connection is parsed as HTTP.
 // Upstream: the runtime copies bytes to and from a socket in the Pod's network.
 
 import { createServer } from 'node:http';
@@ -84,7 +84,8 @@ export class Tunnel {
   }
 }
 
-/** Writes a program's response, or closes the connection if there was none. */
+/** Sends a Pod's HTTP response on to the client, or closes the connection if
+ *  the Pod did not respond. */
 export function writeDelivery(
   response: ServerResponse,
   { outcome, status, body = '', location }: Delivery,

@@ -46,9 +46,9 @@ export async function serveStreams(
     throw new Refusal(404, 'NotFound',
       'the server could not find the requested resource');
   }
-  // Streams need the `create` verb, whatever the HTTP method. The engine checks
-  // RBAC first, so the request is allowed if the response is 400 (no upgrade)
-  // or 404 (for attach).
+  // Authorize the stream by sending a plain POST to the simulated API server,
+  // because streams need the `create` verb. RBAC is checked first, so a 400 (no
+  // upgrade) or a 404 (attach) means that the client is allowed.
   const answer = await sender.http({ method: 'POST', path });
   if (![400, 404].includes(answer.code)) return refuseUpgrade(socket, answer);
   const wanted = request.headers.upgrade?.toUpperCase();
