@@ -22,8 +22,8 @@ import type { Right } from './rights.ts';
 import type { HostClock } from './wall-clock.ts';
 import type { Wire } from './wall-host.ts';
 
-/** Receives the notifications that are shown to the user, mostly about
- *  writes. */
+/** Receives notifications about the component's API requests, mostly its
+ *  writes, so that the CLI can print them. */
 export interface SafeWireObserver extends WireObserver {
   /** Called just before a write is sent. */
   sending(request: ApiRequest): void;
@@ -71,8 +71,8 @@ export class SafeWire implements Wire {
   async call(message: unknown, patience: Patience): Promise<Outcome> {
     const { inner, rights } = this.#options;
     const asked = readAsked(message);
-    // Pass forbidden requests to the inner connection, which rejects them with
-    // its own message.
+    // If the component lacks permission for this request, pass it to the inner
+    // connection, which rejects it with its own message.
     if (asked === undefined || !isGranted(rights, asked.request)) {
       return await inner.call(message, patience);
     }
@@ -122,8 +122,9 @@ export class SafeWire implements Wire {
     });
     const isShort = openedAt !== undefined && isSilent
       && clock.now() - openedAt < SHORT_WATCH;
-    // A client also closes a watch that the server rejected. In that case the
-    // client still needs the cache, and has to list again.
+    // An aborted watch usually means that the component no longer needs the
+    // cache. But a client also aborts a watch that the server rejected, and
+    // then it still needs the cache and has to list again.
     const isDropped = patience.signal?.aborted === true && !isRefused;
     if (isDropped) freshness.dropped(request);
     else if (error !== undefined || isShort || isRefused) {

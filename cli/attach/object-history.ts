@@ -37,8 +37,9 @@ export class SeenObjects {
     else others.push(sent);
   }
 
-  /** Returns the object's state just before the write, if known. `stored` is
-   *  the resourceVersion that the write produced, if any. */
+  /** Records the response to a write, and returns the object's state just
+   *  before that write, if known. `stored` is the resourceVersion that the
+   *  write produced, if any. */
   answered(
     name: string,
     what: string,

@@ -17,8 +17,8 @@ export class ReplicaSetGuard implements WriteGuard {
   /** ReplicaSets by uid. */
   readonly #sets = new Map<string, appsv1.ReplicaSet>();
   readonly #pods = new Map<string, v1.Pod>();
-  /** The uids of Pods whose delete was allowed but has not been observed
-   *  yet. */
+  /** The uids of Pods that this guard allowed the controller to delete, but
+   *  whose deletion has not been observed yet. */
   readonly #leaving = new Set<string>();
 
   see({ resource }: ApiRequest, object: unknown, isGone = false): void {

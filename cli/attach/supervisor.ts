@@ -134,7 +134,8 @@ export class Supervisor {
     if (node?.isOn !== true) return;
     node.switchOff();
     const place = this.#place;
-    // Reacquire the Lease first: another process may have taken over the node.
+    // Reacquire the leader election Lease before deleting the Node, because
+    // another `clusterwright attach` process may have taken over that Node.
     if (!place.isHeld) {
       let stopClock = (): void => {};
       const isLate = new Promise<void>((resolve) => {

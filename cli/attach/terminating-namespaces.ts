@@ -18,7 +18,8 @@ interface Refusal {
 
 export class TerminatingNamespaces {
   readonly #now: () => Micros;
-  /** Cached errors by namespace, then by the object to be created. */
+  /** Cached "namespace is terminating" errors, by namespace and then by the
+   *  object that could not be created. */
   readonly #refusals = new Map<string, Map<string, Refusal>>();
 
   constructor(now: () => Micros) {

@@ -30,10 +30,10 @@ export interface ProofTools {
 
 export interface ProofScope {
   readonly extent: Extent;
-  /** Seed of the generated scenarios. */
+  /** The random seed for generating scenarios in property-based tests. */
   readonly seed: number;
-  /** The exercise tests that cannot run because their packages are not
-   *  installed. */
+  /** The kinds of test (such as mutation testing) that must be skipped because
+   *  their optional npm packages are not installed. */
   readonly leftOut: readonly OptionalPackage[];
 }
 

@@ -6,7 +6,8 @@ import { basename } from 'node:path';
 import { namesIn, readText } from '../course/files.ts';
 
 export interface FolderAnswers {
-  /** Source code by file name, without the extension. */
+  /** The source code of each correct answer, by file name without the
+   *  extension. */
   readonly right: ReadonlyMap<string, string>;
   readonly wrong: ReadonlyMap<string, string>;
 }

@@ -39,8 +39,8 @@ export class AnswerRunner {
       seeds, stopAtFirst: true,
     });
     await this.#hosts[0]!.loaded();
-    // Skip collecting details about failed checks. That takes two more runs,
-    // and the details are not used here.
+    // Mark every check as already reported, so that the workers skip collecting
+    // details about failures. That takes two more runs, and is not needed here.
     const shown = exercises.flatMap(({ checks }) => [...checks.keys()]);
     for (const host of this.#hosts) {
       trials.join({

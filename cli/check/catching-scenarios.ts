@@ -9,8 +9,8 @@ import type { Fault } from './trial-failure.ts';
 import { AnswerRunner } from './answer-runner.ts';
 
 export interface Catch {
-  /** The only scenario that catches the answer. Undefined if several do, or if
-   *  the answer fails to load. */
+  /** The name of the only scenario in which the wrong answer fails. Undefined
+   *  if it fails in several, or does not load. */
   readonly only?: string;
   /** Whether the answer fails only with the hidden seeds, not the public
    *  ones. */
@@ -20,7 +20,8 @@ export interface Catch {
 export class Catchers {
   readonly #loaded: LoadedExercise;
   readonly #judge: TextJudge;
-  /** The exercise, followed by its earlier stages. */
+  /** The exercise under test, followed by the earlier exercises that it builds
+   *  on. */
   readonly #exercises: readonly Exercise[];
 
   private constructor(
@@ -37,15 +38,16 @@ export class Catchers {
     return new Catchers(loaded, judge, await earlierOf(loaded.exercise));
   }
 
-  /** Whether any scenario catches the answer using only the public seeds. */
+  /** Whether the wrong answer with source `text` fails in any scenario, using
+   *  only the seeds that learners can see. */
   async catches(text: string): Promise<boolean> {
     const found = await this.#in(text, async (player) =>
       await this.#publicFault(player) !== undefined);
     return found ?? true;
   }
 
-  /** Reports whether a single scenario catches the answer. Returns undefined if
-   *  no scenario catches it with any seed. */
+  /** Runs the wrong answer with source `text`, and reports whether exactly one
+   *  scenario catches it. Returns undefined if none does with any seed. */
   async onlyCatch(text: string): Promise<Catch | undefined> {
     const found = await this.#in(text, async (player) => {
       const open = await this.#publicFault(player);

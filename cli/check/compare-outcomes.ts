@@ -28,8 +28,9 @@ export interface OutcomeRuns {
   readonly wrong?: string;
 }
 
-/** Yields a failure for each correct answer that differs from the solution, or
- *  one success if none does. Then reports how many wrong answers differ. */
+/** Compares the cluster state that each answer produces with the solution's.
+ *  Yields a failure for each correct answer that differs, or one success if
+ *  none does. Then reports how many wrong answers differ. */
 export async function* outcomeProofs(
   loaded: LoadedExercise, { note, count, seed, wrong }: OutcomeRuns,
 ): AsyncGenerator<Proof, void, void> {

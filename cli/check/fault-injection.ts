@@ -9,7 +9,8 @@ import type { UserActions } from '../../grader/kit/generated-scenarios.ts';
 import { parseDuration } from '../../grader/scenario/index.ts';
 import { secondsOf } from './shrink-scenario.ts';
 
-/** Call times in milliseconds, by method name such as 'pods.create'. */
+/** The times (ms) at which a component made its requests, by method name such
+ *  as 'pods.create'. */
 export type CallTimes = ReadonlyMap<string, readonly number[]>;
 
 const BINDS = new Map([['binding', 'bind'], ['eviction', 'evict']]);
@@ -64,8 +65,9 @@ export function mishapWorlds(
     const moments = times.length > 1 ? [0, (before + last) / 2] : [0];
     return [
       ...moments.flatMap((at) => steps.map((step) => worldWith(at, step))),
-      // Restart the component at a fixed time, so that answers that never make
-      // this call are also affected.
+      // Also restart the component just after the first and last of these
+      // calls. The restart is tied to a time, so it also affects answers that
+      // never make the call.
       ...[...new Set([times[0]!, last])].map((at) =>
         worldWith(at + 1, `replace ${slot}`)),
     ];

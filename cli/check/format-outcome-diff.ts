@@ -1,6 +1,6 @@
-// Formats the differences between two runs, so that an exercise author can
-// decide which run is correct. Prints the scenario, and then how each differing
-// value changes over time in both runs.
+// Formats the differences between an answer's run and the solution's run, so
+// that an exercise author can decide which is correct. Prints the scenario, and
+// then how each differing value changes over time in each run.
 
 import { valuesAt } from '../../grader/outcomes/index.ts';
 import type { Divergence, Difference } from '../../grader/outcomes/index.ts';

@@ -18,8 +18,8 @@ const common = {
     ({ preStop: { exec: { command: ['sleep', String(time)] } } }))),
 };
 
-/** Servers get a custom config file. With the defaults, two in the same Pod
- *  would bind the same port, and the second would exit. */
+/** An nginx container. Server containers get a custom config file, because with
+ *  the defaults two in one Pod would bind the same port and one would exit. */
 const web = fc.record({
   image: fc.constant('nginx:1.27'), ...common,
   args: fc.constant(['-c', '/etc/own.conf']),

@@ -48,8 +48,8 @@ interface PodName {
   readonly namespace: string;
 }
 
-/** Generates a time in seconds, after namespace creation and before the final
- *  idle period. */
+/** Generates the time (in seconds) of a scenario step: after the namespaces are
+ *  created, and before the idle period that ends the scenario. */
 const timeIn = ({ until }: UserActions) => fc.integer({ min: 2, max: until });
 
 function podNames(

@@ -36,7 +36,7 @@ export async function ownComponent(
   const base = pathToFileURL(join(topOf(folder), folder, 'own.ts'));
   const { harness } = await import(new URL('harness.ts', base).href) as Harness;
   const { javaScript } = stripTypes('own.ts', text);
-  // Discard the answer's console output.
+  // Shadow `console`, so that the loaded code's output is discarded.
   const source = `const console = { log() {}, warn() {}, error() {} };${
     javaScript}`;
   return (ctx) => {

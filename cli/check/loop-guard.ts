@@ -6,7 +6,8 @@ import ts from 'typescript';
 import { edited } from '../../grader/sandbox/index.ts';
 import type { Edit } from '../../grader/sandbox/index.ts';
 
-/** More loop iterations than any answer needs in one scenario. */
+/** The limit on loop iterations, more than any correct answer needs in one
+ *  scenario. */
 const ROUNDS_MAX = 1_000_000;
 const ROUND = 'if (($rounds += 1) > ROUNDS_MAX) throw new Error("endless");'
   .replace('ROUNDS_MAX', String(ROUNDS_MAX));

@@ -34,7 +34,8 @@ export async function sampleProof(
     const isCaught = await catchers.catches(mutant.text);
     if (!isCaught) passed.push(mutant);
   }
-  // In a small sample, a single survivor is not significant.
+  // If only a sample of the mutants was run, allow one to survive (pass every
+  // check), since that is not significant.
   const most = chosen.length < all.length ? 1 : 0;
   return caughtProof(loaded, { of: chosen.length, passed, most });
 }
@@ -80,7 +81,8 @@ function caughtProof(
   { of, passed, most }: {
     readonly of: number;
     readonly passed: readonly Mutant[];
-    /** This many survivors are allowed regardless of the percentage. */
+    /** How many mutants may survive even if too small a percentage is
+     *  caught. */
     readonly most: number;
   },
 ): Proof {

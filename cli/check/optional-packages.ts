@@ -30,8 +30,8 @@ function isInstalled(name: string): boolean {
   }
 }
 
-/** Explains which tests were skipped. The install command is never wrapped, so
- *  that it can be copied. */
+/** Returns the message that lists the tests skipped for lack of optional
+ *  packages. Its install command is never wrapped, so that it can be copied. */
 export function leftOutText(
   extras: readonly OptionalPackage[], width: number,
 ): string {

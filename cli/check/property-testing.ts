@@ -34,9 +34,10 @@ export interface WorldRuns {
   readonly passing: ReadonlyMap<string, string>;
 }
 
-/** Yields a failure for each correct answer that a check rejects, or one
- *  success if there is none. Then yields a failure for each surviving mutant
- *  that a generated scenario catches. */
+/** Runs answers in randomly generated scenarios. Yields a failure for each
+ *  correct answer that a check rejects, or one success if there is none. Then
+ *  yields a failure for each mutant in `passing` that a generated scenario
+ *  catches. */
 export async function* worldProofs(
   loaded: LoadedExercise,
   { note, count, seed, passing }: WorldRuns,
@@ -45,7 +46,8 @@ export async function* worldProofs(
   const { worlds } = await partOf<Module>(loaded.folder,
     proofFile(loaded.folder, 'scenario-generator.ts')) ?? {};
   if (worlds === undefined) {
-    // The generator is optional for a teacher's own exercises.
+    // The course's exercises must have a scenario-generator.ts, but a teacher's
+    // own exercises need not.
     if (topOf(loaded.folder) !== ROOT) return;
     yield broken('worlds', 'there are none',
       'Write proofs/scenario-generator.ts, which generates them.');
@@ -91,7 +93,7 @@ export async function* worldProofs(
 }
 
 /** Returns a copy of the exercise in which every check applies to every
- *  scenario. The copy leaves out the exercise's recordings. */
+ *  scenario, and whose `recordings` list is empty. */
 export function withAllChecks({ spec, ...exercise }: Exercise): Exercise {
   const checks = spec.checks.map((check) =>
     ({ ...check, on: 'all' as const, except: [] }));

@@ -70,8 +70,8 @@ export async function* keepProofs(
     untold.length === 0 ? '' : `; not ${untold.join(', ')}`}`);
 }
 
-/** Returns the candidate scenarios: simple ones first, then random user actions
- *  alternating with injected faults. */
+/** Returns the scenarios to consider for worlds.yaml: simple ones first, then
+ *  random user actions alternating with injected faults. */
 async function candidates(
   loaded: LoadedExercise, people: UserActions, own: Component,
   { count, seed }: Pick<OutcomeRuns, 'count' | 'seed'>,
@@ -135,7 +135,8 @@ const HEAD = `\
 # must expose a wrong answer that no other does, and accept all correct ones.
 `;
 
-/** Appends scenarios to the file, preserving its contents and comments. */
+/** Appends scenarios to the worlds.yaml at `path`, preserving its contents and
+ *  comments. */
 function addWorlds(path: string, added: readonly SelectedScenario[]): void {
   if (added.length === 0) return;
   const before = existsSync(path) ? readFileSync(path, 'utf8') : HEAD;

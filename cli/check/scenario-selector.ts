@@ -15,14 +15,16 @@ export interface SelectedScenario {
 }
 
 const WORLDS_MAX = 15;
-/** Limit on the total simulated time, since grading runs every scenario. */
+/** The limit on the selected scenarios' total simulated time, since grading
+ *  runs every one of them. */
 const SECONDS_MAX = 900;
 const WORLDS_MIN = 10;
-/** CPU time in milliseconds after which an answer is dropped. An answer that
- *  sends requests endlessly takes seconds per scenario. */
+/** The total CPU time (ms) after which a wrong answer is no longer used to
+ *  select scenarios. One that sends requests endlessly takes seconds per
+ *  run. */
 const WORK_MAX = 5_000;
-/** How many wrong answers a shrunk scenario must still catch. Later scenarios
- *  may catch the rest. */
+/** When a scenario is shrunk, it must keep catching up to this many of the
+ *  wrong answers that it caught before. Later scenarios may catch the rest. */
 const HELD_MAX = 3;
 
 export class ScenarioSelector {
@@ -50,7 +52,8 @@ export class ScenarioSelector {
       .filter((name) => !this.#told.has(name));
   }
 
-  /** Registers a scenario that was selected earlier and is always kept. */
+  /** Adds a scenario that is already in the exercise's worlds.yaml. Such a
+   *  scenario is always kept. */
   async begin(world: World): Promise<void> {
     this.#keep(world, await this.#tells(world, this.#sought));
   }
@@ -91,7 +94,9 @@ export class ScenarioSelector {
       const { name } = answer;
       if (this.#workOf(answer) > WORK_MAX) return false;
       const times = this.#told.get(name) ?? 0;
-      // An answer that fails even the first scenario would fail any scenario.
+      // Look for a second scenario for an answer that is caught only once,
+      // unless the first and simplest scenario caught it. Such an answer would
+      // fail in any scenario.
       return times === 0 || (times === 1 && !first?.tells.includes(name)
         && this.chosen.length < WORLDS_MIN);
     });

@@ -8,7 +8,8 @@ import { hop } from '../hop.ts';
 import { broken, holds } from './proof.ts';
 import type { Proof } from './proof.ts';
 
-/** Yields nothing for an exercise without a `shop` key. */
+/** Runs the solution in the exercise's ferry shop demo and yields the result.
+ *  Yields nothing if exercise.yaml has no `shop` key. */
 export async function* shopProofs(
   { exercise, reference }: LoadedExercise,
 ): AsyncGenerator<Proof, void, void> {

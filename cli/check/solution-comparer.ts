@@ -18,7 +18,8 @@ export class SolutionComparer {
   constructor(exercise: Exercise, solution: Component) {
     this.#exercise = exercise;
     const play = this.#player(solution);
-    // All answers run in the same scenarios, so cache the solution's runs.
+    // Every answer is compared with the solution in the same scenarios, so
+    // cache the solution's runs.
     const played = new Map<string, Promise<RunResult>>();
     this.#solution = (world, seed) => {
       const key = JSON.stringify([seed, world]);

@@ -6,8 +6,8 @@ import { joinStages } from '../../grader/base/join-stages.ts';
 import { ROOT } from './files.ts';
 import { courseFileFor, topOf, tops } from './custom-exercises.ts';
 
-/** The old location of each file that is now in proofs/. Teachers' exercises
- *  may still use the old locations. */
+/** The former name of each file that is now in an exercise's proofs/ folder.
+ *  Teachers' own exercises may still use the former names. */
 const FORMER_NAMES = {
   'near-misses.txt': 'near-misses.txt',
   'equal-mutants.txt': 'equal-mutants.txt',
@@ -48,9 +48,9 @@ export function learnerText(
   return joinStages(`${folder}/${name}`, (path) => readSource(root, path));
 }
 
-/** If `file` is inside an exercise's own folder, returns its `learnerText`.
- *  This lets authors pass a later stage's solution.ts to `clusterwright run
- *  --file`. */
+/** If `file` is inside a folder under exercises/, returns its source joined
+ *  with the code of the exercise's earlier stages. This lets authors pass a
+ *  later stage's solution.ts to `clusterwright run --file`. */
 export function learnerTextAt(file: string): string | undefined {
   for (const root of tops()) {
     const [top, part, slug, ...rest] = relative(root, resolve(file)).split(sep);

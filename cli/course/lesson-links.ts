@@ -10,7 +10,8 @@ import { namesIn, readText, ROOT } from './files.ts';
 export interface Reading {
   /** Title of the lesson. */
   readonly title: string;
-  /** The reference as written in the text, such as 'ideas 2 to 4'. */
+  /** The referenced lesson sections as written in the text, such as 'ideas 2 to
+   *  4'. */
   readonly ideas: string;
   /** The lesson's source file, relative to the working directory if inside
    *  it. */

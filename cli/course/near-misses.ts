@@ -17,7 +17,7 @@
 /** A patched copy of the solution. */
 export interface Variant {
   readonly name: string;
-  /** What is wrong with the variant, or why it is still correct. */
+  /** Why this variant of the solution is wrong, or why it is still correct. */
   readonly about: string;
   /** The complete source, as a learner would submit it. */
   readonly text: string;
@@ -27,8 +27,8 @@ export interface NearMiss extends Variant {
   /** The first check that this answer fails, and the expected message. */
   readonly check: string;
   readonly message: string;
-  /** If the grader blames a line outside the changed functions, the reason why
-   *  that is expected. */
+  /** Set if the grader blames a line outside the functions that this wrong
+   *  answer changes. Explains why that is expected. */
   readonly elsewhere?: string;
 }
 
@@ -100,7 +100,7 @@ function readParts<T extends Variant>(
 
 interface Place {
   readonly where: string;
-  /** The 0-based index of the entry's first line. */
+  /** The 0-based line in the file at which this answer's entry begins. */
   readonly start: number;
 }
 

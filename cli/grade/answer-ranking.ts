@@ -8,7 +8,8 @@ export interface Choosable {
 
 export interface Named extends Choosable {
   readonly name: string;
-  /** The name of the required export, if this answer lacks it. */
+  /** The name of the export that the exercise requires, if this answer lacks
+   *  it. */
   readonly lacks?: string | undefined;
 }
 

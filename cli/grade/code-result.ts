@@ -15,8 +15,8 @@ export type CodeResult =
     readonly savedAt?: number;
     /** Whether the code is the exercise's unchanged starter. */
     readonly isStarter?: boolean;
-    /** Whether this code was found in several folders, which may belong to
-     *  different people. */
+    /** Whether this code was found in several folders of a submission, which
+     *  may belong to different learners. */
     readonly isShared?: boolean;
     /** A note for the teacher on how the code was found. */
     readonly note?: string;
@@ -34,7 +34,8 @@ export interface SearchScope {
   readonly course: readonly Place[];
   /** The file names that the exercises expect. */
   readonly files: ReadonlySet<string>;
-  /** Whether all files are known to belong to one learner. */
+  /** Whether all the files being searched are known to belong to one
+   *  learner. */
   readonly isOne: boolean;
 }
 

@@ -36,8 +36,8 @@ export function isOneLearners(
 function hasOwnWork(folder: Folder, look: SearchScope): boolean {
   const { places } = look;
   const names = [...folder.files.keys()];
-  // Require exactly one progress export. Several would be downloads from
-  // different people, which the browser has numbered.
+  // A single progress file exported from the course site indicates one learner.
+  // Several would be downloads from different people, numbered by the browser.
   if (names.filter((name) => EXPORT.test(name)).length === 1
     || names.includes('exercise.txt')
     || places.some(({ spec }) => hasNamed(folder, spec.file, look))) {

@@ -14,8 +14,8 @@ import { FeedbackFolder } from './feedback-folder.ts';
 
 const PLAIN = { width: 100, ink: (_: unknown, text: string) => text };
 
-/** Writes the feedback files. `isWhole` means that `all` covers every learner,
- *  so any other learner's file is obsolete. */
+/** Writes one feedback file per learner under `out`. `isWhole` means that `all`
+ *  covers the whole class, so any other learner's file is obsolete. */
 export function writeLearners(
   out: string, all: readonly Graded[], isWhole: boolean,
 ): void {
@@ -38,7 +38,8 @@ export function writeLearners(
   written.close(isWhole);
 }
 
-/** Explains the remaining failed checks in the same format as the first. */
+/** Formats a verdict's failed checks after the first one, in the same format
+ *  that the feedback file uses for the first. */
 function otherFailures(verdict: Verdict): string {
   const first = firstFailed(verdict);
   const others = verdict.checks.filter((check) =>

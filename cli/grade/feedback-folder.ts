@@ -11,7 +11,8 @@ import { writeWhole } from './atomic-write.ts';
 
 export const LEARNERS = 'learners';
 const LIST = '.written.json';
-/** The manifest: the hash of each feedback file, by file name. */
+/** The schema of the manifest (.written.json): the hash of each feedback file
+ *  that the grader wrote, by file name. */
 const schema = z.record(z.string().regex(/^[^/\\]+\.txt$/), z.string());
 
 export class FeedbackFolder {
@@ -32,8 +33,9 @@ export class FeedbackFolder {
     this.#now.set(name, digestOf(text));
   }
 
-  /** Saves the manifest. With `isWhole`, first deletes the unedited files that
-   *  this run did not write. */
+  /** Saves the list of feedback files written. If `isWhole` (the whole class
+   *  was graded), first deletes the unedited files that this run did not
+   *  write. */
   close(isWhole: boolean): void {
     for (const [name, digest] of isWhole ? this.#before : []) {
       const path = join(this.#folder, name);

@@ -8,8 +8,8 @@ import type { Entry } from './kubeconfig-entries.ts';
 
 type Headers = Readonly<Record<string, string | string[]>>;
 
-/** Returns the impersonation headers for a user entry. Throws `Unable` if it
- *  sets a uid, groups or extra fields without a user name in `as`. */
+/** Returns the impersonation headers for a kubeconfig user. Throws `Unable` if
+ *  the entry sets a uid, groups or extra fields without a user name in `as`. */
 export function impersonation(user: Entry): Headers {
   const name = textIn(user, 'as');
   const uid = textIn(user, 'as-uid');

@@ -158,7 +158,8 @@ class PluginLogin implements Login {
     const refusal = this.#policy(command, path);
     if (refusal !== undefined) throw new Unable(refusal);
     if (path !== undefined) return path;
-    // For an explicit path, let the operating system report the error.
+    // If the command is a path, try to run it anyway, so that the operating
+    // system reports why it cannot be run.
     if (command.includes(sep)) return command;
     throw this.#notStarted('it is not installed');
   }

@@ -9,15 +9,15 @@ type Served = Extract<Input, { readonly kind: 'serve' }>;
 
 export interface GatewayOptions {
   readonly address: string;
-  /** Makes the proxy component emit these effects, in a separate call from the
-   *  simulation kernel. Resolves once the effects have been submitted. */
+  /** Makes the proxy component emit these effects (responses and watch events)
+   *  into the simulation. Resolves once the effects have been submitted. */
   readonly say: (effects: readonly Effect[]) => Promise<void>;
   /** Called when a fire-and-forget request did not reach the server. */
   readonly unsent: (request: unknown) => void;
 }
 
-/** The longest that a request may take. The kubelet's own timeouts are
- *  shorter. */
+/** The timeout for a request forwarded to the real API server. The kubelet's
+ *  own timeouts are shorter. */
 const TIMEOUT_MS = 60_000;
 
 export class Gateway {
@@ -76,8 +76,10 @@ export class Gateway {
     }
   }
 
-  /** Emits the effects that were passed to `say`. They reach this component as
-   *  a request from outside the simulation. */
+  /** Returns the effects (responses and watch events) that the proxy queued
+   *  through `options.say`. They arrive as a request from outside the
+   *  simulation, because a component can emit effects only while handling an
+   *  input. */
   #own({ id, request }: Served): readonly Effect[] {
     const effects = request as readonly Effect[];
     return [...effects, { kind: 'answer', id, value: null }];

@@ -41,7 +41,8 @@ export class NodeWire implements Wire {
     const own = certificateIn(request) ?? this.#drafted(request);
     if (own !== undefined) return { ok: true, value: own };
     const api = { ...request, ...bodyOf(request) };
-    // Skip a patch that is now empty. The kubelet ignores the response anyway.
+    // Skip a Pod status patch that is empty now that its simulated IP addresses
+    // are removed. The kubelet ignores the response anyway.
     if (isPodStatus(api) && saysNothing(api.body)) {
       return { ok: true, value: api.body };
     }
@@ -79,8 +80,8 @@ export class NodeWire implements Wire {
     }
     await listener.opened({ ok: true, value: {} });
     const { signal } = patience;
-    // The stub ConfigMap never changes, so send no events until the watch
-    // closes.
+    // This watch is for kube-root-ca.crt, which is served from a stub that
+    // never changes. Send no events, and wait until the watch is closed.
     return await new Promise((over) => {
       signal?.addEventListener('abort', () => over(undefined), { once: true });
     });

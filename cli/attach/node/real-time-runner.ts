@@ -26,7 +26,7 @@ export class RealTimeRunner {
 
   constructor(options: RealTimeOptions) {
     this.#options = options;
-    // Start simulated time at the clock's current reading.
+    // Start the simulation's clock at the real clock's current reading.
     options.kernel.now = options.clock.now();
     void this.#run();
   }
@@ -53,7 +53,8 @@ export class RealTimeRunner {
     const { kernel, clock, rested, failed } = this.#options;
     const isWanted = (): boolean => this.#jobs.length > 0 || this.#isOver;
     while (!this.#isOver) {
-      // Recompute the offset, in case the system clock was changed.
+      // Recompute the offset between wall time and monotonic time for the
+      // simulated machines, in case the system clock was changed.
       const wallOffset = clock.wall() - clock.now();
       for (const machine of kernel.machines.values()) {
         machine.wallOffset = wallOffset;

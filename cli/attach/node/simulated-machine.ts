@@ -82,8 +82,8 @@ export class Machine {
     }
   }
 
-  /** Returns a `Host` that runs the kubelet once. The previous run must be
-   *  over. */
+  /** Returns a `Host` (a handle to start and stop a component) for one run of
+   *  the kubelet on this machine. The previous run must be over. */
   kubelet(options: HostOptions): Host {
     const name = this.#kubelet;
     const host: KubeletHost = new KubeletHost(options, {

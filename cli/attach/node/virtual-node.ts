@@ -37,8 +37,8 @@ export class VirtualNode {
     this.#options = options;
   }
 
-  /** Returns a `Host` that runs the kubelet once. The first call boots the
-   *  simulated node. */
+  /** Returns a `Host` (a handle to start and stop a component) for one run of
+   *  the kubelet. The first call boots the simulated node. */
   host(options: HostOptions): Host {
     const { name, clock, report, isDry } = this.#options;
     this.#machine ??= new Machine({
