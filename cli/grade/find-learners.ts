@@ -1,5 +1,6 @@
-// Finds the learners in a class's submissions, and each one's work. DIR may be
-// a zip or a progress file itself, or a folder with any of these:
+// Finds the learners in a class's submissions, and each one's work. The path
+// given to `clusterwright grade` may be a zip, a progress file, or a folder
+// with any of these:
 // - ada/: one folder per learner
 // - ada.zip, or ada.json as exported by the site
 // - ada.eml, or a text file that contains a program
@@ -40,7 +41,7 @@ export interface Learner extends LearnerWork {
 
 /** The options for finding answers in a whole class's submissions. */
 export interface ClassScope extends SearchScope {
-  /** Whether the teacher named the exercises to grade. */
+  /** Whether the teacher chose the exercises to grade, with `--exercise`. */
   readonly isNamed: boolean;
   readonly skip: (sentence: string) => void;
 }

@@ -22,7 +22,7 @@ export interface RowName {
 }
 
 export interface RecordedVerdict extends RowName {
-  /** Why there was no code to grade. */
+  /** If the learner submitted no usable code for this exercise, the reason. */
   readonly problem?: string;
   readonly note?: string;
   /** A hash of all the inputs that the verdict depends on. */

@@ -20,7 +20,7 @@ import type { GradeRequest, Shard } from './request.ts';
 import type { Submitted } from './submissions.ts';
 
 interface Row extends Submitted, RowName {
-  /** The base name of this row's result files. */
+  /** The base name of the result files for this learner and exercise. */
   readonly name: string;
 }
 
@@ -31,8 +31,8 @@ export class Grading {
   readonly #inOrder: InOrder;
   readonly #course: string;
 
-  /** `all` is the whole class even if this run grades only a shard, so that a
-   *  row's files have the same name in every run. */
+  /** `all` holds the whole class's submissions even if this run grades only one
+   *  shard, so that result files get the same names in every shard. */
   constructor(
     all: readonly Submitted[], request: GradeRequest, terminal: Terminal,
   ) {
@@ -41,8 +41,9 @@ export class Grading {
     this.#course = out === undefined ? '' : courseDigest();
     const rows = named(all);
     this.rows = shard === undefined ? rows : shardOf(rows, shard);
-    // Hash the rows of the whole class, since other shards may write to the
-    // same folder.
+    // Hash the inputs of every submission, to tell which logged verdicts are
+    // still valid. Include other shards' submissions, since shards may share a
+    // log.
     const from = new Map(rows.map((row) =>
       [keyOf(row), this.#digestOf(row)]));
     this.#record = out === undefined ? undefined : new GradingRecord(out,
@@ -72,7 +73,8 @@ export class Grading {
     return this.#inOrder.graded;
   }
 
-  /** Records a failing verdict for each row that has no code to grade. */
+  /** Records a failing verdict for each learner and exercise with no code to
+   *  grade. */
   async refuse(): Promise<void> {
     for (const [i, row] of this.rows.entries()) {
       if (row.problem === undefined || this.#has(row)) continue;
@@ -132,7 +134,8 @@ export class Grading {
   }
 }
 
-/** Assigns each row a result file name that is unique within the class. */
+/** Turns submissions into report rows, each with a result file name that is
+ *  unique within the class. */
 function named(all: readonly Submitted[]): Row[] {
   const safe = safeNames();
   return all.map((each) => ({
@@ -141,7 +144,8 @@ function named(all: readonly Submitted[]): Row[] {
   }));
 }
 
-/** Returns one shard's rows. All of a learner's rows are in the same shard. */
+/** Returns the report rows (one per learner and exercise) that belong to one
+ *  shard of the class. All of a learner's rows are in the same shard. */
 function shardOf(rows: readonly Row[], { index, of }: Shard): Row[] {
   const learners = [...new Set(rows.map(({ submission }) => submission))];
   const own = new Set(learners.filter((_, i) => i % of === index - 1));

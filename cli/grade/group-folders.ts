@@ -79,8 +79,8 @@ function hasPeople(
     const sender = /\.eml$/i.test(name) && answers(own).length > 0
       ? senderOf(file)?.address : undefined;
     if (sender !== undefined) senders.set(sender, own);
-    // Unless the folder is named like a group, several files may just be one
-    // learner's attempts.
+    // Count a loose file as a separate person only if the folder is named like
+    // a group. Elsewhere, several files may be one learner's attempts.
     else if (isGroup) named.push([name.replace(/\.[^.]*$/, ''), own]);
   }
   if (senders.size > 1) return true;

@@ -73,7 +73,8 @@ export function handedIn(
   const isClone = folder.folders.has(WORK) || folder.files.has('package.json');
   if (depth === DEPTH_MAX || (isClone && all.found.size > 0)) return all;
   const inner = inFolders(folder, look, depth, all.found.size === 0);
-  // A clone has many source files that are not answers, so do not report them.
+  // A git clone of the course has many source files that are not answers, so do
+  // not report them as unused.
   return withFolders(all, isClone ? { ...inner, unused: [] } : inner);
 }
 
@@ -142,7 +143,8 @@ function byChance(folder: Folder, look: SearchScope): LearnerWork {
     : { found: new Map([[place!.slug, found]]), problems: [] };
 }
 
-/** Extracts the work from a zip, an email or a progress export. */
+/** Extracts a learner's answers from a zip, an email or an exported progress
+ *  file. */
 export function packedIn(
   name: string, file: SavedFile, look: SearchScope, depth = 0,
 ): LearnerWork {

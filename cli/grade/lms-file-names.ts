@@ -83,7 +83,8 @@ export function sentFiles(
   return { sent, others };
 }
 
-/** The file name for an answer typed into a text field, as in Canvas. */
+/** The file name given to an answer that was typed into an LMS text field.
+ *  Canvas uses the same name. */
 const TYPED_TEXT = 'text.html';
 
 /** Whether a Blackboard receipt contains an answer that the learner typed in.

@@ -95,8 +95,9 @@ function namedPlaces(
     copyOf(name, spec.file, look) !== undefined);
 }
 
-/** Like `copyName`, but returns undefined if `name` is exactly the file that
- *  another exercise expects. */
+/** Describes how the file name `name` was derived from `wanted`, as in
+ *  'keep-one (1).ts'. Returns undefined if it was not, or if `name` is exactly
+ *  the file that another exercise expects. */
 export function copyOf(
   name: string, wanted: string, { files }: Pick<SearchScope, 'files'>,
 ): CopyName | undefined {
@@ -105,7 +106,8 @@ export function copyOf(
     ? undefined : copyName(name, wanted);
 }
 
-/** Matches a file name that has a prefix, such as Lab3_keep-one.ts. */
+/** Returns the exercises that a file name refers to after a prefix, as in
+ *  Lab3_keep-one.ts. */
 function namedBehind(name: string, look: SearchScope): readonly Place[] {
   for (const { index, 0: between } of name.matchAll(/ - |[-_ ]/g)) {
     const named = namedPlaces(name.slice(index + between.length), look.places,

@@ -7,8 +7,9 @@
 //   keep-one.ts.bak, keep-one.ts~
 
 export interface CopyName {
-  /** A higher value means a later version. The original name is 0, and a manual
-   *  copy is negative, because it is usually a backup of older content. */
+  /** Orders the copies of one file: higher means newer. The original name is 0,
+   *  and a manual copy is negative, because it is usually a backup of older
+   *  content. */
   readonly order: number;
   /** Whether the name contains the .ts extension anywhere. */
   readonly isProgram: boolean;
@@ -24,7 +25,8 @@ const COPY_OF = new RegExp('^(copy-of|kopie-von|kopie-van|copie-de|copia-de|'
   + 'copia-di|cópia-de|kopia|kopi-af|kopi-av|копия)-');
 /** Words that people add to the name of a newer version. */
 const NEWER = 'final|new|neu|fixed|corrected|latest|version|v';
-/** Matches the text that may be added before or after the extension. */
+/** Matches the text that a copy's file name may have in addition to the
+ *  original name, such as '(1)', 'copy' or 'final'. */
 const ADDED = new RegExp('^(?:[-()\\d]|(?<=\\d)(?:st|nd|rd|th)|another|'
   + `${COPY}|${NEWER})*$`);
 /** Matches the suffixes of backup files. */

@@ -3,7 +3,8 @@
 
 export type Column =
   | 'name' | 'first' | 'middle' | 'last' | 'username'
-  /** An ID or an email address. It identifies a learner who has no name. */
+  /** A column with a student ID or an email address. It is used for a learner
+   *  whose name is missing. */
   | 'id'
   /** Any other column. It identifies a learner only as a last resort. */
   | 'other';

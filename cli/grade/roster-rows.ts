@@ -3,9 +3,9 @@
 // parser alone cannot read it.
 
 export interface Row {
-  /** Line on which the row starts, counted from 1. */
+  /** The line of the class list on which the row starts, counted from 1. */
   readonly line: number;
-  /** Text without its comment. A quoted cell may span lines. */
+  /** The row's text without its # comment. A quoted cell may span lines. */
   readonly text: string;
   /** True for a row such as `#,Name,…`, which could be a header or a
    *  comment. */

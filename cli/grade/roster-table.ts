@@ -55,8 +55,8 @@ export class Table {
     this.#addresses = addressColumns(header.cells, values, this.#names);
   }
 
-  /** A message that says which columns were used, or undefined if the list has
-   *  only two columns. */
+  /** A message that tells the teacher which columns of the class list were
+   *  used, or undefined if the list has only two columns. */
   get summary(): string | undefined {
     const { cells } = this.#header;
     if (cells.filter((cell) => cell !== '').length <= 2) return undefined;
@@ -127,7 +127,8 @@ function nameColumns(
   const full = name < 0 ? [] : [name];
   const choices = hasBoth ? [parts, full] : [[...full, ...parts]];
   const user = columns.indexOf('username');
-  // Google Forms puts email addresses under "Username".
+  // Do not take names from a "Username" column that holds numbers or email
+  // addresses. Google Forms puts email addresses under that heading.
   if (user >= 0 && !values[user]!.some(isNumberOrEmail)) choices.push([user]);
   return choices.filter((choice) => choice.length > 0)
     .map((choice) => choice.toSorted((a, b) => a - b))

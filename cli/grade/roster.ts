@@ -9,11 +9,11 @@ import { isClearAddress, rowsOf, separatorsOf } from './roster-rows.ts';
 import type { Row } from './roster-rows.ts';
 import { findHeader, Table } from './roster-table.ts';
 
-/** The longest name that is still a valid folder name with a `.` in front,
- *  which marks an unfinished clone. */
+/** The maximum length of a learner's name. It must still be a valid folder name
+ *  with a `.` in front, which marks an unfinished clone. */
 const NAME_BYTES_MAX = 254;
 const TOTAL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt):?$/i;
-/** Matches what people type in place of an address. */
+/** Matches placeholders that people type instead of a repository address. */
 const NO_ADDRESS = /^(?:[-–—?]*|tb[ad]|todo|none|missing|pending|not yet)$/i;
 
 /** Parses a class list. `path` is the list's name in messages. `note` receives

@@ -47,8 +47,9 @@ export function loneFile(
       `${name} does not say which exercise it is for: --exercise does`,
     ] };
   }
-  // If a text file mixes code and prose, keep its file name, so that the code
-  // is extracted later.
+  // Treat the file as if it had the name that the exercise expects. A text file
+  // that mixes code and prose keeps its name, so that the code is extracted
+  // later.
   const text = TEXTS.test(name) ? textIn(file) : '';
   const own = programIn(text) === text || text === '' ? place.spec.file : name;
   return handedIn({

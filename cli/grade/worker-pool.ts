@@ -55,8 +55,8 @@ class Judge {
   readonly #engines: number;
   #process: ChildProcess | undefined;
 
-  /** `engines` is the number of processes per submission, including the
-   *  worker. */
+  /** `engines` is how many processes run one submission's scenarios in
+   *  parallel, counting this worker. */
   constructor(engines: number) {
     this.#engines = engines;
   }

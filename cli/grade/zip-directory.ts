@@ -83,7 +83,8 @@ function directoryOf(zip: Buffer): Directory {
   };
 }
 
-/** Searches backward for the last record, because a comment may follow it. */
+/** Returns the offset of the zip's end of central directory record. Searches
+ *  backward from the end, because an archive comment may follow the record. */
 function endOf(zip: Buffer): number {
   const first = Math.max(0, zip.length - END_BYTES - COMMENT_MAX);
   for (let at = zip.length - END_BYTES; at >= first; at -= 1) {
@@ -103,7 +104,8 @@ function entryOf(header: Buffer, extra: Buffer): Entry {
     wide = wide.subarray(8);
     return value;
   };
-  // The Zip64 field has only the values that are needed, in this order.
+  // Read these in order: the Zip64 extra field holds only the values that
+  // overflowed 32 bits, in this sequence.
   const bytes = field(24);
   const packed = field(20);
   const local = field(42);

@@ -39,8 +39,9 @@ export function lineFrom(asked: string, text: string): number {
     + `"${asked}"`);
 }
 
-/** Prints the values. Returns exit code 1 if the line never ran or the file
- *  does not load. */
+/** Runs the learner's code and prints the variable values at the requested
+ *  line. Returns exit code 1 if the line never ran or the file does not
+ *  load. */
 export async function sayValues(
   loaded: LoadedExercise, text: string, asked: ValuesAsked, terminal: Terminal,
 ): Promise<number> {
@@ -64,7 +65,8 @@ export async function sayValues(
   return 0;
 }
 
-/** Returns the values from the first selected scenario that runs the line. */
+/** Returns the variable values at `line`, from the first selected scenario in
+ *  which that line runs. */
 async function firstValues(
   { exercise, ground }: LoadedExercise, text: string,
   { line, only }: ValuesAsked, terminal: Terminal,

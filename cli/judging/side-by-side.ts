@@ -12,7 +12,8 @@ import { pairedLines } from '../terminal/paired-table.ts';
 import type { Look } from '../terminal/terminal.ts';
 import { hanging } from '../terminal/wrap.ts';
 
-/** Runs both versions. Throws a SubmissionError if the code does not load. */
+/** Runs one scenario with the learner's code `text` and again with the built-in
+ *  component. Throws a SubmissionError if the code does not load. */
 export async function sideBySideOf(
   { exercise, ground, reference }: LoadedExercise, text: string,
 ): Promise<SideBySide> {
@@ -29,7 +30,8 @@ export async function sideBySideOf(
   }
 }
 
-/** Formats the comparison, with all steps or only the most relevant range. */
+/** Formats the learner's run next to the built-in component's run, with all
+ *  steps or only the most relevant range. */
 export function sideBySideLines(
   both: SideBySide, extent: 'all' | 'focus', look: Look,
 ): string[] {

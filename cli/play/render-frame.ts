@@ -8,7 +8,8 @@ import type { Ink, Look } from '../terminal/terminal.ts';
 import { counted, cut, hanging } from '../terminal/wrap.ts';
 import type { Picture } from './frames.ts';
 
-/** A symbol for each state, so that color is never the only cue. */
+/** A symbol and color for each Pod or node state, so that color is never the
+ *  only cue. */
 export const SIGNS: Readonly<Record<string, readonly [string, Ink]>> = {
   'node-ready': ['✓', 'passed'],
   ready: ['✓', 'passed'],

@@ -43,7 +43,8 @@ function helpful({ ways }: PodExplanation, look: Look): readonly string[] {
     ...ways.flatMap(({ text }) => hanging(' · ', harmless(text), look.width))];
 }
 
-/** Formats the table, dropping the lowest-scoring nodes if not all fit. */
+/** Formats the table of filter results and scores, with one column per node.
+ *  Drops the lowest-scoring nodes if the terminal is too narrow. */
 function tableOf(
   { nodes, nodeName }: PodExplanation,
   look: Look,

@@ -16,7 +16,8 @@ const HEAD = `// For your editor; the grader does not read it. Every run makes
 // this file anew until you change it: `;
 const DIGEST = /^[0-9a-f]{16}\n/;
 
-/** Creates or regenerates the files, except any that the learner has edited. */
+/** Creates or regenerates the editor support files (such as contract.ts and
+ *  tsconfig.json) in `work`, except any that the learner has edited. */
 export function refreshEditorFiles(work: string, place: Place): void {
   const contract = learnerText(place.folder, 'contract.ts');
   refresh(join(work, place.slug, 'contract.ts'), contract);

@@ -12,7 +12,8 @@ import { placeOf, readLearnerFile } from './workplace.ts';
 export class LearnerComponents {
   #sandboxes: ChildSandboxes | undefined;
 
-  /** Loads an exercise's file. Throws if it is missing or cannot run. */
+  /** Loads the learner's file for the exercise `slug` into a sandbox. Throws if
+   *  the file is missing or cannot run. */
   readonly load = async (slug: string): Promise<SlotFill> => {
     const place = placeNamed(slug);
     const text = readLearnerFile(placeOf(place));

@@ -34,7 +34,8 @@ export function shownPath(...parts: readonly string[]): string {
   return relative('', join(learnerFolder(), ...parts)) || '.';
 }
 
-/** Whether the current folder has a `.cw.json` other than the one in use. */
+/** Whether the current folder has a progress file (`.cw.json`) other than the
+ *  one that the CLI is using. */
 export function hasStrayStanding(): boolean {
   return existsSync(STANDING_FILE)
     && shownPath(STANDING_FILE) !== STANDING_FILE;

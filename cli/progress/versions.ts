@@ -22,7 +22,8 @@ export function versionsIn(folder: string): Written[] {
   return filesIn(folder).map(({ written }) => written).sort(newestFirst);
 }
 
-/** Saves these versions, and deletes the older ones that `keptOf` drops. */
+/** Saves these versions of a learner's file, and deletes older ones beyond the
+ *  retention limits in `keptOf`. */
 export function keepVersions(
   folder: string, texts: readonly Written[],
 ): void {

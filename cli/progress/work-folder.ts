@@ -1,5 +1,5 @@
-// Converts between a progress file and the work folder: the code in `work/`,
-// its earlier versions, and `.cw.json`.
+// Converts between an exported progress file and the learner's files on disk:
+// the code in `work/`, its earlier versions, and the results in `.cw.json`.
 
 import {
   existsSync, renameSync, utimesSync, writeFileSync,
@@ -82,7 +82,8 @@ export function unpack(
   return changes;
 }
 
-/** Normalizes line endings, which older versions exported unchanged. */
+/** Normalizes the line endings of imported code. Older releases exported code
+ *  with its original line endings. */
 function withPlainTexts(one: ExerciseProgress): ExerciseProgress {
   const { text, earlier } = one;
   return {

@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs';
 import type { WallClock } from '../../grader/sandbox/index.ts';
 
-/** A deadline also expires after this many times its duration in real time, no
- *  matter how little CPU time was used. */
+/** A deadline counts CPU time, but it also expires once this multiple of its
+ *  duration has passed in real time. */
 const PATIENCE = 4;
 /** The length of the clock tick in which /proc/PID/stat counts CPU time. */
 const TICK_MS = 10;

@@ -41,7 +41,8 @@ export async function runCluster(
   const options = optionsOf(read);
   let tell!: () => void;
   const told = new Promise<void>((resolve) => { tell = () => resolve(); });
-  // Install the signal handlers first, so that an early Ctrl-C also cleans up.
+  // Install the signal handlers before the cluster starts, so that an early
+  // Ctrl-C also cleans up.
   for (const signal of SIGNALS) process.on(signal, tell);
   let learner: LearnerComponent | undefined;
   try {
@@ -126,8 +127,8 @@ async function serve(run: Run, terminal: Terminal): Promise<void> {
     if (!isInteractive) terminal.say(` ${actor}: ${cleanLine(text)}`);
   };
   // Print warnings at once, because startup can still fail. On an interactive
-  // terminal, also repeat them in the banner, because each redraw clears the
-  // screen.
+  // terminal, also repeat them above the live view of the cluster, because each
+  // redraw clears the screen.
   const warnings: string[] = [];
   const warn = (message: string): void => {
     terminal.complain(`warning: ${message}`);
@@ -162,9 +163,9 @@ async function serve(run: Run, terminal: Terminal): Promise<void> {
   }
 }
 
-/** Keeps the live view on the screen. Redraws only when the view changes, to
- *  preserve the text selection. The view is truncated to the terminal's height,
- *  so that the banner stays visible. */
+/** Keeps the live view of the cluster on the screen. Redraws only on a change,
+ *  to preserve the text selection. Truncates the view to the terminal's height,
+ *  so that its first lines stay visible. */
 function keepDrawn(
   terminal: Terminal,
   lines: (room: number) => readonly string[],

@@ -26,7 +26,8 @@ import { hanging } from '../terminal/wrap.ts';
 
 const TABLES = join(ROOT, 'recordings', 'scheduler');
 
-/** Returns exit code 0 if the results match, and 1 otherwise. */
+/** Runs `clusterwright compare`. Returns exit code 0 if the learner's results
+ *  match the reference results, and 1 otherwise. */
 export async function runCompare(
   args: readonly string[],
   terminal: Terminal,
@@ -110,7 +111,8 @@ function resultLines(
   results: readonly TableResult[],
   terminal: Terminal,
 ): readonly string[] {
-  // List individual Pods only when there is a single table.
+  // List each differing Pod only if a single recording was compared. Otherwise,
+  // group the differences by cause.
   const isWhole = results.length === 1;
   const { headline, isAllSame, sum, tables }
     = comparisonWords(results, isWhole ? 'each Pod' : 'each cause');

@@ -71,7 +71,8 @@ interface MergedRow {
   readonly place: Place;
 }
 
-/** Returns all rows in grading order: by submission, then by course order. */
+/** Returns the report rows (one per learner and exercise) from all grading
+ *  logs, sorted by learner and then by course order. */
 function rowsOf(records: readonly ReadRecord[]): MergedRow[] {
   const all = places();
   const rows = new Map(records.flatMap((record) => record.rows)

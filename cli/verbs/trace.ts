@@ -9,7 +9,8 @@ import type { Look, Terminal } from '../terminal/terminal.ts';
 import { counted, hanging } from '../terminal/wrap.ts';
 import { timeOf, withPlayed } from './scenario.ts';
 
-/** The longest wait for the cluster to settle after the last command. */
+/** How long to wait for the cluster to settle after the scenario's last
+ *  command, before sending the traced requests. */
 const REST_MS = 30_000;
 const COUNT_MAX = 1_000;
 const RULE_INDENT = ' '.repeat(10);
@@ -85,7 +86,8 @@ function tracesLines(traces: readonly Trace[], look: Look): readonly string[] {
   });
 }
 
-/** Wraps a long rule with a hanging indent, so that its start stands out. */
+/** Wraps a long networking rule in a request trace with a hanging indent, so
+ *  that its start stands out. */
 function ruleLines(rule: string, look: Look): readonly string[] {
   return hanging(RULE_INDENT, harmless(rule), look.width).map((line, at) =>
     look.ink('dim', at === 0 ? line.slice(2) : line));

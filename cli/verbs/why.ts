@@ -12,8 +12,8 @@ import { didYouMean } from '../terminal/suggest.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { timeOf, withPlayed } from './scenario.ts';
 
-/** How long to run after the last command, so that the scheduler gets to every
- *  Pod. */
+/** How long to keep simulating after the scenario's last command, so that the
+ *  scheduler gets to every Pod. */
 const REST_MS = 60_000;
 
 export async function runWhy(

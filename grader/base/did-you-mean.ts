@@ -6,7 +6,7 @@ export function nearWord(
   word: string, known: readonly string[],
 ): string | undefined {
   const typed = word.toLowerCase();
-  // A third of the letters may be wrong.
+  // Allow a typo in up to about a third of the letters.
   const maxDistance = typed.length < 3
     ? 1 : Math.max(2, Math.floor(typed.length / 3));
   return known.find((each) => lettersOf(each) === lettersOf(typed))

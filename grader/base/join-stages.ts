@@ -17,7 +17,7 @@ type ReadFile = (path: string) => string;
 /** A top-level statement with the comment above it, or a stage's heading. */
 interface Block {
   readonly text: string;
-  /** The name that it declares, if any. */
+  /** The name that the statement declares, if any. */
   readonly name?: string;
 }
 
@@ -63,7 +63,8 @@ export function joinStages(path: string, read: ReadFile): string {
     .filter((part) => part !== '').join('\n\n')}\n`;
 }
 
-/** The paths of the files that this one includes directly. */
+/** Returns the paths of the earlier stages' files that the file at `path`
+ *  re-exports from directly. */
 export function includedBy(path: string, text: string): string[] {
   return [...text.matchAll(new RegExp(INCLUDE, 'gm'))]
     .map(([, , specifier]) => resolved(path, specifier!));
@@ -99,15 +100,16 @@ function joined(
   return { head: own.head, imports, blocks };
 }
 
-/** Imports from any stage's contract.ts are redirected to the current stage's.
- *  Imports from another stage's code are dropped, because that code is now in
- *  the same file. */
+/** Rewrites an import for the single file that joins an exercise's stages. An
+ *  import from any contract.ts is redirected to the current stage's. An import
+ *  from another stage's code is dropped, because that code is now inlined. */
 function importsAfterJoining(each: Import): Import[] {
   if (each.from.endsWith('/contract.ts')) return [{ ...each, from: CONTRACT }];
   return each.from.startsWith('.') ? [] : [each];
 }
 
-/** An alias would be left undefined when its import is dropped. */
+/** Throws if an import from an earlier stage uses `as`. Joining the stages into
+ *  one file drops that import, which would leave the alias undefined. */
 function refuseAliases(path: string, imports: readonly Import[]): void {
   const isDropped = ({ from }: Import): boolean => from.startsWith('.')
     && (path.endsWith('/contract.ts') || !from.endsWith('/contract.ts'));
@@ -131,8 +133,9 @@ function parse(text: string): Module {
   return { head, imports, blocks: blocksIn(`${body}\n`) };
 }
 
-/** Splits before each line that starts in the first column, unless it closes a
- *  bracket or directly follows a comment. */
+/** Splits source code into top-level statements, each with its comment. A
+ *  statement begins at a line that starts in the first column, unless the line
+ *  closes a bracket or directly follows a comment. */
 function blocksIn(body: string): Block[] {
   return body.split(/(?<!^(?:\/\/.*|(?:\/\*| \*).*\*\/)\n)^(?=[\w/])/m)
     .map((text) => ({ text, name: DECLARATION.exec(text)?.[1] }));

@@ -16,7 +16,8 @@ import type { Trial } from '../judge/trial.ts';
 export const OUTCOME_SENTENCE = 'In other worlds, too, users have the same '
   + 'cluster as with the course\'s own solution.';
 
-/** Default hints for exercises that define none for this check. */
+/** Default hints for the `same-outcome` check, used if an exercise defines
+ *  none. */
 export const OUTCOME_HINTS = [
   'What happened to the cluster just before the two runs part?',
   'Open the failure: the run stands still at that moment, with the other one '
@@ -44,7 +45,8 @@ const world = z.strictObject({
   run: z.string(),
   steps: z.array(z.string()),
   files: z.record(z.string(), z.string()).optional(),
-  /** Whether to compare only the final state. */
+  /** Whether to compare the learner's run with the solution's only at the end,
+   *  instead of throughout. */
   atEnd: z.boolean().default(false),
 });
 
@@ -86,7 +88,8 @@ export async function outcomeOn(
     : checks.get(id)!.run(trial.run);
 }
 
-/** Compares two runs of the same scenario with the same seed. */
+/** Compares the learner's run (`other`) with the solution's run of the same
+ *  scenario and seed, and returns the result of the `same-outcome` check. */
 export function besideOutcome(
   world: World, other: RunResult, solution: RunResult,
 ): Outcome {
@@ -94,9 +97,10 @@ export function besideOutcome(
   return outcomeFrom({ world, solution, other, differences });
 }
 
-/** Converts a comparison of two runs into a check result. An undefined `apart`
- *  means that the runs match, which is a pass. A scenario with nothing to do
- *  passes trivially, but every exercise has other scenarios too. */
+/** Converts the comparison of the learner's run with the solution's into a
+ *  check result. An undefined `apart` means that the runs match, which is a
+ *  pass. A scenario with nothing to do passes trivially, but every exercise has
+ *  other scenarios too. */
 export function outcomeFrom(apart: Divergence | undefined): Outcome {
   const failure = apart && failureIn(apart);
   return failure === undefined ? pass() : fail(failure);

@@ -8,7 +8,8 @@ import type { EntryOf, JournalEntry, PairedRow } from '@clusterwright/engine';
 import type { Failure, Run } from '../kit/check.ts';
 
 export interface MarkedTimeline {
-  /** The steps of both runs, paired into rows, in time order. */
+  /** The steps of the learner's run and of the solution's run, paired into
+   *  rows, in time order. */
   readonly rows: readonly PairedRow[];
   /** The row to mark as wrong, or undefined if no step differs. */
   readonly wrong?: PairedRow;
@@ -29,7 +30,8 @@ export function markedRows(
   if (own?.wrong !== undefined) return own;
   const due = nearestTo(failure,
     rows.filter((row) => isMissing(row, run, failure.at)));
-  // The learner's code took this step, but differently.
+  // The learner's code took the step that was due, but not the way the
+  // reference solution did, so mark that row.
   if (due?.yours !== undefined) return { rows, wrong: due };
   if (due !== undefined) {
     const wrong = { ...due, at: failure.at, referenceAt: due.at };
@@ -52,7 +54,8 @@ export function stepNamed(
   return who === actor ? entry : undefined;
 }
 
-/** Writes stored within this many milliseconds count as simultaneous. */
+/** If the learner's code and the solution make the same write within this many
+ *  milliseconds, the two count as the same step. */
 const APART_MS = 50;
 
 /** Marks the learner's step as wrong, unless the reference solution took the
@@ -74,17 +77,18 @@ function doneRows(
   return { rows: inOrder(rows, done, parted), wrong: parted[0]! };
 }
 
-/** Returns the row for a wrong request, placed at the time it was sent, because
- *  that is the time that the sender controls. Send times must match exactly,
- *  since the cluster can change within a millisecond. */
+/** Returns the timeline row that marks the learner's request `named` as wrong,
+ *  or undefined if the solution sent the same request at the same time. The
+ *  send times must match exactly, since the cluster can change within a
+ *  millisecond. */
 function askedRow(
   row: PairedRow, named: EntryOf<'request'>, yours: Run, reference: Run,
 ): PairedRow | undefined {
   const same = nearestLike(named, reference);
   const at = same?.sentAt;
   if (at === named.sentAt) return undefined;
-  // Pair the two requests only if no other request by the learner is a closer
-  // match.
+  // Pair the learner's request with the solution's only if no other request by
+  // the learner is a closer match.
   const isIt = same !== undefined && nearestLike(same, yours) === named;
   return {
     ...row, at: named.sentAt / 1000, isEqual: false,

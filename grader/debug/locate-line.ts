@@ -18,7 +18,7 @@ interface ProbedLine {
 
 interface ProbeRecord extends ProbedLine {
   readonly asked?: number;
-  /** Methods that the statement calls. */
+  /** The names of the methods that the logged statement calls. */
   readonly calls: readonly string[];
   /** Whether the function returned at this statement. */
   readonly isEnd?: boolean;
@@ -41,8 +41,8 @@ const NAMED = /\([\w-]+\.ts:(\d+)\)/;
 const CODE_MAX = 100;
 const MARK = '\u0001';
 
-/** Returns the line to blame for a failure, or undefined if none of the
- *  learner's code had run by then. */
+/** Returns the line of the learner's code to blame for a failed check, or
+ *  undefined if none of that code had run by then. */
 export function lensOf(run: Run, failure: Failure): FoundLens | undefined {
   const { asked, entries, isOrder, part } = failure;
   if (part !== undefined) return partOf(run, asked, part);
@@ -85,8 +85,9 @@ function answering(
   return all.findLast(({ calls }) => calls.includes(step.call)) ?? all.at(-1);
 }
 
-/** Finds the line that returned one part of a test case's answer, or else the
- *  line that returned the whole answer. */
+/** Finds the line of the learner's code that returned `part`, the wrong part of
+ *  its answer to test case number `asked`. Falls back to the line that returned
+ *  the whole answer. */
 function partOf(
   run: Run, asked: number | undefined, part: string,
 ): FoundLens | undefined {
@@ -119,9 +120,11 @@ function found(
 }
 
 interface Blame {
-  /** The step was out of order, so the function's caller is to blame. */
+  /** The learner's step came in the wrong order, so blame the line that called
+   *  the function. */
   readonly isOrder?: boolean | undefined;
-  /** The step was given a wrong value. */
+  /** The learner's step used a wrong value, so also show the line that supplied
+   *  it. */
   readonly isGiven?: boolean | undefined;
 }
 
@@ -141,10 +144,10 @@ function lensOn(
   };
 }
 
-/** Finds the line that decided a test case's answer, skipping functions that
- *  only pass the answer on. `like` is a similar case that correctly got the
- *  answer that is missing here. If there is one, blames the function that
- *  produced the answer in that case. */
+/** Finds the line that decided the learner's answer to a test case, skipping
+ *  functions that only pass the answer on. `all` holds the statements run for
+ *  that case, and `like` those for a similar case that was answered correctly.
+ *  If there is one, blames the function that produced the correct answer. */
 function decided(
   all: readonly Moment[], like: readonly Moment[],
 ): Moment | undefined {
@@ -153,8 +156,9 @@ function decided(
     ?? sourceIn(all) ?? all.at(-1);
 }
 
-/** Finds the first `return` that produced the final answer. If the answer is
- *  undefined, which any function may return, uses the last `return` instead. */
+/** Among the statements run for a test case, finds the first `return` that
+ *  produced the final answer. If the answer is undefined, which any function
+ *  may return, uses the last `return` instead. */
 function sourceIn(all: readonly Moment[]): Moment | undefined {
   const last = all.findLast(({ isEnd }) => isEnd);
   const hasAnswer = (last?.result ?? String(undefined)) !== String(undefined);
@@ -162,7 +166,8 @@ function sourceIn(all: readonly Moment[]): Moment | undefined {
     isEnd && result === last?.result) : last;
 }
 
-/** Adds the source text of the marked lines from the learner's file. */
+/** Adds the source text of the lines blamed for a failure. `file` is the
+ *  learner's code. */
 export function quoted({ other, ...lens }: FoundLens, file = ''): Lens {
   const lines = file.split(/\r?\n/);
   const codeAt = (line: number): string =>

@@ -8,7 +8,7 @@ export interface NamedIdeas {
   readonly lesson: string;
   /** The reference as written in the text, such as 'ideas 2 to 4'. */
   readonly ideas: string;
-  /** The number of the first idea referenced. */
+  /** The number of the first lesson section that the reference names. */
   readonly first: string;
 }
 

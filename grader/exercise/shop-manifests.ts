@@ -34,9 +34,10 @@ spec:
 }
 
 export const SHOP_FILES: Readonly<Record<string, string>> = {
-  // Three of these Pods fit on node-1.
+  // The demo's default Deployment. Three Pods of this size fit on node-1.
   'tickets.yaml': tickets(2, '1200m'),
-  // Only two of these three replicas fit on node-1.
+  // A Deployment with larger Pods: only two of its three replicas fit on
+  // node-1.
   'wide-counters.yaml': tickets(3, '1500m'),
   // Pods that start only once the name `timetable` resolves in DNS.
   'waiting-counters.yaml': tickets(2, '1200m', `
@@ -44,7 +45,8 @@ export const SHOP_FILES: Readonly<Record<string, string>> = {
       - name: wait
         image: busybox:1.36
         command: [sh, -c, 'until nslookup timetable; do sleep 1; done']`),
-  // High-priority Pods, for use when stalls.yaml has filled both nodes.
+  // High-priority Pods, which must preempt others once the Pods in stalls.yaml
+  // have filled the demo's two nodes.
   'urgent-counters.yaml': `apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
 metadata: {name: urgent}

@@ -15,7 +15,8 @@ const duration = z.string().refine(
 );
 const deed = z.enum(DEED_NAMES);
 
-/** Placeholders for the `says` sentence:
+/** Placeholders for the demo's caption (`says` below), which describes what the
+ *  learner's component did:
  *  - old: the Pod that the component last acted on
  *  - new, machine: the Pod of the last action, and its node
  *  - places: which Pods were placed on which nodes
@@ -34,7 +35,8 @@ const sentence = z.string().min(1).max(300).refine(
 );
 
 export const shopSchema = z.strictObject({
-  /** The component's name in the headline, as in "Your kubelet is on duty." */
+  /** What the demo's title calls the learner's component, such as 'kubelet' in
+   *  "Your kubelet is on duty." */
   name: z.string().min(1).max(30),
   /** A one- or two-word label for this exercise's part of the cluster. */
   part: z.string().min(1).max(12),
@@ -44,19 +46,24 @@ export const shopSchema = z.strictObject({
   /** Extra options for the scenario's `cluster` command that this component
    *  needs, such as 'dns=pods'. */
   cluster: z.string().regex(/^[\w=. -]{1,100}$/).optional(),
-  /** The name of another component that performs the actions. Set this if the
-   *  learner's component only enables them and writes nothing itself. */
+  /** The name of another component that performs the demo's actions (`deeds`).
+   *  Set this if the learner's component only enables them and writes nothing
+   *  itself. */
   through: z.string().optional(),
-  /** Scenario steps, which may apply the manifests in SHOP_FILES. */
+  /** The scenario steps that the demo runs. They may apply the manifests in
+   *  SHOP_FILES. */
   steps: z.array(z.string().max(400)).min(1).max(20),
   /** The demo's animation starts at `from` and ends at `run`. */
   from: duration,
   run: duration,
-  /** Actions that the learner's component must perform, in this order. */
+  /** Actions that the learner's component must perform during the demo, in this
+   *  order. */
   deeds: z.array(deed).min(1).max(5),
-  /** Actions that must follow, performed by any component. */
+  /** Actions that must happen in the demo after those in `deeds`. Any component
+   *  may perform them. */
   then: z.array(deed).max(5).default([]),
-  /** The sentence below the headline that describes what the component did. */
+  /** The caption of the demo that a learner sees after passing. It describes
+   *  what their component did, and may use the placeholders in BLANKS. */
   says: sentence,
 });
 
@@ -80,9 +87,9 @@ export function shopScenario(shop: ShopSpec): ScenarioSpec {
 /** Matches the manifest name in a step like `kubectl apply -f tickets.yaml`. */
 const FILE = /(?<=-f )[\w-]+\.yaml$/;
 
-/** Formats the demo as a scenario for the site's /cluster/ page, with the
- *  learner's `file` running as the component `slot`. That page requires every
- *  command to have a different time. */
+/** Formats the ferry shop demo as a scenario for the site's /cluster/ page,
+ *  with the learner's `file` running as the component `slot`. That page
+ *  requires every command to have a different time. */
 export function shopText(
   shop: ShopSpec, { slot, file }: { slot: string; file: string },
 ): string {

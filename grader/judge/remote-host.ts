@@ -39,7 +39,8 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
-/** The client end, used by the grader. It handles one submission at a time. */
+/** The grader's client for a simulation engine in another thread or process. It
+ *  handles one submission at a time. */
 export class RemoteEngine {
   readonly #link: Link;
   readonly #atOnce: number;
@@ -95,8 +96,8 @@ export class RemoteEngine {
   }
 }
 
-/** The server end of the protocol. `open` creates the object that runs a
- *  submission's scenarios. */
+/** Serves the grader's requests inside a worker thread or process. `open`
+ *  creates the object that runs a submission's scenarios. */
 export function serveTrials(
   link: Link, open: (submitted: Submitted) => Promise<TrialHost>,
 ): void {

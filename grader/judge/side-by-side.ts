@@ -14,16 +14,20 @@ import { playTrial } from './trial.ts';
 import type { Trial } from './trial.ts';
 import type { PairedStep } from '../verdict/verdict.ts';
 
-/** The comparison as plain data. Its strings may quote the learner's output. */
+/** The comparison of the learner's run with the built-in component's run, as
+ *  plain data. Its strings may quote the learner's output. */
 export interface SideBySide {
   readonly scenario: string;
   readonly seed: string;
-  /** Heading of the second run: "the engine's" or "our solution". */
+  /** The column heading for the run that the learner's is compared with: "the
+   *  engine's" or "our solution". */
   readonly other: string;
   readonly sentence: string;
-  /** Whether the user-visible cluster state is the same in both runs. */
+  /** Whether the learner's run and the reference run produce the same
+   *  user-visible cluster state. */
   readonly isSameToUsers: boolean;
-  /** The steps of both runs, in time order. */
+  /** The paired steps of the learner's run and the reference run, in time
+   *  order. */
   readonly steps: readonly PairedStep[];
   /** The range of steps to show first. `to` is exclusive. */
   readonly focus: readonly [from: number, to: number];
@@ -43,7 +47,9 @@ const STEPS_MAX = 1_500;
 const FOCUS = { before: 3, all: 12 } as const;
 const QUOTE_MAX = 100;
 
-/** Runs the comparison. Throws if the exercise has no `side_by_side` key. */
+/** Runs the scenario named by the exercise's `side_by_side` key with the
+ *  learner's component and with the built-in one, and compares the runs. Throws
+ *  if the key is missing. */
 export async function playSideBySide(
   exercise: Exercise, { yours, solution, hop }: Sides,
 ): Promise<SideBySide> {
@@ -55,7 +61,8 @@ export async function playSideBySide(
   const seed = String(writtenSeeds(scenario.seeds)[0] ?? 1);
   const play = (fill: SlotFill): Promise<Trial> =>
     playTrial(exercise, { scenario, seed, ordering: [] }, { slot: fill, hop });
-  // Only an exercise's custom controllers have no built-in equivalent.
+  // The simulator has a built-in version of every component except the custom
+  // controllers that an exercise defines under controllers/.
   const hasOwn = !slot.startsWith('controllers/');
   const other = hasOwn ? 'the engine\'s' : 'our solution';
   const mine = await play(yours);
@@ -77,8 +84,8 @@ function stepsOf({ run }: Trial, other: Trial): readonly PairedStep[] {
     .filter((entry) => entry.kind !== 'says' || entry.trouble !== undefined);
   const rows = pairTimelines(deedsOf(run), deedsOf(other.run),
     { actor: run.actor, most: STEPS_MAX });
-  // Drop the remaining rows, because the two runs were cut off at different
-  // steps.
+  // Each run was truncated to STEPS_MAX steps before pairing, so later rows
+  // could show false differences. Drop them.
   return rows.slice(0, STEPS_MAX).map((row) => {
     const step = { ...row, isFirstWrong: false };
     Reflect.deleteProperty(step, 'entry');
@@ -97,8 +104,9 @@ function focusOf(steps: readonly PairedStep[]): SideBySide['focus'] {
   return [from, Math.min(steps.length, from + FOCUS.all)];
 }
 
-/** Summarizes the comparison in one sentence. `seenFrom` is the time in seconds
- *  of the first user-visible difference. */
+/** Summarizes in one sentence how the learner's run differs from the reference
+ *  run. `seenFrom` is the time in seconds of the first user-visible
+ *  difference. */
 function sentenceOn(
   steps: readonly PairedStep[], other: string, seenFrom: number | undefined,
 ): string {

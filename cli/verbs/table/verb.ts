@@ -4,15 +4,16 @@
 
 import type { Terminal } from '../../terminal/terminal.ts';
 
-/** The site's CLI reference page extracts `summary` and `usage` from the source
- *  code. Keep those two fields first and in this order, each as a single string
- *  literal. */
+/** A CLI subcommand. The site's CLI reference page extracts `summary` and
+ *  `usage` from the source code, so keep those two fields first and in this
+ *  order, each as a single string literal. */
 export interface Verb {
-  /** One line for the list of verbs, in lower case and without a period. */
+  /** The subcommand's one-line description in the help, in lowercase and
+   *  without a period. */
   readonly summary: string;
-  /** What follows the verb's name in the usage line. */
+  /** The arguments that follow the subcommand's name in its usage line. */
   readonly usage: string;
-  /** The rest of the verb's help, in lines of at most 80 columns. */
+  /** The body of the subcommand's help text, in lines of at most 80 columns. */
   readonly details: string;
   readonly run: (
     args: readonly string[],
