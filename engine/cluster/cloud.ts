@@ -77,7 +77,8 @@ export class Cloud {
     ];
   }
 
-  /** Creates the VM for the node that the builder added most recently. */
+  /** Creates the cloud VM for a node. The node must be the one most recently
+   *  added to the cluster, because its position determines its IP. */
   rent({ name, cpu = '4', labels }: NodeSpec): void {
     const ip = nodeAddress(this.#builder.nodes.size);
     this.#account.instances.rent({ name, ip, cpu, zone: labels?.[ZONE] });

@@ -34,10 +34,10 @@ interface RecentActivity {
   readonly backAt: Micros;
 }
 
-/** Watches for convergence: all commands have been answered, every workload has
- *  reached its desired state, and every Pod is ready, finished or being
- *  deleted. A Pod's readiness is not trusted while its node is down or
- *  partitioned. */
+/** Decides whether the cluster has converged: all kubectl commands have been
+ *  answered, every workload has reached its desired state, and every Pod is
+ *  ready, finished or being deleted. A Pod's readiness is not trusted while its
+ *  node is down or partitioned. */
 export class ConvergedWatch {
   readonly #kernel: Kernel<EntryBody>;
   readonly #state: StoredState;
@@ -68,7 +68,8 @@ export class ConvergedWatch {
   readonly isThere = (): boolean => {
     if (!this.#areCommandsAnswered()) return false;
     const { writes } = this.#state;
-    // Check the objects again only if there has been a write since last time.
+    // Recheck the workloads and Pods only if etcd has been written to since the
+    // last call.
     if (writes !== this.#seen) {
       this.#seen = writes;
       this.#isMet = this.#areWorkloadsMet() && this.#arePodsMet();

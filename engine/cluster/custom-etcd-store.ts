@@ -18,8 +18,8 @@ export function etcdWithStore(begin: () => MvccStore): Component {
   return (ctx) => member({ ...ctx, name: 'etcd' } as unknown as EtcdContext);
 }
 
-/** The result of `etcdWithStore` with the built-in store in place of a custom
- *  one. */
+/** An etcd that restores its state as it would for a learner's store (without
+ *  snapshots), but runs on the built-in store. */
 export const etcdWithOwnStore: Component = etcdWithStore(() => createStore());
 
 function withoutSnapshots(store: MvccStore): MvccStore {

@@ -11,7 +11,8 @@ import type { LazyComponent, Part } from './slots.ts';
 export class LazyComponents {
   readonly #all: readonly LazyComponent[];
   readonly #nodes: ReadonlyMap<string, unknown>;
-  /** The per-node components that have started. A new node gets them too. */
+  /** The on-demand components, such as kube-proxy, that have been started on
+   *  every node. A node that joins later starts them too. */
   readonly #begun = new Set<LazyComponent>();
 
   /** `nodes` is a live map of the cluster's nodes, by name. */
@@ -45,7 +46,8 @@ export class LazyComponents {
     return this.#begin(lazy, node);
   }
 
-  /** Returns the lazy components that a new node starts with. */
+  /** Returns a new node's instances of the on-demand components, such as
+   *  kube-proxy, that already run on every other node. */
   ofNewNode(node: string): readonly Part[] {
     return [...this.#begun].map((lazy) => lazyPart(lazy, node));
   }

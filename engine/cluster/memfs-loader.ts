@@ -19,8 +19,9 @@ export class MemfsLoader implements LocalCapability {
     this.#host = host;
   }
 
-  /** Schedules the same event whether or not memfs is loaded yet, so that the
-   *  run is identical in both cases. */
+  /** Pauses the simulation until the memfs library has loaded. The event is
+   *  scheduled even if it is already loaded, so that the simulation is
+   *  identical in both cases. */
   call(): { value: unknown; after: Micros } {
     const { agenda, now } = this.#host;
     agenda.add(now, memoryArrives);

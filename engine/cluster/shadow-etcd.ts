@@ -12,11 +12,10 @@ import type { Effect, Input, RealmEnd, Turn } from '../kernel/protocol.ts';
 export const UNLIKE_TWIN = 'stopped: it has not done what the engine\'s own '
   + 'does in its place';
 
-/** Runs the custom component `given` in lockstep with its shadow, the built-in
- *  `twin`, which must be synchronous. Like any custom component, `given` may
- *  also log, set timers and call the API server. Any other difference stops
- *  `given`. Everything that it did for the current input is then discarded,
- *  except its log lines. */
+/** Runs a learner's etcd, `given`, in lockstep with its shadow, the built-in
+ *  `twin`, which must be synchronous. `given` may additionally log, set timers
+ *  and call the API server. Any other difference stops it, and discards all of
+ *  its output for the current input except log lines. */
 export function withShadow(given: RealmEnd, twin: RealmEnd): RealmEnd {
   const ids = new Ids();
   return {
@@ -39,9 +38,10 @@ export function withShadow(given: RealmEnd, twin: RealmEnd): RealmEnd {
   };
 }
 
-/** Compares the custom component's `effects` with those of its shadow,
- *  `wanted`. Returns `effects`, with each match replaced by the shadow's
- *  version. Returns undefined if an effect is missing or not allowed. */
+/** Compares the `effects` (outgoing messages, timers and so on) of a learner's
+ *  etcd with those of the built-in etcd, `wanted`. Returns `effects`, with each
+ *  match replaced by the built-in version, or undefined if an effect is missing
+ *  or not allowed. */
 function agreed(
   effects: readonly Effect[], wanted: readonly Effect[], ids: Ids,
 ): readonly Effect[] | undefined {
@@ -102,16 +102,18 @@ function namesId(effect: Effect): effect is Extract<Effect, Numbered> {
     || effect.kind === 'mayWait';
 }
 
-/** Maps call and timer IDs between the custom component and its shadow. Each
- *  assigns its own IDs, and the custom component may use more IDs than the
- *  shadow. */
+/** Maps call and timer IDs between a learner's etcd and its shadow, the
+ *  built-in etcd that runs next to it. Each assigns its own IDs, and the
+ *  learner's may use more. */
 class Ids {
-  /** The shadow's IDs, keyed by the custom component's IDs. */
+  /** The built-in etcd's call and timer IDs, keyed by those of the learner's
+   *  etcd. */
   readonly #twins = new Map<number, number>();
   #last = 0;
 
-  /** Translates an input for the shadow. Returns undefined if the input
-   *  concerns only the custom component. */
+  /** Rewrites an input for the learner's etcd, such as a reply or a timer, with
+   *  the built-in etcd's ID. Returns undefined if the built-in etcd made no
+   *  matching call or timer. */
   forTwin(input: Input): Input | undefined {
     if (input.kind === 'unsent') return undefined;
     if (!('id' in input) || input.kind === 'serve' || input.kind === 'hangup') {
@@ -122,8 +124,8 @@ class Ids {
     return id === undefined ? undefined : { ...input, id };
   }
 
-  /** Returns false for a reused ID, which could route a reply to the wrong
-   *  call. */
+  /** Checks that a new call or timer has a higher ID than the previous one. A
+   *  reused ID could route a reply to the wrong call. */
   isInOrder(effect: Effect): boolean {
     if (!takesId(effect)) return true;
     const isNew = effect.id > this.#last;
@@ -131,8 +133,8 @@ class Ids {
     return isNew;
   }
 
-  /** Renumbers the shadow's effect `ours` to use the same ID as the custom
-   *  component's effect `given`. */
+  /** Gives the built-in etcd's effect `ours` the ID of the learner's effect
+   *  `given`, so that the two can be compared. */
   asGiven(ours: Effect, given: Effect): Effect | undefined {
     if (takesId(ours) && takesId(given)) return { ...ours, id: given.id };
     if (!namesId(ours) || !namesId(given)) return ours;

@@ -18,8 +18,8 @@ export type MachineRequest = FaultRequest | {
  *  recover. */
 export type RegistryRequest = RegistryFault;
 
-/** Maps the field that identifies a request to the other fields that it
- *  allows. */
+/** The request shapes that one component accepts. Maps the field that
+ *  identifies each shape to the other fields that it allows. */
 type Forms = Readonly<Record<string, readonly string[]>>;
 
 /** The valid requests of each component, keyed by the component's name without

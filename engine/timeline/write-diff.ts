@@ -4,8 +4,9 @@
 import type { EntryOf, JournalEntry } from '../machinery/contract/journal.ts';
 import { changesOf } from './change.ts';
 
-/** Returns the first differing field as ' path=value' for each of the two
- *  writes, or two empty strings if they match. Timestamps are ignored. */
+/** Compares a write by the learner's code with the reference solution's.
+ *  Returns the first differing field as ' path=value' for each of the two, or
+ *  two empty strings if they match. Timestamps are ignored. */
 export function contentsOf(
   yours: JournalEntry, reference: JournalEntry,
 ): readonly [string, string] {
@@ -17,7 +18,8 @@ export function contentsOf(
   return [` ${path}=${short(mine)}`, ` ${path}=${short(theirs)}`];
 }
 
-/** Extracts the fields that the writer controls, omitting server-set fields. */
+/** Extracts the fields of a stored object that its writer controls, omitting
+ *  those that the API server sets. */
 function wish({ after, subresource }: EntryOf<'stored'>): object {
   const { metadata, spec, status } = (after ?? {}) as {
     readonly metadata?: { readonly labels?: unknown;

@@ -17,8 +17,8 @@ interface CrashTrigger {
   readonly method: string;
 }
 
-/** Waits for the next call that matches the trigger, then calls `crash` once
- *  with the name of the calling component. */
+/** Arms a fault that crashes a component just before or after its next call of
+ *  `method`. Calls `crash` once, with that component's name. */
 export function crashAtCall(
   builder: Builder,
   { name, when, method }: CrashTrigger,

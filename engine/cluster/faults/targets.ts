@@ -36,14 +36,15 @@ export function resolved(builder: Builder, name: string): string {
   throw new Error(`expected a ${role} of ${slot}, found none at this moment`);
 }
 
-/** Returns the components that `name` refers to, first starting any that only
- *  start on demand. Throws if no component matches. */
+/** Returns the names of the components that a fault's target, such as 'etcd' or
+ *  'node-1', refers to. First starts any that only start on demand. Throws if
+ *  none matches. */
 export function partsNamed(builder: Builder, name: string): string[] {
   for (const part of builder.wake(builder.lazy.named(name))) {
     void builder.kernel.start(part.name);
   }
-  // Controllers inside a controller manager fail together with it, so they
-  // match only when they are named explicitly.
+  // A controller inside a controller manager already fails when its manager
+  // does, so it is a fault's target only if it is named explicitly.
   const found = [...builder.parts.values()].filter((part) =>
     isNamed(builder, part, name) && builder.isFilled(part)
       && (part.within === undefined || [part.name, part.slot].includes(name)));

@@ -70,8 +70,8 @@ export class Balancer implements Switch {
     return server.name;
   }
 
-  /** Whether both ends consider the connection open. If the server's machine
-   *  loses power, the client is not notified. */
+  /** Whether a client's connection to its API server still looks open. It does
+   *  if the server's machine lost power, because the client is not notified. */
   #isOpen(client: Instance, session: Session): boolean {
     const { server, serverRun, clientRun } = session;
     return client.run === clientRun && server.run === serverRun

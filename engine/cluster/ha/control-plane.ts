@@ -63,8 +63,9 @@ export class ControlPlane {
     return machineNames(this.#spec.machines).includes(name);
   }
 
-  /** The controller manager processes. A non-HA control plane has none, because
-   *  each of its controllers runs as a separate process. */
+  /** The replicas of kube-controller-manager and, in a cloud, of
+   *  cloud-controller-manager. Only an HA control plane has them. Otherwise
+   *  each controller runs as a separate process. */
   get managers(): readonly Part[] {
     const names = this.#builder.cloud === undefined
       ? [CONTROLLER_MANAGER] : [CONTROLLER_MANAGER, CLOUD_MANAGER];
@@ -89,8 +90,9 @@ export class ControlPlane {
     }
     if (part.name === SCHEDULER) {
       const work = part.component as Component;
-      // Keep the component's `checkFlags` property on the wrapper, so that a
-      // bad configuration is still rejected early.
+      // `elected` wraps the scheduler in leader election. Copy its `checkFlags`
+      // property to the wrapper, so that a bad configuration is still rejected
+      // early.
       const component = Object.assign(elected(work), work);
       return replicas(part, managers, () => ({ component, isElected: true }));
     }

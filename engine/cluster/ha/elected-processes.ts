@@ -31,7 +31,8 @@ export class ElectedProcesses {
     this.#builder = builder;
   }
 
-  /** Returns the implementation behind a replica's `ctx.process`. */
+  /** Returns the implementation of `ctx.process`, through which the named
+   *  replica reports that it has won its leader election, or exits. */
   capabilityOf(name: string): LocalCapability {
     const send = (request: unknown): void => {
       const { lead, exit } = fieldsOf(request);

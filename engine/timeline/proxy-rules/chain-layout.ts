@@ -9,7 +9,7 @@ import type { Via } from '../../machinery/packets/service-rule-table.ts';
 import type { Action, ServiceRules, Target }
   from '../../machinery/packets/service-rules.ts';
 
-/** Node whose rules are printed. */
+/** The node whose kube-proxy rules are being printed. */
 export interface RuleNode {
   readonly ip: string;
   /** The CIDR of all cluster IPs, such as '10.96.0.0/16'. */
@@ -32,15 +32,15 @@ export interface Frontend {
   readonly action: Action;
 }
 
-/** One line of printed rules, with predicates that say whether a traced
- *  connection matched it. */
+/** One line of printed kube-proxy rules. Its predicates tell a request trace
+ *  whether to show the line for a connection. */
 export interface Line {
   readonly text: string;
-  /** Returns whether the connection matched this line on its way to the
-   *  endpoint list. */
+  /** Returns whether the traced connection matched this rule before endpoint
+   *  selection, such as a rule for the Service's IP. */
   readonly leads?: (hop: RuleHop) => boolean;
-  /** Returns whether the connection reached this line while its endpoint was
-   *  being selected. */
+  /** Returns whether the traced connection reached this rule while kube-proxy's
+   *  rules were selecting its endpoint. */
   readonly chooses?: (hop: RuleHop) => boolean;
 }
 
@@ -59,8 +59,8 @@ export interface Layout {
   readonly sources: readonly string[] | undefined;
 }
 
-/** A request trace shows the probability rule that matched, and at most this
- *  many of the rules that were tried before it. */
+/** When a request trace shows how iptables picked an endpoint at random, it
+ *  lists the rule that matched and at most this many rules before it. */
 const PASSED_MAX = 3;
 
 export function layoutOf(rules: ServiceRules, nodeIP: string): Layout {

@@ -37,7 +37,8 @@ export class NftablesPort {
   readonly rules: ServiceRules;
   readonly layout: Layout;
   readonly #protocol: string;
-  /** The part of this port's chain names that follows the kind and the hash. */
+  /** The 'namespace/service/protocol/port name' suffix of this Service port's
+   *  chain names. */
   readonly #base: string;
 
   constructor(rules: ServiceRules, nodeIP: string) {

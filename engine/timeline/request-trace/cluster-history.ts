@@ -16,7 +16,8 @@ export interface Timestamped<T> {
   readonly value: T;
 }
 
-/** The cluster's state at the time of one request. */
+/** The cluster's history and a point in time, from which a request trace looks
+ *  up the state that its request met. */
 export interface Snapshot {
   readonly past: ClusterHistory;
   readonly at: Micros;
@@ -73,7 +74,8 @@ export class ClusterHistory {
   /** The fault that took each component or machine down, or undefined once it
    *  is back up. */
   readonly outages = new Histories<EntryOf<'fault'> | undefined>();
-  /** The sides of each active network partition, stored under the name ''. */
+  /** The active network partitions, each as its lists of names on either side.
+   *  There is only one history, whose key is ''. */
   readonly partitions = new Histories<readonly (readonly string[][])[]>();
   /** The most recent change to each node's proxy rules. */
   readonly rules = new Histories<EntryOf<'rules'>>();

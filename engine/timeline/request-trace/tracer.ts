@@ -44,7 +44,8 @@ export interface TraceStep {
   readonly rule?: string;
   /** The endpoints that a rule selects from at this step. */
   readonly choice?: TraceChoice;
-  /** What is wrong with this step's node or Pod, if anything. */
+  /** How the node or Pod at this step has failed, such as a machine that is
+   *  down. Absent if it is healthy. */
   readonly damage?: TraceDamage;
 }
 
@@ -96,8 +97,9 @@ export class RequestTracer {
     const { client, service, host, outcome, hops, sentAt, at } = entry;
     const moment = { past: this.#past, at: sentAt, service };
     const steps = hops.flatMap((hop) => {
-      // Use the state at arrival, because a process can exit while the request
-      // is in flight.
+      // For the hop at which the request reaches its Pod, use the cluster's
+      // state when the request ended rather than when it was sent. The Pod's
+      // process may have exited in between.
       const then = hop.hop === 'arrives' ? { ...moment, at } : moment;
       return [told(then, hop)].flat()
         .map((step) => defined({

@@ -9,7 +9,8 @@ export const cumulus: Provider = {
   name: 'cumulus',
   region: 'north',
   keepsStopped: true,
-  // Skip 198.51.100.10, which is the address of example.com.
+  // Numbers the load balancer IPs, skipping 198.51.100.10, which the simulated
+  // example.com uses.
   ingressOf: (number) => ({
     ip: `198.51.100.${number < 10 ? number : number + 1}`, ipMode: 'VIP',
   }),

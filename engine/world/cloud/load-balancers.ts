@@ -14,7 +14,8 @@ const QUOTA = 250;
 
 /** A node's state according to the load balancer's health checks. */
 export interface Health {
-  /** Absent until the first check. */
+  /** Whether the node passes the load balancer's health checks. Absent until
+   *  the first check. */
   isHealthy?: boolean;
   /** The number of consecutive checks that have contradicted `isHealthy`. */
   doubts: number;

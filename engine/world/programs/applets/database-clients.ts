@@ -24,12 +24,12 @@ interface Said {
 }
 
 interface Asked {
-  /** The server's host, or '' if none was given, which means the local
-   *  server. */
+  /** The database host from the command line, or '' for the server in the same
+   *  container. */
   readonly host: string;
   readonly port: number;
   readonly options: Options;
-  /** Undefined if the command line has no password. */
+  /** The database password from the command line, if there is one. */
   readonly password: string | undefined;
   readonly shell: Shell;
 }

@@ -73,7 +73,7 @@ class Surroundings {
   readonly #streams: Streams;
   readonly #before: number;
   readonly #after: number;
-  /** The most recent lines, buffered as leading context in case a match
+  /** The most recent non-matching lines, kept for -B in case a match
    *  follows. */
   #held: string[] = [];
   /** How many lines of trailing context remain to be printed. */
@@ -95,14 +95,15 @@ class Surroundings {
     return this.#left > 0;
   }
 
-  /** Resets the state at the start of a new file. */
+  /** Resets the -A and -B context when grep moves on to the next file. */
   begin(): void {
     this.#held = [];
     this.#left = 0;
     this.#isApart = this.#hasShown;
   }
 
-  /** Handles a line that does not match. */
+  /** Prints a non-matching line if it is trailing context (-A), or else keeps
+   *  it as possible leading context (-B). */
   pass(line: string): void {
     if (this.#left > 0) {
       this.#left -= 1;

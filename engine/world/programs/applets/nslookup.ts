@@ -138,8 +138,9 @@ function repliesText(exchange: Exchange, isBind: boolean): string {
     return `${first.isAuthoritative ? '' : 'Non-authoritative answer:\n'}${
       lines.join('')}\n`;
   }
-  // Without DNS Pods, a lookup counts as one query regardless of the record
-  // types.
+  // If the cluster has no CoreDNS Pods, the lookup made no network hops and
+  // counts as a single query. Print its error once instead of once per record
+  // type.
   return (hops.length > 0 ? replies : [first]).map(({ code }) =>
     (code === 'NOERROR' ? `*** Can't find ${name}: No answer\n\n`
       : `** server can't find ${name}: ${code}\n\n`)).join('');

@@ -9,7 +9,8 @@ import type { Command } from '../shell/commands.ts';
 /** Perl's exit status for a program that dies. */
 const DIED = 255;
 const DIGITS_MAX = 10_000;
-/** Computing n digits takes n² / 400 ms, so 2,000 digits take ten seconds. */
+/** Sets how long the simulated perl takes to compute pi: n digits take n² / 400
+ *  ms, so 2,000 digits take ten seconds. */
 const SQUARE_PER_MS = 400;
 
 class Death extends Error {}
@@ -100,7 +101,8 @@ function statementIn(text: string): Statement {
   return { verb, values };
 }
 
-/** Extra digits of precision, to absorb the truncation error of each step. */
+/** Extra digits used while computing pi, to absorb the truncation error of each
+ *  step. */
 const GUARD = 10;
 
 /** Returns pi rounded to `digits` significant digits (3.14159 has six), using
