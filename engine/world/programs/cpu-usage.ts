@@ -13,14 +13,15 @@ const REQUEST_MS: Millis = 5;
 const IDLE = 0.001;
 
 export class CpuMeter {
-  /** The CPU time that each request costs. */
+  /** The CPU time that the container uses to serve one request. */
   requestMs = REQUEST_MS;
-  /** The index of the current measurement window, counted from the cluster's
-   *  start. */
+  /** The index of the current CPU measurement window: the simulated time
+   *  divided by CPU_WINDOW_MS. */
   #window = 0;
-  /** The number of requests in the current window. */
+  /** The number of requests that the container has served in the current CPU
+   *  measurement window. */
   #now = 0;
-  /** The number of requests in the previous window. */
+  /** The number of requests that it served in the previous window. */
   #last = 0;
 
   answered(now: Millis): void {

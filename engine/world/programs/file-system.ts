@@ -49,8 +49,8 @@ export class FileSystem {
 
   readonly #folders: Folders;
 
-  /** `folders` may already have content from before the disk was created.
-   *  `records` persists the files that must survive a node crash. */
+  /** `folders` holds the volume directories that the kubelet has already
+   *  written. `records` stores the files that must survive a node crash. */
   constructor(
     clock: Pick<Clock, 'date'>,
     folders = new Folders(),
@@ -173,7 +173,8 @@ export class FileSystem {
     files: Readonly<Record<string, string>> | undefined,
   ): void {
     this.#filled.add(path);
-    // The mount is a single file if it selects one key of a ConfigMap.
+    // A file with the empty name means that the mount is a single file, such as
+    // one key of a ConfigMap, rather than a directory.
     const isFolder = files?.[''] === undefined;
     if (isFolder) this.disk.makeDirectory(path);
     const isVolume = isFolder && files !== undefined && isWithin(path, PODS);

@@ -15,8 +15,8 @@ export function lastWords(
   container: Container,
 ): { readonly message?: string } {
   const { messagePath = TERMINATION_LOG, messageFromLog } = container.spec;
-  // A container that never accessed its file system cannot have written the
-  // file.
+  // A container that never accessed its file system cannot have written a
+  // termination message file.
   const text = container.hasFiles && container.files.isFile(messagePath)
     ? container.files.read(messagePath).slice(0, LENGTH_MAX) : '';
   if (text !== '') return { message: text };

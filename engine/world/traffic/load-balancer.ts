@@ -75,7 +75,8 @@ const HTTPS = 443;
 
 export class Frontend implements LocalCapability {
   readonly #sight: ClusterView;
-  /** The round-robin position of each user, by name. */
+  /** The index of the node or Pod that each simulated user was last sent to,
+   *  for round-robin selection. */
   readonly #last = new Map<string, number>();
 
   constructor(sight: ClusterView) {

@@ -30,8 +30,8 @@ export const FRONT = 'front';
 const RATE = 10;
 const HTTPS = 443;
 const TIMEOUT_MS: Millis = 1_000;
-/** How long a user keeps waiting, after a request has timed out, for the node
- *  to report where the request was lost. This is long enough to cover DNS
+/** How long to keep waiting, after a simulated request has timed out, for its
+ *  node to report where it was lost. This is long enough to cover DNS
  *  retries. */
 const REPORT_MS: Millis = 60_000;
 const OUTSIDE_REPORT_MS: Millis = 100;
@@ -55,7 +55,8 @@ interface Kept {
 
 export class User {
   readonly #ctx: TrafficContext;
-  /** The traffic settings, updated after a permanent redirect. */
+  /** This user's traffic settings. A redirect to HTTPS updates them for all
+   *  later requests. */
   #request: TrafficRequest;
   /** This user's IP address outside the cluster. */
   readonly #source: string;
@@ -166,8 +167,8 @@ export class User {
     return { outcome: 'timeout', hops: [...tried.hops, late] };
   }
 
-  /** Passes the request to the chosen node, and returns the result that it
-   *  reports. */
+  /** Sends one HTTP request to the node at which it enters the cluster, and
+   *  returns the outcome and network path that the node reports. */
   *#hand(
     { node, host, port, balancer }: EntryPoint,
     luck: number,

@@ -20,8 +20,9 @@ import { formatted, unescaped } from './printf.ts';
 import { wholeText } from './read-lines.ts';
 import { optionsOf, valueOf } from './getopt.ts';
 
-/** The simulation treats a script as idle during a sleep longer than this. A
- *  shorter sleep counts as work in progress, unless it is inside a loop. */
+/** When the simulation decides whether the cluster is idle, a script's `sleep`
+ *  counts as work in progress unless it is longer than this or inside a
+ *  loop. */
 const IDLE_SLEEP_MS: Millis = 30_000;
 const UNITS: Readonly<Record<string, number>> = {
   s: 1, m: 60, h: 3_600, d: 86_400,
@@ -237,7 +238,8 @@ const pkill: Command = (shell, args) => {
   return tasks.length > 0 ? 0 : 1;
 };
 
-/** Builds a command node from literal arguments, with no shell expansion. */
+/** Builds the syntax tree of a shell command from literal arguments, which are
+ *  not expanded. */
 function plain(args: readonly string[]): Node {
   const words = args.map((text) =>
     [{ kind: 'text', text, quoted: true }] as const);

@@ -55,8 +55,9 @@ export class MachineDisk {
   #written: number;
   #isFull = false;
 
-  /** If `records` is given, the disk starts with the files that survived the
-   *  last crash. `size` is a resource quantity, such as '20Gi'. */
+  /** `records` is the storage that survives a node crash. If it is given, the
+   *  files saved there are restored. `size` is a resource quantity, such as
+   *  '20Gi'. */
   constructor(
     clock: Pick<Clock, 'date'>,
     records?: Disk,
@@ -115,9 +116,9 @@ export class MachineDisk {
     this.#keep(path, before?.mode ?? 0o644, at);
   }
 
-  /** Creates a new tree at `root`. Its entries default to the disk's creation
-   *  time, which avoids storing timestamps that are rarely read. `directories`
-   *  must list parents before children. */
+  /** Creates a container's root file system at `root`. To avoid storing rarely
+   *  read timestamps, its entries report the disk's creation time.
+   *  `directories` must list parents before children. */
   unpack(
     root: string,
     directories: readonly string[],
@@ -255,8 +256,8 @@ export class MachineDisk {
       this.makeDirectory(parentOf(change.link));
       return this.link(change.target, change.link, true);
     }
-    // Only volumes are persisted, so a path outside a volume may not exist when
-    // saved changes are replayed after a crash.
+    // This replays a saved removal or rename after a node crash. Its path may
+    // be missing, because containers' files outside volumes are not saved.
     const path = 'removed' in change ? change.removed : change.renamed;
     if (this.find(path) === undefined) return;
     if ('removed' in change) this.remove(path, true);

@@ -25,8 +25,8 @@ export interface ReachRequest
   extends Omit<Packet, 'source' | 'ip' | 'luck'> {
   /** A host name or IP address. */
   readonly host: string;
-  /** The random number for endpoint selection. If omitted, the container draws
-   *  one. */
+  /** A random number from 0 to 1 that kube-proxy's rules use to pick an
+   *  endpoint. If omitted, the container draws one. */
   readonly luck?: number;
 }
 
@@ -43,7 +43,7 @@ const TYPES = ['A', 'AAAA'] as const;
 export const LOOPBACK = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|::1)$/;
 
 /** Sends a request from a container. If there is no response, waits for the
- *  full timeout. If `isPatient` is true, name resolution first waits until
+ *  full timeout. If `isPatient` is true, waits after the DNS lookup until
  *  kube-proxy has had time to install the Service's rules. */
 export function* reach(
   machine: Machine,

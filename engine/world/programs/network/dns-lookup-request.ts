@@ -5,7 +5,8 @@
 
 import type { RecordType, Response } from '../../../machinery/dns/message.ts';
 
-/** Address of the component that resolves names. */
+/** The address of the simulated component that answers DNS lookups in a cluster
+ *  without DNS Pods. */
 export const NAMES = 'traffic';
 
 export interface LookUpRequest {

@@ -24,7 +24,8 @@ export class Firewall {
     this.#sockets = sockets;
   }
 
-  /** Handles the NetworkPolicy agent's `replace` call. */
+  /** Replaces all of the node's NetworkPolicy filters. The node's policy agent
+   *  calls this. */
   replace(filters: readonly PodFilter[]): null {
     this.#filters = new Map(filters.map((filter) => [filter.uid, filter]));
     return null;

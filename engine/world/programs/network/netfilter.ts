@@ -48,8 +48,8 @@ export class Netfilter {
     this.#nodeIP = nodeIP;
   }
 
-  /** Handles kube-proxy's `commit` call. The sender `by` may be learner code,
-   *  so the change is validated first. */
+  /** Applies a rule change sent by the kube-proxy named `by`. Validates it
+   *  first, because that kube-proxy may be a learner's code. */
   commit(change: unknown, by: string): boolean {
     if (!isRuleChange(change)) {
       throw new ApiError('BadRequest', 'the kernel cannot read these rules');

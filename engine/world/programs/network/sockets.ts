@@ -50,8 +50,8 @@ export class Sockets {
   connect(request: ConnectRequest): ConnectResult | Process<ConnectResult> {
     const sharing = this.at(request.ip);
     const found = listenerAmong(sharing, request);
-    // A sandbox with no listener refuses the connection. An unassigned address
-    // times out.
+    // With no listener on the port, the connection is refused if a Pod has this
+    // IP, and times out otherwise.
     if (found === undefined) {
       return { outcome: sharing.length > 0 ? 'refused' : 'timeout' };
     }
@@ -84,8 +84,8 @@ export class Sockets {
     const answered = found.servedBy?.ports.includes(port)
       ? yield* this.#served(found, packet) : yield* this.#work(found, packet);
     const { outcome, status, hops } = answered;
-    // A program that proxies the request adds its own steps to the trace, and
-    // reports the outcome there.
+    // If the container proxied the request, as an Ingress controller does, its
+    // own trace steps carry the outcome. Otherwise the 'arrives' step does.
     const end = hops.length > 0 || outcome === 'timeout' ? {}
       : defined({ outcome, status });
     return after([arrives({ pod, container, ...end })], {
@@ -104,8 +104,8 @@ export class Sockets {
     return isWhole ? { ...answer, hops: [] } : { outcome: 'reset', hops: [] };
   }
 
-  /** Delegates the request to the component on this node that implements the
-   *  container's program. */
+  /** Passes a request to the simulated component that implements the
+   *  container's server, such as CoreDNS or the Ingress controller. */
   *#served(container: Container, served: Packet): Process<Answered> {
     const { network, clock } = this.#ctx;
     const message: ServedMessage = { served, pod: container.spec.pod };

@@ -40,7 +40,8 @@ export class NetworkStack {
   readonly #ctx: StackContext;
   readonly #firewall: Firewall;
   readonly #host: SocketHost;
-  /** Network addresses at which this machine receives packets. */
+  /** The simulated network routes that lead to this node: one for its own IP,
+   *  and those for its Pods' IPs. */
   readonly #routes = new Set<string>();
 
   constructor(ctx: StackContext, host: SocketHost) {
@@ -129,8 +130,8 @@ export class NetworkStack {
       return yield* this.sockets.accept(sharing, packet);
     }
     if (this.#routes.has(routeTo(ip))) {
-      // An exiting container closes its connections, so existing clients see a
-      // close rather than a timeout.
+      // No Pod has this IP anymore. A new connection times out, but an existing
+      // one is reported as closed, because the container closed it on exit.
       return packet.standing === undefined ? this.#lost([], packet, 'no pod')
         : yield* this.sockets.accept([], packet);
     }

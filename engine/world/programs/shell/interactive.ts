@@ -19,9 +19,9 @@ import type { Node } from './tree.ts';
 const MISUSED = 2;
 const INTERRUPTED = 130;
 
-/** The number of commands entered in each container. Each command's tasks are
- *  tagged with the command's number, like a process group ID, so that Ctrl-C
- *  can find them. */
+/** The number of commands entered in each container's interactive shells. A
+ *  command's processes are tagged with its number, like a process group ID, so
+ *  that Ctrl-C can find them. */
 const linesTyped = new WeakMap<Container, number>();
 
 export class InteractiveShell {

@@ -8,13 +8,13 @@ import type { Streams } from '../program.ts';
 import type { Shell } from './shell.ts';
 
 const ROUND_MS: Millis = 1;
-/** How long each iteration takes once a loop has had no effect for a long time.
- *  Longer iterations mean fewer iterations to simulate. */
+/** The simulated time per iteration of a shell loop that appears to be spinning
+ *  without effect. Slowing it down leaves fewer iterations to simulate. */
 const IDLE_ROUND_MS: Millis = 1_000;
-/** A loop with no output or file changes runs at full speed for at least this
- *  many iterations. */
+/** A shell loop with no output or file changes is not slowed down until it has
+ *  run at least this many iterations. */
 const IDLE_ROUNDS_MAX = 1_000;
-/** A loop with no output or file changes runs at full speed for this many
+/** A shell loop with no output or file changes is not slowed down for this many
  *  iterations if it keeps changing variables, as many finite loops do. */
 const SILENT_ROUNDS_MAX = 100_000;
 
