@@ -40,9 +40,9 @@ type Failed = FailedCase<Script, CaseFault<RuleId>>;
 const SHARED = 'what your calls of runInformer share: the same story went well '
   + 'while it was the first and only one';
 
-/** Moves cases 0 and 1, which are the same long script, to the end. If only
- *  case 1 fails, the informer shares state between calls, which also explains
- *  every other failure. */
+/** Orders the failed test cases for the report. Cases 0 and 1 run the same long
+ *  script, so they go last. If only case 1 fails, the informer shares state
+ *  between calls, which also explains every other failure. */
 function inReportingOrder(failed: readonly Failed[]): Failed[] {
   const repeated = failed.filter(({ index }) => index < 2);
   if (repeated[0]?.index === 1) {
@@ -72,7 +72,8 @@ function faultsIn(
     }
     if (faults.some(({ endsScript }) => endsScript)) break;
     for (const rule of rulesAt(played)) proven.add(rule);
-    // An informer may relist here, but the script has no response to a list.
+    // Relisting is allowed at this step, but the test script has no list
+    // response to send, so grading of this script ends here.
     const hasListed = actions.some(([what]) => what === 'list');
     if (want.request === 'either' && hasListed) break;
   }
@@ -87,7 +88,8 @@ function faultsAt(played: PlayedStep): Fault[] {
   const thrown = thrownFault(played);
   if (thrown !== undefined) return [thrown];
   const kept = cacheFault(played) ?? handlerFault(played);
-  // The driver stopped recording at its limit, and may have missed the request.
+  // Without a final `holds` action the recording was truncated, so do not
+  // report a request or back-off as missing.
   if (kept !== undefined && !actions.some(([what]) => what === 'holds')) {
     return [kept];
   }
@@ -102,7 +104,8 @@ const NO_ANSWER: Fault = {
   look: 'what keeps it from waiting for the server',
 };
 
-/** The rules that require the informer to do something at this step. */
+/** Returns the rules that this step of a test script exercises. They count as
+ *  demonstrated if the informer handles the step correctly. */
 function rulesAt({ want }: PlayedStep): RuleId[] {
   const rules: RuleId[] = [];
   if (want.calls.length > 0) rules.push('cache-equals-store', 'reports-once');
@@ -114,7 +117,8 @@ function rulesAt({ want }: PlayedStep): RuleId[] {
   return rules;
 }
 
-/** Parses a transcript. The text comes from the sandbox and may be anything. */
+/** Parses the JSON record of an informer's actions in one test case. The text
+ *  comes from the learner's sandbox, so it may be malformed. */
 function transcriptIn(text: string): Transcript {
   try {
     const { at, deeds } = JSON.parse(text) as Transcript;

@@ -18,7 +18,8 @@ export type Action = readonly [what: string, ...about: string[]];
 export interface Transcript {
   /** The virtual time at which the script started, in milliseconds. */
   readonly at: number;
-  /** The actions at the start, and after each step that could be played. */
+  /** The informer's actions, grouped by step of the test script. The first
+   *  group holds its actions before any step. */
   readonly deeds: readonly (readonly Action[])[];
 }
 
@@ -27,8 +28,9 @@ export interface Transcript {
 export const ENTRY_SEPARATOR = ';';
 export const KEY_SEPARATOR = '=';
 
-/** These limits keep all transcripts within one ConfigMap. A correct informer
- *  stays far below them. */
+/** Size limits for the record of an informer's actions, so that the records of
+ *  all test cases fit in one ConfigMap. A correct informer stays far below
+ *  them. */
 export const TRANSCRIPT_MAX = 2_400;
 const ACTIONS_MAX = 12;
 const ENTRIES_MAX = 6;

@@ -17,8 +17,8 @@ import type { CustomInformerSpec } from '#kit';
 import { suite } from './cases.ts';
 import type { Event, Learner, ListWatch } from './contract.ts';
 
-/** The beginnings of log messages that the checks look for. In the log, each
- *  comes after the informer's name. */
+/** Prefixes of the log messages for a failed watch and for an informer that
+ *  exited. The grading checks search the log for them. */
 export const WATCH_FAILS = 'the watch fails with ';
 export const HAS_ENDED = 'runInformer has ended: ';
 
@@ -31,8 +31,9 @@ const PAUSE_MS = 500;
 
 export function harness(learner: Learner): Component {
   return (ctx) => {
-    // Only the grader sets this flag. A real cluster has no test cases, and
-    // this controller may not read nodes there.
+    // Only the grader sets the `exercise` flag. Skip the test cases otherwise:
+    // their runner reads Nodes, which this controller may not do in a real
+    // cluster.
     if (ctx.flags['exercise'] !== undefined) suite.serve(learner, ctx);
     const controller = ctx.name === 'deployment-controller'
       ? deploymentController : replicaSetController;

@@ -46,7 +46,8 @@ export type Script = readonly Step[];
  *  deletionTimestamp. */
 type Edit = 'spec' | 'version' | 'terminating';
 
-/** A small store that records what an informer would receive from it. */
+/** Builds a test script: a small fake object store that appends to `steps` each
+ *  response that an informer would receive from it. */
 class Builder {
   readonly steps: Step[] = [];
   readonly #states = new Map<Key, State>();
@@ -236,8 +237,8 @@ const LONG: readonly Move[] = [
   times(20, edit('version')),
 ];
 
-/** Versions start just below 10, to catch code that compares them as
- *  strings. */
+/** Builds a test script from store operations. resourceVersions start just
+ *  below 10, to catch code that compares them as strings. */
 function scriptOf(...moves: readonly Move[]): Script {
   const builder = new Builder(6);
   all(...moves)(builder);

@@ -27,7 +27,8 @@ export interface Expectation {
   /** The request that must come next. Undefined while a watch is open. */
   readonly request: 'list' | 'watch' | 'either' | undefined;
   readonly position: ResourceVersion;
-  /** The step that set `position`, the version to watch from. */
+  /** The script step (a list or a watch event) that last set `position`, the
+   *  resourceVersion to watch from. */
   readonly positionBy: Step | undefined;
 }
 
@@ -42,7 +43,8 @@ export interface Fault {
   readonly look: string;
   /** The method whose call was wrong or missing. */
   readonly call: string;
-  /** True if later steps would only show consequences of this fault. */
+  /** True if grading of the test script should stop here, because later steps
+   *  would only show consequences of this fault. */
   readonly endsScript: boolean;
 }
 

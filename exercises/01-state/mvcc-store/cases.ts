@@ -18,10 +18,11 @@ import type { Fault, RuleId } from './model.ts';
 
 type Create = () => MvccStore;
 
-/** The maximum number of store calls spent on shrinking one case. */
+/** The maximum number of store calls spent on reducing a failing test case to a
+ *  minimal one. */
 const SHRINK_CALLS_MAX = 4_000;
 const SEARCHES_MAX = 16;
-/** The maximum number of earlier calls shown in a message. */
+/** The maximum number of preceding store calls listed in a failure message. */
 const SHOWN_MAX = 8;
 export const ANSWER_MAX = 1_200;
 const NONE = Object.freeze([]);
@@ -78,14 +79,15 @@ export const suite = cases<Learner, Expected, CaseFault<RuleId>>({
   },
 });
 
-/** A fault, and the calls up to the one that reveals it. */
+/** A wrong answer from the learner's store, and the sequence of calls that
+ *  reproduces it. */
 interface Found {
   readonly fault: Fault;
   readonly calls: readonly Call[];
 }
 
-/** The digest of a case's correct answers. The grader computes it outside the
- *  sandbox, where the learner's code cannot interfere. */
+/** Returns a hash of the correct answers to a test case. The grader computes it
+ *  outside the sandbox, where the learner's code cannot interfere. */
 export function expectedOutput(create: Create, testCase: TestCase): string {
   return digestOf(modelAnswers(create, testCase));
 }
@@ -222,8 +224,9 @@ function describeHistory(
 ): string {
   const texts = calls.map((call, i) =>
     callText(call) + (wanted[i]!.refuses === undefined ? '' : ' (refused)'));
-  // Under this rule, later calls mutated an earlier answer, so the history
-  // includes the last call too.
+  // Normally the last call is the wrong one and is left out of the history. For
+  // 'answers-stay' it is included, because it may be the call that mutated an
+  // earlier result.
   const past = fault.rule === 'answers-stay' ? texts : texts.slice(0, -1);
   if (past.length === 0) return 'in a new store';
   const more = past.length - SHOWN_MAX;

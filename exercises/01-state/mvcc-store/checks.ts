@@ -27,9 +27,9 @@ export const checks = ruleChecks({
   'answers-stay': 'What the store has handed out stays as it was.',
 }, (run) => (suite.ranIn(run) ? suite.results(run) : evaluateCluster(run)));
 
-/** Finds the store's wrong answer that made etcd exit. A cluster run can fail a
- *  check but is never enough to pass one, because it exercises only part of
- *  each rule. */
+/** Grades a cluster run. The simulated etcd exits when the learner's store
+ *  answers incorrectly, so this looks for that exit in the log. A cluster run
+ *  can fail a check but never pass one, because it covers too little. */
 function evaluateCluster(run: Run): RuleResults<RuleId> {
   const says = run.of('says').filter(({ actor }) => actor === run.actor);
   const stop = says.find(({ text }) => text === UNLIKE_TWIN);

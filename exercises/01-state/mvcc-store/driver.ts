@@ -25,8 +25,8 @@ export type Call =
   }
   | { readonly call: 'changesSince' | 'compact'; readonly revision: Revision }
   | { readonly call: 'revision' }
-  /** Creates a second store and writes to it, which must not affect the
-   *  first. */
+  /** Creates a second store and writes to it, to test that stores share no
+   *  state. */
   | { readonly call: 'createStore' };
 
 export interface Answer {
@@ -50,8 +50,8 @@ export class StoreDriver {
   readonly #hasCounters: boolean;
   #store: MvccStore | undefined;
 
-  /** `hasCounters` says whether copied answers include `createRevision` and
-   *  `version`. */
+  /** `create` returns the store under test. If `hasCounters` is false,
+   *  `createRevision` and `version` are left out of the recorded results. */
   constructor(create: () => MvccStore, hasCounters = true) {
     this.#create = create;
     this.#hasCounters = hasCounters;
@@ -115,7 +115,8 @@ const VERSION: readonly Field[] =
   ['key', 'value', 'modRevision', 'createRevision', 'version'];
 const COUNTERS: readonly Field[] = ['createRevision', 'version'];
 const CHANGE: readonly Field[] = ['revision', 'key', 'now', 'before'];
-/** Depth of the deepest field: `results[0].found[0].key`. */
+/** How deep a store's result is copied. The deepest valid field is
+ *  `results[0].found[0].key`. */
 const DEPTH_MAX = 5;
 
 /** A placeholder for a value that contract.ts does not allow. `is` describes

@@ -23,8 +23,8 @@ export function harness(learner: Learner): Component {
       etcdWithStore(() => checkedStore(learner, ctx))(ctx);
       return;
     }
-    // The test results are stored in the cluster, so its etcd must not depend
-    // on the learner's store.
+    // This run executes the test cases. Their results are saved in the cluster,
+    // so run etcd on the built-in store instead of the learner's.
     etcdWithOwnStore(ctx);
     suite.start(learner, ctx);
   };

@@ -17,8 +17,8 @@ export interface TestCase {
   readonly calls: readonly Call[];
 }
 
-/** The number of cases per check. The total must stay below 500, because the
- *  shared test runner can store at most 500 distinct outputs. */
+/** The number of test cases per check. The total must stay below 500, because
+ *  the grader can store at most 500 distinct outputs. */
 const EACH = 56;
 
 const PLAIN: readonly EtcdKey[] = ['a', 'b', 'c', 'd'];
@@ -108,7 +108,8 @@ function* longCases(model: () => MvccStore): Generator<TestCase> {
   yield worn.ended();
 }
 
-/** Generates the calls of one case, and applies its writes to the model. */
+/** Generates the random store calls of one test case. It applies the writes to
+ *  a reference store (`model`) to know which keys and revisions exist. */
 class CaseBuilder {
   keys = PLAIN;
   hasOddValues = false;
@@ -159,7 +160,8 @@ class CaseBuilder {
     for (let n = this.#below(3); n > 0; n -= 1) this.ask(this.#read());
   }
 
-  /** Finishes the case by reading everything that its check covers. */
+  /** Appends final reads of the store's contents and history, and returns the
+   *  finished test case. */
   ended(): TestCase {
     const { revision } = this.#model;
     const all = this.#uses('ranges-in-order') ? [{ from: '', to: this.#end }]

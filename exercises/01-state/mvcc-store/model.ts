@@ -32,9 +32,9 @@ const LOOKS: Readonly<Record<RuleId, string>> = {
   'answers-stay': 'an object or a list that you hand out and keep, too',
 };
 
-/** The fault to report when an output is wrong but the harness found no fault.
- *  This happens only if the learner's file has tampered with something that the
- *  harness uses. */
+/** The fallback failure for a test case whose output is wrong although no
+ *  single store call was. This happens only if the learner's code has tampered
+ *  with something that the test harness uses. */
 export const UNEXPLAINED: Fault = {
   rule: 'answers-stay',
   expected: 'the answers of etcd\'s own store',
@@ -53,7 +53,8 @@ export function failureOf(
   };
 }
 
-/** Returns undefined if both answers are the same. */
+/** Describes how the learner's answer to a store call (`given`) differs from
+ *  the correct one (`wanted`). Returns undefined if they match. */
 export function faultIn(
   call: Call, wanted: Answer, given: Answer,
 ): Fault | undefined {

@@ -18,8 +18,9 @@ function outcome(failure: Failure | undefined, isWitness: boolean): Outcome {
   return failure === undefined ? pass(isWitness) : fail(failure);
 }
 
-/** Fails at the earliest request that breaks the rule. The run counts as
- *  evidence for the rule only if `shows` is true for some finished call. */
+/** Checks one retry rule against every call of `addPassenger`, and fails at the
+ *  earliest violation. `shows` tells whether a finished call exercised the
+ *  rule; if none did, this run does not count toward passing. */
 function checkRetries(
   run: Run, rule: RuleId, shows: (call: Invocation) => boolean,
 ): Outcome {
@@ -155,7 +156,8 @@ function otherChange(run: Run): Failure | undefined {
     }
     const before = fieldsOf(configMapOf(entry.before));
     const after = fieldsOf(configMapOf(entry.after));
-    // Prefer the shortest path, which gives the simplest message.
+    // Find a field that the write changed. Prefer the shortest field path,
+    // which gives the simplest failure message.
     const name = [...before.keys(), ...after.keys()]
       .toSorted((a, b) => a.length - b.length)
       .find((each) => before.get(each) !== after.get(each));
@@ -216,7 +218,8 @@ function textOf({ isWrite, code }: Exchange): string {
   return `${isWrite ? 'write' : 'read'} ${code}`;
 }
 
-/** Fails unless the learner's requests include the recorded ones, in order. */
+/** Fails unless the learner's requests include those in `RECORDED` (a read, a
+ *  successful write and a conflicting write), in that order. */
 function recordingMismatch(run: Run): Failure | undefined {
   const steps = stepsIn(run);
   const version = steps[0]?.version;

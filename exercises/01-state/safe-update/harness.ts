@@ -10,8 +10,8 @@ import { describeThrown } from '#kit';
 import type { ConfigMaps, Learner } from './contract.ts';
 import { LINES, NAMESPACE, versionIn } from './messages.ts';
 
-/** The largest group of passengers, so that a typo cannot flood a real
- *  cluster. */
+/** The most passengers that may arrive at once. Each causes API requests, so
+ *  the cap keeps a typo from flooding a real cluster. */
 const GROUP_MAX = 20;
 
 /** To make three passengers arrive, create a ConfigMap with `arriving: '3'` in
@@ -27,7 +27,8 @@ export function harness(learner: Learner): Component {
     };
     const groups = ctx.informer(configmaps, { namespace: NAMESPACE });
     ctx.spawn('arrivals', function* () {
-      // Ignore groups that were created before this process started.
+      // Each new ConfigMap announces a group of passengers. Ignore those that
+      // existed before this process started.
       yield* groups.synced;
       const before = new Set(groups.list().map(({ metadata }) => metadata.uid));
       groups.onAdd(({ metadata, data = {} }) => {

@@ -15,14 +15,16 @@ export interface Fault extends Failure {
 
 export const TRIES = 5;
 const FIRST_WAIT_MS = 10;
-/** The tolerance for "at once", and for rounding errors in waits. */
+/** The tolerance when checking how long the learner's code waited. A shorter
+ *  delay counts as no wait at all. */
 const INSTANT_MS = 0.01;
 /** A call that has sent nothing for this long is considered stuck. An
  *  unanswered request appears in the event log only when it times out, after 30
  *  s. */
 const SILENCE_MS = 31_000;
 
-/** What a call did after its last response. */
+/** What a call of `addPassenger` did next after an API response: read, write,
+ *  finish or nothing. */
 interface Next {
   readonly kind: 'read' | 'write' | 'end' | 'nothing';
   readonly at: Millis;
@@ -83,8 +85,8 @@ function afterEnd({ by, entry, at }: Step): Fault {
   };
 }
 
-/** Checks the action `next`. `gap` is the time between the response to the
- *  request `last` and that action. */
+/** Returns the retry rule broken by `next`, the action that followed the
+ *  response to the request `last`. `gap` is the delay between the two. */
 function violationIn(
   last: Step | undefined, next: Next, gap: Millis, conflicts: number,
 ): Violation | undefined {

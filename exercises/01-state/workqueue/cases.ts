@@ -74,8 +74,8 @@ async function runAll(
     if (count % BATCH === 0) results.push([]);
     const result = await runCase(learner, testCase);
     results.at(-1)!.push(result);
-    // Stop here, because each later case would take a long time to hit the same
-    // timer limit.
+    // The queue sets timers endlessly. Skip the remaining test cases, because
+    // each would take a long time to hit the same limit.
     if (result.trouble?.[1] === ENDLESS_TIMERS) break;
     count += 1;
     if (count % TURN === 0) await ctx.clock.sleep(0);
@@ -114,7 +114,8 @@ function reported(failed: readonly Failed[], proven: Set<RuleId>): Failed[] {
       if (BASIC_RULES.includes(rule)) {
         return [{ ...each, fault: { ...fault, rule: 'no-wish-lost' } }];
       }
-      // Shared timers or failure counts affect only the cases that use timers.
+      // State shared between queues here involves only timers or failure
+      // counts, so record the failure and keep grading the other rules.
       found.set(rule, { ...each, fault });
       continue;
     }

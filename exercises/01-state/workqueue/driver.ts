@@ -13,8 +13,8 @@ export const ENDLESS_TIMERS = 'timers without end';
 /** The clock's initial time. Starting at 0 would hide code that confuses
  *  timestamps with durations. */
 const BEGIN: Millis = 7_000;
-/** The queue is considered idle after this many microtasks without a
- *  handout. */
+/** The queue under test is considered idle after this many microtasks in which
+ *  no worker received a key. */
 const QUIET_TICKS = 24;
 const TIMERS_MAX = 20_000;
 const KEY_MAX = 30;

@@ -12,8 +12,8 @@ import { VIOLATIONS } from './messages.ts';
 
 export function harness(learner: Learner): Component {
   return (ctx) => {
-    // Only the grader runs test cases, so `clusterwright attach` needs no
-    // permission to read nodes.
+    // Only the grader runs the test cases. Their runner reads Nodes, a
+    // permission that `clusterwright attach` should not need in a real cluster.
     if (ctx.flags['exercise'] !== undefined) suite.serve(learner, ctx);
     controllerOnQueues((clock) =>
       guarded(learner.createQueue(clock), ctx))(ctx);

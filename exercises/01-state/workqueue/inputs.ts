@@ -94,8 +94,8 @@ function* shortScripts(): Generator<Step[]> {
   }
 }
 
-/** Makes two or three calls at one instant, starting from each kind of
- *  state. */
+/** Yields test scripts that bring the queue into a typical state and then make
+ *  two or three calls without awaiting in between. */
 function* bursts(): Generator<Step[]> {
   const a = add('A');
   for (const made of [
@@ -126,7 +126,7 @@ function* longScripts(): Generator<Step[]> {
     ...script(add('A'), GET), { calls: times(50, () => add('A')) },
     ...emptying(['A']),
   ];
-  // The passing of time changes nothing, however long a key or a worker waits.
+  // Tests that keys and waiting workers never time out.
   yield [
     ...script(GET, LONG_MS, add('A'), add('A'), add('B'), LONG_MS, GET, GET,
       LONG_MS),
@@ -183,7 +183,8 @@ function* failures(): Generator<Step[]> {
     yield [...begin, ...rounds(count), ...round(after('A', 7)), ...rounds(1)];
     yield [...begin, ...rounds(count), ...script(GET, fail('B'), LONG_MS)];
   }
-  // Bit shifts wrap at 32, and powers of two overflow at an exponent of 1024.
+  // Fail one key many times to catch overflow in the back-off: bit shifts wrap
+  // at 32, and powers of two overflow at an exponent of 1024.
   for (const count of [...times(20, (i) => i + 1), 29, 30, 31, 32, 64, 1_100]) {
     yield [...begin, ...round(...times(count, () => fail('A'))), ...rounds(1)];
   }

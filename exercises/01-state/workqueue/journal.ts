@@ -16,8 +16,8 @@ const EXPECTED: Readonly<Record<keyof typeof VIOLATIONS, string>> = {
 };
 
 const FAILED = /: (\S+) requeued after error: /;
-/** One key cannot fail this often within a second unless something else adds it
- *  again, because the back-offs in between add up to more than 5 s. */
+/** This many failed syncs of one key within a second prove that the queue is
+ *  not backing off: correct delays would add up to more than 5 s. */
 const RETRIES_MAX = 12;
 
 export function evaluateRun(run: Run): RuleResults<RuleId> {
@@ -34,13 +34,13 @@ export function evaluateRun(run: Run): RuleResults<RuleId> {
   }
   const rapid = rapidRetries(run);
   if (rapid !== undefined) failures.set('failures-slow-down', rapid);
-  // If the harness withheld a key, work is left undone anyway, so do not report
-  // that as a second failure.
+  // Look for unconverged ReplicaSets only if nothing else failed, because an
+  // earlier queue bug would leave them unconverged anyway.
   const [rule, undone] = failures.size > 0 ? [] : workUndone(run) ?? [];
   if (rule !== undefined) failures.set(rule, undone!);
   const hasWorked = storedIn(run, 'pods').some(({ by }) => by === run.actor);
-  // A cluster run covers too little to count as evidence for the other checks.
-  // Only the test cases do.
+  // A cluster run can only show that added keys reach a worker. The other
+  // checks must be passed through the test cases.
   return { failures, proven: new Set(hasWorked ? ['no-wish-lost'] : []) };
 }
 

@@ -123,8 +123,8 @@ export interface Divergence {
   /** The steps up to the point where the queue and the model diverged. A final
    *  wait is cut off at that point. */
   readonly played: readonly Played[];
-  /** The model's state after the instant of the divergence, including the keys
-   *  that the model handed out. */
+  /** The reference queue's state at the point where the learner's queue
+   *  differed, including the keys that workers should have received. */
   readonly wanted: State;
   readonly got: readonly (Key | null)[];
   /** Keys that the learner's workers still held from earlier instants. */

@@ -76,8 +76,8 @@ function nameOf(differences: readonly Difference[]): string {
   return differences.map(({ words }) => words).join('; ');
 }
 
-/** Whether a simpler case, with one of these differences left out, already
- *  failed. */
+/** Whether the filter already failed a simpler test case: the same Pod and node
+ *  with one of the `differences` from the baseline removed. */
 function hasSimplerFailure(
   { differences }: Input, wrong: ReadonlySet<string>,
 ): boolean {

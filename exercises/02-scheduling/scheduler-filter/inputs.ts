@@ -39,12 +39,13 @@ function cpu(amount: string, more?: Partial<v1.Container>): v1.Container {
   return requesting({ cpu: amount }, more);
 }
 
-/** The baseline node has 4 cpu, of which 3 are already requested. */
+/** A Pod that does not fit: the default test node has 4 cpu, of which 3 are
+ *  already requested. */
 const TOO_BIG: Difference =
   { words: '2 cpu', pod: { containers: [cpu('2')] } };
 
-/** The baseline Pod requests the 1 cpu that is left. The node also has 8Gi of
- *  memory and one example.com/gpu. */
+/** Variations of the test Pod's requests. By default it requests the 1 cpu left
+ *  on the test node, which also has 8Gi of memory and one example.com/gpu. */
 const REQUESTS: readonly Difference[] = [
   TOO_BIG,
   { words: 'no requests', pod: { containers: [{ name: 'main' }] } },
@@ -96,7 +97,8 @@ const REQUESTS: readonly Difference[] = [
   },
 ];
 
-/** The node's labels are disk=fast and zone=a. */
+/** Variations of the test Pod's nodeSelector. The test node's labels are
+ *  disk=fast and zone=a. */
 const SELECTORS: readonly Difference[] = [
   { words: 'nodeSelector disk=fast', pod: { nodeSelector: { disk: 'fast' } } },
   { words: 'nodeSelector disk=slow', pod: { nodeSelector: { disk: 'slow' } } },
@@ -271,8 +273,9 @@ export interface Input {
   readonly differences: readonly Difference[];
 }
 
-/** Differences are combined in pairs, because two filters can reject the same
- *  Pod, and one field can cancel out another. */
+/** How many fields a test case changes from the baseline Pod and node. Pairs
+ *  matter because two filters can reject the same Pod, and one field can cancel
+ *  out another. */
 const MAX_DIFFERENCES = 2;
 
 /** All inputs in a fixed order, simplest first. In the second half, the Pod is

@@ -25,8 +25,8 @@ export const suite = cases<Learner, Input, CaseFault<RuleId>>({
     }
     return broken.has(fault.rule) ? undefined : {
       ...fault, expected: `${fault.expected} for ${describeInput(input)}`,
-      // For a Pod that must never preempt, examining nodes at all is the
-      // mistake, so point at the line that examined them.
+      // For a Pod with `preemptionPolicy: Never`, examining nodes at all is the
+      // mistake, so the failure points at the learner's line that did so.
       isOrder: fault.rule === 'never-means-never',
     };
   },
@@ -65,7 +65,8 @@ function parseOutput(
   return { nodeName, victims };
 }
 
-/** The rules that the code had to implement to get this correct result. */
+/** Returns the preemption rules that a correct result for this input
+ *  demonstrates, so that the learner gets credit for them. */
 function provenBy(
   { pod, on }: Input, chosen: Preemption | 'odd' | undefined,
 ): RuleId[] {

@@ -7,8 +7,8 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'keep-one';
-/** Seconds to wait at the end. Two requests in a row may get lost, and each
- *  times out after 30 s. */
+/** Seconds that each scenario keeps running after its last step. Two requests
+ *  in a row may get lost, and each times out after 30 s. */
 const REST = 75;
 
 const at = fc.integer({ min: 1, max: 60 });

@@ -97,7 +97,8 @@ export function waitFault({ want, actions }: PlayedStep): Fault | undefined {
   if (count > 1) {
     return fault('you back off again', 'how many lines wait for one failure');
   }
-  // An informer that sends no further request breaks a different rule.
+  // Report nothing if the informer finished backing off before its next
+  // request, or sent no request (which another rule reports).
   if (asks < 0 || words.slice(0, asks).includes('rested')) return undefined;
   return count === 0
     ? fault(`you ${words[asks]} at once`, 'each way in which a request fails')

@@ -7,7 +7,8 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'replicaset-controller';
-/** Seconds to wait at the end, enough for the back-offs after all failures. */
+/** Seconds that each scenario keeps running after its last step, enough for the
+ *  informer's back-offs to finish. */
 const REST = 130;
 
 const at = fc.integer({ min: 4, max: 40 });

@@ -7,11 +7,12 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'turnstile';
-/** Seconds to wait at the end, enough for a lost request to time out and for
- *  five slow attempts. */
+/** Seconds that each scenario keeps running after its last step, enough for a
+ *  lost request to time out and for five slow attempts. */
 const REST = 40;
 
-/** Multiples of a quarter second, so that events often coincide. */
+/** The time of a scenario step, in multiples of a quarter second so that steps
+ *  often coincide. */
 const at = fc.integer({ min: 4, max: 24 }).map((quarters) => quarters / 4);
 
 const group = fc.record({

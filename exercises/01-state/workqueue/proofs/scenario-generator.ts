@@ -7,12 +7,12 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'replicaset-controller';
-/** Seconds to wait at the end, enough for the longest back-off and for Pods to
- *  start and become available. */
+/** Seconds that each scenario keeps running after its last step, enough for the
+ *  longest back-off and for Pods to become available. */
 const REST = 40;
 
-/** Multiples of a quarter second, so that changes arrive while a worker is
- *  busy. */
+/** The time of a scenario step, in multiples of a quarter second so that
+ *  changes arrive while a worker is busy. */
 const at = fc.integer({ min: 4, max: 32 }).map((quarters) => quarters / 4);
 
 const change = fc.oneof(

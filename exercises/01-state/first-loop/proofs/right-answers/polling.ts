@@ -1,5 +1,5 @@
-// Starts its own loop on the first call. The loop polls three times a second,
-// regardless of later calls.
+// Starts a background loop on the first call of `keepOne`. The loop checks
+// three times a second that the Pod exists, so later calls do nothing.
 
 import { isNotFound, keyOf } from '#engine';
 import type { ComponentContext, v1 } from '#engine';

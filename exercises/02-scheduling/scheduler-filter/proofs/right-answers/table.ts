@@ -1,4 +1,5 @@
-// A table of predicates, each with its reason, in the order of the task.
+// Implements the filter as a table of predicates, each with its rejection
+// reason, in the order that the exercise specifies.
 
 import type { v1 } from '#engine';
 import {
