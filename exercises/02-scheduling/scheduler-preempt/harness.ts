@@ -19,7 +19,8 @@ const EARLIER = ['scheduler-filter', 'scheduler-score', 'scheduler-queue'];
 
 export function harness(learner: Learner): Component {
   return (ctx) => {
-    // The previous stage's harness runs the scenarios of all earlier stages.
+    // When an earlier scheduler exercise is graded again, use the
+    // scheduler-queue harness, which handles all of them.
     const isEarlier = EARLIER.includes(ctx.flags['exercise'] ?? '');
     if (isEarlier) return schedulerQueue(learner)(ctx);
     suite.serve(learner, ctx);

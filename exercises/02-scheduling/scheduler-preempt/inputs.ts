@@ -42,7 +42,8 @@ const TAINT: Partial<FullNode> = {
   words: 'for others',
 };
 
-/** Nodes that differ in a single criterion for comparing victims. */
+/** Full test nodes that differ in only one of the criteria by which preemption
+ *  compares nodes, such as the victims' priority or age. */
 const PLAIN: readonly FullNode[] = [
   full(pod(10, 4)),
   full(pod(20, 4)),
@@ -87,7 +88,8 @@ const OTHERS: readonly FullNode[] = [
   full(pod(0, 4)),
 ];
 
-/** Nodes with Pods that a budget covers. */
+/** Test nodes whose Pods are covered by a PodDisruptionBudget, and two without
+ *  such Pods for comparison. */
 const COVERED: readonly FullNode[] = [
   full(pod(10, 4, { isCovered: true })),
   full(pod(10, 2, { isCovered: true }), pod(20)),
@@ -112,12 +114,14 @@ export interface Input {
   readonly pod: v1.Pod;
   readonly on: readonly NodeInfo[];
   readonly budgets: readonly policyv1.PodDisruptionBudget[];
-  /** The descriptions from which the Pod and the nodes were built. */
+  /** The compact descriptions from which this test case's pending Pod and nodes
+   *  were built, used in failure messages. */
   readonly waits: PendingPod;
   readonly nodes: readonly FullNode[];
 }
 
-/** Describes the Pod that fits nowhere. */
+/** The test case's pending Pod, which fits on no node and so triggers
+ *  preemption. */
 interface PendingPod {
   readonly cpu: number;
   readonly neverPreempts?: true;
@@ -222,8 +226,8 @@ function existingPodOf(
   }, isCovered ? { app: 'web' } : {});
 }
 
-/** UIDs are unique although names repeat, so code that caches by UID does not
- *  mix up test cases. */
+/** Builds a Pod for test case `number`. UIDs are unique although names repeat,
+ *  so code that caches by UID does not mix up test cases. */
 function podOf(
   name: string, number: number, spec: v1.PodSpec, status: v1.PodStatus,
   labels: Readonly<Record<string, string>> = {},

@@ -34,7 +34,8 @@ export interface Decision {
   readonly at: Millis;
   readonly entry: EntryOf<'says'>;
   readonly pod: Key;
-  /** Undefined if no Pod is to be evicted. */
+  /** The node and victims that the scheduler chose, or undefined if it decided
+   *  not to preempt. */
   readonly loss: Eviction | undefined;
 }
 

@@ -111,8 +111,8 @@ const LOOK: Readonly<Record<typeof RULES[number], string>> = {
   start: 'who has run longer',
 };
 
-/** Compares two cost vectors. If `one` is worse, returns the index of the
- *  criterion that decides. */
+/** Compares the costs of two preemptions, criterion by criterion. If `one` is
+ *  worse, returns the index of the first criterion that differs. */
 function firstWorse(
   one: readonly number[], other: readonly number[],
 ): number | undefined {

@@ -14,7 +14,8 @@ import {
 } from './journal.ts';
 import type { Bind, Period, Snapshot } from './journal.ts';
 
-/** The time allowed to notice a change, decide and send a request. */
+/** The time that the learner's scheduler gets to notice a change, decide and
+ *  send a request. */
 const PATIENCE_MS: Millis = 2_000;
 
 const ownPodsOnly: Check = {
@@ -55,7 +56,8 @@ function knownReasonToIgnore(
     entry.key === key && entry.at / 1000 <= at);
   const known = states.findLastIndex((entry) =>
     isKnown(run, entry.at / 1000, at));
-  // Binding a Pod twice because of a slow watch does no harm.
+  // If this scheduler bound the Pod itself, accept further writes: a second
+  // bind caused by a slow watch does no harm.
   const isOwnBind = states.some(({ subresource, by }) =>
     subresource === 'binding' && by === run.actor);
   if (isOwnBind) return undefined;
@@ -92,14 +94,15 @@ function rankText(first: v1.Pod, other: v1.Pod): string {
     : `priority ${mine} instead of ${theirs}`;
 }
 
-/** The other pending Pods that also fit the node and were not backing off. */
+/** Returns the pending Pods that competed with this bind: they also fit its
+ *  node and were not backing off. */
 function rivalsOf(run: Run, { pod, nodeName, from }: Bind): readonly v1.Pod[] {
   if (pod === undefined) return [];
   const before = snapshotsIn(run).findLast(({ at }) => at < from);
   return (before?.waiting ?? []).filter((each) => {
     const since = freeSince(run, each.pod, from);
-    // A Pod that has waited `PATIENCE_MS` or longer is reported as late, not as
-    // out of order.
+    // Skip Pods that have waited `PATIENCE_MS` or longer. Another check reports
+    // them as scheduled late.
     return !isSame(each.pod, pod) && each.feasible.includes(nodeName)
       && from - since < PATIENCE_MS
       && isKnown(run, createdAt(run, each.pod), from)
@@ -114,12 +117,13 @@ function freeSince(run: Run, pod: v1.Pod, at: Millis): Millis {
     isSame(each.pod, pod) && each.from <= at)?.from ?? at;
 }
 
-/** Whether `other` should have been bound before this bind's Pod, and was not
- *  bound soon afterward either. */
+/** Whether the scheduler bound a Pod out of order: `other` has a higher
+ *  priority or is older, yet was not bound first or soon afterward. */
 function isPassedOver(run: Run, { pod, from }: Bind, other: v1.Pod): boolean {
   const [mine = 0, theirs = 0] = [pod!.spec.priority, other.spec.priority];
   const created = createdAt(run, pod!);
-  // A restarted scheduler sees all pending Pods at once, so age is ignored.
+  // Compare the Pods' ages only if the scheduler did not restart in between,
+  // because after a restart it sees all pending Pods at once.
   const isOlder = createdAt(run, other) <= created - 1_000
     && !run.begins.some((begin) => begin > created && begin <= from);
   if (theirs < mine || (theirs === mine && !isOlder)) return false;
@@ -242,8 +246,8 @@ function latestFor(run: Run, { pod, from }: Period): Millis {
   const attempt = nextAttempt(run, pod, from);
   const { latest } = postponed(run, dueBy(run, attempt, PATIENCE_MS),
     { since: from, ms: PATIENCE_MS, requests: podWritesIn(run) });
-  // The scheduler may first wait for a status write to finish, or for the bind
-  // of a deleted Pod. Either wait extends the deadline.
+  // Extend the deadline for binding this Pod if the scheduler may still be
+  // waiting for a status write, or for the bind of a deleted Pod.
   const ends = [
     ...podWritesIn(run).map(({ sentAt, at }) =>
       ({ begun: sentAt / 1000, to: at / 1000 })),

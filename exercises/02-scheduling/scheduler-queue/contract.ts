@@ -9,8 +9,8 @@ import type { Filter, Score, Scores } from '../scheduler-score/contract.ts';
 
 export * from '../scheduler-score/contract.ts';
 
-/** Returns a copy of the Pod in which missing requests are filled in with the
- *  defaults in `UNSAID`. */
+/** Returns a copy of the Pod in which missing cpu and memory requests are
+ *  filled in with the scheduler's defaults for scoring (`UNSAID`). */
 export function withUnsaid(pod: v1.Pod): v1.Pod {
   const asking = (container: v1.Container): v1.Container => {
     const { resources } = container;

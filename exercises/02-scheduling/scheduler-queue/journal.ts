@@ -20,8 +20,8 @@ export interface Bind {
   readonly pod: v1.Pod | undefined;
   readonly nodeName: NodeName;
   readonly from: Millis;
-  /** When the response arrived, or the request timed out, or the scheduler
-   *  restarted. */
+  /** When the bind stopped being in flight: its response arrived, it timed out,
+   *  or the scheduler restarted. */
   readonly to: Millis;
   readonly isRefused: boolean;
   readonly entry: RequestEntry;

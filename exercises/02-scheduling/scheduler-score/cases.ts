@@ -20,7 +20,8 @@ export const suite = cases<Learner, Input>({
   inputs,
   describe: describeInput,
   run(learner, { plugin, pod, feasible }) {
-    // Read the names first, because the learner's code may sort the nodes.
+    // Save the node names before calling the learner's `scores`, which may sort
+    // `feasible` in place.
     const names = feasible.map(({ node }) => node.metadata.name);
     const given: unknown = learner.scores(pod, feasible);
     if (!(given instanceof Map)) return describeMissing(given) ?? 'no Map';
@@ -84,8 +85,8 @@ function brokenBy(
   return isLevel && new Set(given).size === 1 ? [] : [CHECK[plugin]];
 }
 
-/** Accepts rounding in either direction, which makes no practical difference.
- *  Only NodeResourcesFit must be rounded down. */
+/** Whether the learner's score matches the correct one. Rounding in either
+ *  direction is accepted, except that NodeResourcesFit must be rounded down. */
 function isNear(output: number, { exact, right }: Score, plugin: Plugin) {
   return output === right || (plugin === 'NodeResourcesFit'
     ? output === Math.floor(exact) : Math.abs(output - exact) < 1);

@@ -75,8 +75,8 @@ const picksABestNode: Check = {
   },
 };
 
-/** The tolerance for totals, which depend a little on how scores are
- *  rounded. */
+/** How far the chosen node's total score may be below the best, because correct
+ *  solutions round scores differently. */
 const ROUNDING = 3;
 
 function isHighest(

@@ -15,8 +15,8 @@ export interface Input {
   readonly feasible: readonly NodeInfo[];
   readonly podVariant: PodVariant;
   readonly nodeVariants: readonly NodeVariant[];
-  /** True if this is the first input, repeated at the end to check that the
-   *  result stays the same. */
+  /** True for the repeat of the first test case, which runs last to check that
+   *  `scores` returns the same result again. */
   readonly isAgain: boolean;
 }
 
@@ -37,8 +37,8 @@ export function* inputs(): Generator<Input> {
 type Chosen = { readonly pod: PodVariant }
   | { readonly at: number; readonly node: NodeVariant };
 
-/** The variants to combine: one list for the Pod, and one per node that
- *  varies. */
+/** Returns the lists of variants that test cases are combined from: one for the
+ *  Pod, and one for each node that varies. */
 function listsOf({ pods, nodes, most }: CaseGroup): Chosen[][] {
   return [
     pods.slice(1).map((pod) => ({ pod })),

@@ -12,8 +12,8 @@ import type { NodeInfo } from './contract.ts';
 import { rightScores, siblingsOn, totalOf } from './model.ts';
 
 export interface Choice extends Bind {
-  /** The nodes that the Pod fit, at the time of the bind and a moment
-   *  earlier. */
+  /** Two lists of the nodes that the Pod fit: at the time of the bind, and
+   *  slightly earlier, in case the scheduler's cache was stale. */
   readonly views: readonly (readonly NodeInfo[])[];
 }
 

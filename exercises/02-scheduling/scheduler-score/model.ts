@@ -115,7 +115,8 @@ function leastAllocated({ node, pods }: NodeInfo, pod: v1.Pod): Score {
 
 const requestsBySpec = new WeakMap<v1.PodSpec, Amounts>();
 
-/** The Pod's total requests, with defaults for containers that specify none. */
+/** The Pod's total requests, with the scheduler's scoring defaults for
+ *  containers that specify none. */
 function requestsOf(pod: v1.Pod): Amounts {
   let counted = requestsBySpec.get(pod.spec);
   if (counted === undefined) {

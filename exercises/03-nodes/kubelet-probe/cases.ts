@@ -22,8 +22,8 @@ export const suite = cases<Learner, Script, CaseFault<RuleId>>({
       ...fault,
       expected: `${fault.expected}, for ${script.description}`,
       happened: trace.error ?? `the container has noted: ${fault.happened}`,
-      // This time is relative to the end of the scripts, which is when the
-      // outputs are stored. `resultsIn` makes it absolute.
+      // The time of the wrong call, relative to the end of the test run.
+      // `resultsIn` converts it to absolute simulation time.
       step: {
         call, at: (script.bornAt + when + SLACK / 2 - RUN_SECONDS) * 1_000,
       },
@@ -44,7 +44,8 @@ export function resultsIn(run: Run): RuleResults<RuleId> {
   };
 }
 
-/** The inverse of `FakeContainer.toString`. */
+/** Parses a test case's output (see `FakeContainer` in driver.ts) into the
+ *  probes that the loop ran and the results that it reported. */
 function parseTrace(text: string): Trace {
   if (text.startsWith(THREW)) {
     return {

@@ -7,7 +7,8 @@ import type { Learner, ProbeResult, Target } from './contract.ts';
 import { outcomeAt, RUN_SECONDS, scripts } from './inputs.ts';
 import type { Script } from './inputs.ts';
 
-/** Runs all scripts at once, each with its own loop. */
+/** Runs all test scripts concurrently, each with its own fake container and its
+ *  own call of the learner's `probeLoop`. */
 export function* runScripts(
   learner: Learner, ctx: ComponentContext,
 ): Process<FakeContainer[]> {
@@ -30,8 +31,8 @@ export function* runScripts(
   return containers;
 }
 
-/** The limit on reads of `isOver` per second. A loop that sleeps never gets
- *  near this limit. */
+/** How often a probe loop may read `target.isOver` per second before it counts
+ *  as a busy loop. */
 const READS_MAX = 100;
 
 /** Wraps a target so that it throws if the probe loop never pauses, which
@@ -99,7 +100,8 @@ class FakeContainer implements Target {
 
   tell(result: ProbeResult): void {
     const letter = result === 'success' ? 's' : 'f';
-    // Reporting the same result again has no effect.
+    // Record only changes in the reported probe result, because the kubelet
+    // ignores repeats.
     if (this.#told.at(-1)?.[0] === letter) return;
     this.#told.push(`${letter}${Math.round(this.#now)}`);
   }

@@ -23,7 +23,7 @@ export interface Script {
   readonly description: string;
 }
 
-/** How long the scripts run. */
+/** How long the probe test scripts run, in simulated seconds. */
 export const RUN_SECONDS = 92;
 
 interface ScriptOptions

@@ -10,13 +10,15 @@ export type RuleId = 'startup-holds-back' | 'stops-in-time' | 'keeps-its-time'
 
 /** The tolerance in seconds, because times are rounded and code takes time. */
 export const SLACK = 1;
-/** The seconds by which the gap between two probes may exceed the period. */
+/** The seconds by which the gap between two probes may exceed
+ *  `periodSeconds`. */
 const LATE = 2;
 
 export interface Trace {
   readonly asked: readonly number[];
   readonly told: readonly Reported[];
-  /** The last time that the loop read `isOver` as true. */
+  /** The last time, in seconds, at which the probe loop saw that its container
+   *  had exited. A late value means that the loop kept running. */
   readonly seenOver: number;
   /** The failure message if the loop threw. */
   readonly error?: string;
@@ -29,9 +31,10 @@ interface Reported {
 
 interface Deviation {
   readonly rule: RuleId;
-  /** The call that was wrong, or the last call before a missing one. */
+  /** The probe loop's call that was wrong, or its last call before a missing
+   *  one: 'ask' runs a probe, and 'tell' reports a result. */
   readonly call: 'ask' | 'tell';
-  /** In seconds since the loop started. */
+  /** When the probe loop misbehaved, in seconds since it started. */
   readonly when: number;
   readonly expected: string;
   readonly happened: string;
@@ -44,8 +47,8 @@ const PROOFS: Readonly<Record<RuleId,
   (script: Script, trace: Trace) => boolean>> = {
   'startup-holds-back': ({ kind, startedAt }, { asked }) =>
     kind !== 'startup' && startedAt > 0 && asked.length > 0,
-  // Require that the loop would have probed once more if the container had not
-  // exited.
+  // Give credit for stopping only if the loop was still probing shortly before
+  // the container exited.
   'stops-in-time': ({ overAt, probe }, { asked }) => asked.length > 1
     && overAt <= RUN_SECONDS
     && asked.at(-1)! >= overAt - (probe.periodSeconds ?? 10) - LATE,
@@ -104,8 +107,8 @@ function tooLong(
 function leftBehind(
   { overAt, probe }: Script, { asked, seenOver }: Trace,
 ): Deviation | undefined {
-  // Use the period that the loop actually kept, because another rule tests
-  // whether that period is right.
+  // Allow the loop one more period to notice the exit. Use its actual gaps
+  // between probes, because another check tests whether they are right.
   const gaps = asked.slice(1).map((at, i) => at - asked[i]!);
   const latest = overAt + Math.max(probe.periodSeconds ?? 10, ...gaps) + LATE;
   if (seenOver <= latest) return undefined;
@@ -123,7 +126,8 @@ function wrongTimes(
   const { kind, probe, startedAt, overAt, turns, answersIn: takes } = script;
   const { periodSeconds = 10, initialDelaySeconds = 0 } = probe;
   const [first] = asked;
-  // Probing before the container has started is reported by another rule.
+  // When the first probe is due. If the loop probed before the container
+  // started, ignore the start time, because another check reports that.
   const begins = kind === 'startup' || (first ?? startedAt) < startedAt
     ? initialDelaySeconds : Math.max(initialDelaySeconds, startedAt);
   const ends = kind === 'startup' ? turns[1] ?? overAt : overAt;
@@ -138,7 +142,8 @@ function wrongTimes(
     || first > begins + periodSeconds + LATE) return deviation(-1, first);
   for (const [i, at] of asked.entries()) {
     const next = asked[i + 1];
-    // The next probe must wait for this result, and then comes within a period.
+    // The deadline for the next probe: one period after this probe's result
+    // arrives.
     const latest = at + takes + periodSeconds + LATE;
     if (next === undefined) {
       const isOver = latest >= Math.min(ends, RUN_SECONDS)
@@ -187,7 +192,8 @@ function wrongResults(
     const counted = wanted;
     if (isEnough) wanted = result;
     const answered = at + script.answersIn;
-    // The result arrives after the script has ended.
+    // Stop comparing if this probe's result would arrive after the test has
+    // ended.
     if (answered > RUN_SECONDS - script.bornAt) return undefined;
     const last = told.findLast((each) => each.at <= answered + SLACK)?.result;
     if ((last ?? initial) !== wanted) {

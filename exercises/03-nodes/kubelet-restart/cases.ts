@@ -18,10 +18,10 @@ export const suite = cases<Learner, Input, CaseFault<RuleId>>({
     let isRight = accepts(output);
     let isProof = true;
     if (rule === 'calm-resets' && input.about === 'restart') {
-      // Other checks test the length of the backoff. Here it is enough that the
-      // wait matches the learner's own backoff for the same number of exits.
-      // The case counts as evidence of a reset only if the learner's code would
-      // have waited differently without the reset.
+      // This case tests that a long run resets the restart back-off. Other
+      // checks test the back-off's length, so accept any delay that the
+      // learner's code also uses after that many exits. Give credit only if the
+      // delay would differ without the reset.
       const wait = waitIn(input, output);
       const isMissing = output in MISSING_LOOKS || output.startsWith(THREW);
       isRight ||= !isMissing
@@ -78,7 +78,8 @@ function waitAfter(
     : waitIn(inputs()[index] as RestartInput, outputs[index] ?? 'nothing');
 }
 
-/** The delay from the last exit to the restart, or a word such as 'start'. */
+/** Converts an output of `afterExit` to the delay between the last exit and the
+ *  restart. Decisions such as 'start' stay words. */
 function waitIn(input: RestartInput, output: string): string | Millis {
   const until = Number(output);
   if (Number.isNaN(until)) return output;

@@ -52,7 +52,8 @@ const HISTORIES: readonly History[] = [
   ...[3, 4, 5, 6, 7, 8, 12, 20, 30].map(times),
   [[1, LONG]], [...times(3), [1, LONG]], [...times(3), [1, LONG], FAILED],
   [...times(2), [1, 300_000]], [[0, LONG], DONE, DONE],
-  // The exits are over ten minutes apart, although no run lasts that long.
+  // A container whose exits are over ten minutes apart although no run lasts
+  // that long, so its back-off must not reset.
   [[1, 360_000], [1, 360_000], [1, 360_000]],
 ];
 
@@ -72,8 +73,8 @@ function* restartInputs(): Generator<Input> {
   }
 }
 
-/** The gaps between runs are arbitrary, so they reveal nothing about the
- *  backoff. */
+/** Builds the timestamps of a container's runs. The gaps between runs are
+ *  arbitrary, so the learner's code cannot infer the back-off from them. */
 function exitsOf(history: History): readonly Exit[] {
   let at: Millis = 1_000_000;
   return history.map(([code, ms]) => {

@@ -10,7 +10,8 @@ export type RuleId = 'honours-policy' | 'first-at-once' | 'waits-double'
 const BASE_MS: Millis = 10_000;
 const MAX_MS: Millis = 300_000;
 const RESET_MS: Millis = 600_000;
-/** The real kubelet may wait up to 50% longer, plus its polling interval. */
+/** Tolerances for a restart delay: the real kubelet may wait up to 50% longer
+ *  than the nominal back-off, plus its polling interval. */
 const LATE_FACTOR = 1.5;
 const POLL_MS: Millis = 2_000;
 /** A run up to this long is too short to test whether the backoff resets. */
@@ -72,7 +73,8 @@ export function exitsSinceReset(exits: readonly Exit[]): number {
   return exits.length - Math.max(reset, 0);
 }
 
-/** No delay after the first exit, then 10 s, doubling up to 300 s. */
+/** The restart back-off after these exits: none after the first, then 10 s,
+ *  doubling up to 300 s. */
 function backoffAfter(exits: readonly Exit[]): Millis {
   let waitMs = 0;
   for (let i = exitsSinceReset(exits); i > 1; i -= 1) {
@@ -81,7 +83,8 @@ function backoffAfter(exits: readonly Exit[]): Millis {
   return waitMs;
 }
 
-/** Upstream: getPhase. */
+/** The correct phase of a Pod, given its containers' states. Upstream:
+ *  getPhase. */
 function phaseOf({ spec }: v1.Pod, { containers }: PodNow): v1.PodPhase {
   const find = ({ name }: v1.Container): Container | undefined =>
     containers.find((each) => each.name === name);

@@ -19,7 +19,8 @@ const EXIT_LAG_MS: Millis = 3_000;
 const REPORT_MS: Millis = 1_000;
 /** The backoff before the second restart. */
 const BACKOFF_MS: Millis = 10_000;
-/** Exits that are further apart than this do not count as consecutive. */
+/** If two exits of a container are further apart than this, its restart
+ *  back-off may have been reset. */
 const RESET_MICROS = 600_000_000;
 
 function firstOf(run: Run, find: (bound: BoundPod) => Failure | undefined) {
@@ -163,8 +164,8 @@ function needlessPull(run: Run, bound: BoundPod): Failure | undefined {
     const { image = '', imagePullPolicy: policy }
       = containerNamed(bound, container) ?? {};
     if (op !== 'pullImage' || policy === 'Always') continue;
-    // Use the time of the previous step. If the image was pulled for another
-    // container while this pull was queued, the kubelet could not have known.
+    // Check whether the image was present as of the kubelet's previous runtime
+    // call for this Pod. It could not know about a pull that finished later.
     const known = steps.findLast((each) => each.at < sentAt)?.at
       ?? bound.at * 1000;
     if (policy !== 'Never' && !isPresent(run, image, known)) continue;
@@ -309,7 +310,8 @@ function staleReady(
         seconds(micros / 1000)}, and traffic goes there`,
       at: due,
       look: 'which containers you ask, and in which of your calls you report',
-      // Blame the last status write since the exit, if there is one.
+      // Point the failure at the kubelet's last status write since the
+      // container exited, or else at the exit itself.
       entries: [reportsOf(run, bound).findLast((each) =>
         each.index > entry.index && each.at / 1000 <= due) ?? entry],
     };

@@ -40,8 +40,9 @@ export function stepsFor(steps: PodSteps): KubeletExtras {
   };
 }
 
-/** Throws if the id is not a string. Failing here, instead of in the runtime,
- *  lets the error point at the learner's line. */
+/** Throws if the learner passed a sandbox or container ID that is not a string.
+ *  Failing here, instead of in the runtime, lets the error point at the
+ *  learner's line. */
 export function idFor(method: string, id: string): string {
   if (typeof id === 'string') return id;
   throw new Error(`${method} wants an id, and was given ${

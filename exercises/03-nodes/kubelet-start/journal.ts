@@ -35,7 +35,8 @@ export function podsIn(run: Run): readonly BoundPod[] {
   });
 }
 
-/** The learner's writes to the Pod, each with the previous state. */
+/** The writes that the learner's kubelet made to the Pod, each with the Pod's
+ *  state before and after. */
 export function reportsOf(run: Run, { key, at, to }: BoundPod) {
   return storedIn(run, 'pods').filter((entry) => entry.key === key
     && entry.by === run.actor && entry.at / 1000 >= at

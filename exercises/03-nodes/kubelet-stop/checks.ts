@@ -12,7 +12,8 @@ import {
 } from './journal.ts';
 import type { Process, Termination } from './journal.ts';
 
-/** The tolerance for deadlines, because timestamps are in whole seconds. */
+/** The tolerance for a Pod's termination deadlines, because Kubernetes
+ *  timestamps are in whole seconds. */
 const ROUND_MS: Millis = 1_200;
 
 type Finding = (run: Run, ending: Termination) => Failure | undefined;
@@ -21,7 +22,8 @@ interface Property {
   readonly id: string;
   readonly sentence: string;
   readonly breaks: Finding;
-  /** Whether the learner's kubelet showed this behavior for the Pod. */
+  /** Whether the learner's kubelet demonstrated this property while terminating
+   *  the Pod. Merely not violating it is not enough to pass. */
   readonly proves: (run: Run, ending: Termination) => boolean;
 }
 
@@ -62,10 +64,12 @@ function keepsTheDeadline(run: Run, ending: Termination): Failure | undefined {
       if (left === undefined) continue;
       return left;
     }
-    // Another check reports a SIGKILL without a stop signal before it.
+    // Skip a container that was killed without a stop signal first, because the
+    // 'asks-first' check reports that.
     if (asked === undefined) continue;
     const time = killed.at / 1000;
-    // A container that gets its stop signal late still has two seconds.
+    // SIGKILL is due at the end of the grace period, but no sooner than two
+    // seconds after the stop signal.
     const due = Math.max(deadline, asked.at / 1000 + LEAST_MS);
     const latest = Math.max(due, lastDeadline(run, ending, time)) + ROUND_MS;
     if (time >= deadline - ROUND_MS && time <= latest) continue;
@@ -98,7 +102,8 @@ function stillRuns(
   const last = Math.max(lastDeadline(run, ending, run.endedAt),
     (asked?.at ?? 0) / 1000 + LEAST_MS);
   const latest = dueBy(run, last, 2 * STEP_MS);
-  // Another check reports a container that outlives its Pod object.
+  // Skip a container that has exited or whose Pod object is gone. The
+  // 'leaves-nothing' check reports the second case.
   const isOver = hasEnded || ending.goneAt !== undefined;
   if (isOver || latest > run.endedAt) return undefined;
   return {
@@ -217,7 +222,8 @@ function oneFinalDelete(run: Run, ending: Termination): Failure | undefined {
     };
   }
   const processes = processesOf(run, ending);
-  // The Pod object must stay while its containers are running.
+  // Do not expect the kubelet to delete the Pod object while any of its
+  // containers is still running.
   const isBusy = aliveAt(run, ending).some((name) => !processes.some((each) =>
     each.container === name && each.what === 'exited'));
   const latest = goneBy(run, ending);

@@ -133,7 +133,8 @@ export function describeError(
 
 /** The minimum grace period, which applies even after the deadline. */
 export const LEAST_MS: Millis = 2_000;
-/** The time allowed between two steps. */
+/** The time that the learner's kubelet gets between two steps of terminating a
+ *  Pod. */
 export const STEP_MS: Millis = 4_000;
 /** The time that a restarted kubelet needs to find its Pods. */
 const STARTUP_MS: Millis = 4_000;
@@ -168,8 +169,8 @@ export function goneBy(run: Run, ending: Termination): Millis {
   const last = Math.max(at,
     ...processesOf(run, ending).map((each) => each.at / 1000),
     ...failuresOf(run, ending).map((each) => each + RETRY_MS));
-  // Pod statuses are written one at a time, so a lost write also delays the
-  // status writes for other Pods.
+  // Extend the deadline for lost requests about any Pod. The kubelet writes
+  // statuses one at a time, so a lost write delays the others too.
   const requests = requestsIn(run, 'pods');
   return postponed(run, dueBy(run, last, 2 * STEP_MS), {
     since: at, ms: RETRY_MS + 2 * STEP_MS, requests,

@@ -55,7 +55,8 @@ function lookFor(
 function isRight(output: string, seconds: number): boolean {
   const time = output === 'never' ? Infinity : output === 'now' ? SINCE
     : Number(output);
-  // A deadline in the past is as good as 'now'.
+  // For a Pod that must be evicted immediately, accept any deadline that is not
+  // in the future.
   return seconds === 0 ? time <= SINCE : time === SINCE + seconds * 1_000;
 }
 

@@ -54,7 +54,8 @@ const TOLERATIONS: readonly Described[] = [
   described('maintenance:NoSchedule', { ...maintenance, effect: 'NoSchedule' }),
 ];
 
-/** The Pods with the fewest tolerations come first. */
+/** Yields the test inputs for `deadline`, starting with the Pods that have the
+ *  fewest tolerations. */
 export function* inputs(): Generator<Input> {
   const lists = [
     [], ...TOLERATIONS.map((one) => [one]),

@@ -28,8 +28,8 @@ export const suite = cases<Learner, Input>({
     const { mode, value, tolerance } = expectationFor(input);
     const rule = RULE[mode];
     if (Math.abs(Number(output) - value) <= tolerance) {
-      // The evidence for the other rules comes from runs in a simulated
-      // cluster.
+      // A correct result earns credit only for 'holds-back' (slowing down in a
+      // disrupted zone). The other checks need a run in a simulated cluster.
       if (rule === 'holds-back') proven.add(rule);
       return undefined;
     }
@@ -84,7 +84,8 @@ function rateFailure(
   };
 }
 
-/** Guesses why the learner's code did not return the usual rate. */
+/** Returns a debugging hint for a zone in which the learner's `zoneRate` should
+ *  have returned the normal rate of 0.1 nodes per second. */
 function whyNotUsual({ ready, notReady }: ZoneCount, output: string): string {
   if (output !== String(RATE.hold) && output !== String(RATE.slow)) {
     return 'how many nodes a second one in 10 s is';

@@ -14,8 +14,8 @@ export type Input = ZoneInput | { readonly rate: PerSecond };
  *  counts as large. */
 const NODES_MAX = 60;
 
-/** The smallest zones come first. Zones in which every node is ready are left
- *  out, because their rate has no effect. */
+/** Yields the test inputs, smallest zones first. Zones in which every node is
+ *  ready are left out, because they have no node to taint. */
 export function* inputs(): Generator<Input> {
   for (let all = 1; all <= NODES_MAX; all += 1) {
     for (let notReady = 1; notReady <= all; notReady += 1) {

@@ -327,8 +327,9 @@ export const GROUPS: readonly CaseGroup[] = deepFreeze([
     plugin: 'NodeAffinity', pods: PREFERENCES, plain: times(3, NO_LABEL),
     nodes: LABELS, most: 3,
   },
-  // Here every node has a soft taint or a preferred label. That exposes code
-  // that normalizes from the lowest node's count instead of from 0.
+  // In the next two groups of test cases, every node has a PreferNoSchedule
+  // taint or a preferred label. That exposes code that normalizes from the
+  // lowest count instead of from 0.
   {
     plugin: 'TaintToleration', pods: TOLERATIONS, plain: times(3, TAINTS[0]!),
     nodes: TAINTS, most: 1,

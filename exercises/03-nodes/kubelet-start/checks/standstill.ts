@@ -9,8 +9,8 @@ import { describeCrash, lastOf, processesOf, readyAt, stepsIn, stepsOf }
   from '../journal.ts';
 import type { BoundPod, Process, Step } from '../journal.ts';
 
-/** The time allowed between two steps, including a listing of the
- *  containers. */
+/** The time that the learner's kubelet gets between two steps of starting a
+ *  Pod, including listing its containers. */
 export const STEP_MS: Millis = 5_000;
 /** The time allowed for a retry after a failed pull or a failed container.
  *  Other errors would only repeat, so they get no extra time. */
@@ -19,7 +19,8 @@ const RETRY_MS: Millis = 40_000;
 interface Busy {
   readonly from: Millis;
   readonly to: Millis;
-  /** How soon the next step must follow. */
+  /** How soon after this period the kubelet must take its next step in starting
+   *  the Pod. */
   readonly ms: Millis;
   readonly entry?: Step | Process;
   /** A container whose failure keeps another from being started. */
@@ -100,9 +101,9 @@ function busyTimes(run: Run, bound: BoundPod): readonly Busy[] {
     .sort((a, b) => a.from - b.from);
 }
 
-/** Returns how soon the next step must follow this one. The retry of a failed
- *  step may be delayed, but that must not delay containers that have not been
- *  tried yet. */
+/** Returns how soon the kubelet's next runtime call for the Pod must follow
+ *  `step`. The retry of a failed call may be delayed, but that must not delay
+ *  containers that have not been tried yet. */
 function timeoutAfter(
   run: Run, bound: BoundPod, step: Step,
 ): Pick<Busy, 'ms' | 'culprit'> {
@@ -136,7 +137,8 @@ function runningInit(
   });
 }
 
-/** Describes how far the Pod has gotten at this time. */
+/** Describes how far the Pod's startup has gotten at the time `at`, for a
+ *  failure message. */
 function describeProgress(run: Run, bound: BoundPod, at: Millis): string {
   const steps = stepsOf(run, bound).filter((step) => step.at / 1000 <= at);
   const last = steps.at(-1);

@@ -8,7 +8,8 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'kubelet/node-1';
-/** Seconds to run after the last step. A second retry can take 30 s. */
+/** Seconds that each scenario keeps running after its last step. The kubelet's
+ *  second retry can take 30 s. */
 const REST = 60;
 
 const image = fc.constantFrom('nginx:1.27', 'busybox:1.36', 'redis:7');
@@ -72,8 +73,9 @@ export const worlds: Arbitrary<GeneratedScenario> = fc.record({
         })),
         containers: apps.map((app, k) => ({
           name: `app-${k}`, ...app,
-          // Give each server its own configuration. With the default one, they
-          // would compete for the same port.
+          // Give each nginx or redis container its own configuration file. With
+          // the default one, containers in a Pod would compete for the same
+          // port.
           ...app.image.startsWith('busybox')
             ? { command: ['sleep', '3600'] } : { args: [`/etc/${k}.conf`] },
         })),

@@ -30,7 +30,8 @@ function neverStarted(
   };
 }
 
-/** App containers stop together, and then the sidecars in reverse order. */
+/** Finds a violation of the Pod's shutdown order: app containers must stop
+ *  together, and then the sidecars in reverse order. */
 export function sidecarsLast(
   run: Run, ending: Termination,
 ): Failure | undefined {

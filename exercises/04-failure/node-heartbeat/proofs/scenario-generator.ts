@@ -36,7 +36,8 @@ const loss = fc.tuple(
   fc.constantFrom('nodes/status.*', 'pods/status.*'),
 ).map(([what, method]) => `lose ${what} of ${method} of ${SLOT} once`);
 
-/** A step that applies from the start of the scenario. */
+/** A condition that holds from the start of a scenario: clock skew, delayed
+ *  Lease renewals, or a workload on each node. */
 const condition: Arbitrary<string> = fc.oneof(
   fc.tuple(node, fc.constantFrom('-10m', '+10m')).map(([name, by]) =>
     `skew ${name} by ${by}`),

@@ -1,4 +1,5 @@
-// Applies the criteria one after another, each narrowing down the nodes.
+// Picks the node for preemption by applying the criteria one after another,
+// each narrowing down the candidates.
 
 import type { NodeName, v1 } from '#engine';
 import { parseTime } from '#engine';

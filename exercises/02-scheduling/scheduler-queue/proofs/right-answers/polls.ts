@@ -1,5 +1,5 @@
-// Polls the caches every 250 ms, and keeps only the binds in flight and the
-// times of failures.
+// A scheduler that polls its informer caches every 250 ms. It tracks only the
+// binds in flight and the times of failures.
 
 import type { ComponentContext, Millis, NodeName, v1 } from '#engine';
 import { keyOf, nodes, pods } from '#engine';

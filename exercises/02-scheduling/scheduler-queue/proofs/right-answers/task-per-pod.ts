@@ -28,7 +28,7 @@ class Scheduler {
     this.pods = ctx.informer(pods);
   }
 
-  /** Resolves when something has changed. */
+  /** Resolves the next time a Pod or node changes, or a bind fails. */
   news(): Promise<void> {
     return new Promise((resolve) => this.#sleepers.push(resolve));
   }
@@ -39,7 +39,7 @@ class Scheduler {
     for (const each of sleepers) each();
   }
 
-  /** Resolves when it is the Pod's turn to choose. */
+  /** Resolves when this Pod is next in priority order to be assigned a node. */
   turn(pod: v1.Pod): Promise<void> {
     return new Promise((resolve) => {
       this.#queue.push({ pod, go: resolve });

@@ -1,4 +1,5 @@
-// Collects raw values node by node, and normalizes them at the end.
+// Collects each scoring plugin's raw values node by node, and normalizes them
+// at the end.
 
 import {
   allocatable, controllerOf, isFinished, isTerminating, keyOf, podRequests,

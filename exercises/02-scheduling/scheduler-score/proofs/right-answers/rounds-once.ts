@@ -1,5 +1,5 @@
-// Computes with fractions and rounds only at the end. If all nodes are equally
-// good, each gets 50.
+// Computes node scores with fractions and rounds only at the end. If a plugin
+// rates all nodes equally, each gets 50.
 
 import {
   allocatable, isActive, isFinished, isOwnedBy, isSidecar, milliValue,

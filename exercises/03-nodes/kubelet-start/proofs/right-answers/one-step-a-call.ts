@@ -41,7 +41,8 @@ export async function syncPod(
         await cri.createContainer(sandbox, container);
       }
     } catch {
-      // A later call retries this container.
+      // Try the next container. A later call of syncPod retries the one that
+      // failed.
       continue;
     }
     return;

@@ -1,5 +1,5 @@
-// Uses no informer and no work queue. Two watches fill two maps, and a timer
-// scans them.
+// An eviction controller with no informer and no work queue. Two watches keep
+// maps of nodes and Pods, which a timer scans.
 
 import type { ComponentContext, Millis, ResourceClient, v1 } from '#engine';
 import { isTerminating, keyOf, toleratedSeconds } from '#engine';

@@ -1,5 +1,5 @@
-// Replaces a zone's limiter when its rate changes. The new one starts empty, as
-// if it had just allowed a taint.
+// Replaces a zone's token bucket when its tainting rate changes. The new bucket
+// starts empty, as if a node had just been tainted.
 
 import type { Key, Millis, NodeName, v1 } from '#engine';
 import { keyOf, readyStatus } from '#engine';
