@@ -75,7 +75,8 @@ export class Autosave {
     this.#host = host;
   }
 
-  /** Preloads the storage code when the learner is about to type. */
+  /** Preloads the module that saves the learner's code. Called when the learner
+   *  is about to type. */
   warm(): void {
     texts().catch(() => {
       // Ignore the error. Every save retries the import, and keeps a draft in
@@ -155,7 +156,8 @@ export class Autosave {
     tellOtherTabs([this.#slug]);
   }
 
-  /** Records how many hints the learner has opened for a check. */
+  /** Saves how many hints the learner has opened for one of the exercise's
+   *  grading checks. */
   async hinted(check: string, seen: number): Promise<void> {
     await this.#note(({ hints = {}, ...old }) => ({
       ...old,

@@ -1,5 +1,5 @@
-// Creates and opens links that contain the learner's code. Code from a link is
-// loaded only after the user confirms.
+// Creates and opens share links that contain the learner's code. Code from a
+// link is loaded only after the user confirms.
 import { failureLink } from '../client/link.ts';
 import { undoing } from './context.ts';
 import type { Bench } from './context.ts';

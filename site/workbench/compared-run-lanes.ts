@@ -13,9 +13,10 @@ const ACTORS_MAX = 5;
 /** The travel time to assume when drawing a message, because steps only record
  *  when a message arrived. */
 const SLANT_MS = 1;
-/** How many steps to draw after the first wrong one. The table shows more. */
+/** How many steps the timeline shows after the learner's first wrong step. The
+ *  table of steps shows more. */
 const AFTER = 2;
-/** The longest object name that fits beside a lane. */
+/** The most characters of an object name that fit beside a timeline lane. */
 const NAME_MAX = 15;
 
 /** The API server's lane. It receives all writes and is the only lane that is
@@ -66,8 +67,9 @@ function weightOf({ kind, isEqual, isFirstWrong }: PairedStep): number {
   return isEqual ? WEIGHTS.equal : WEIGHTS.different;
 }
 
-/** Picks the lanes to draw: the API server, the learner's component and the
- *  most relevant others. */
+/** Picks the components that get a timeline lane: the API server, the learner's
+ *  component (`own`) and those most involved in faults or in differences from
+ *  the reference solution. */
 function actorsOf(steps: readonly PairedStep[], own: string): string[] {
   const weights = new Map<string, number>();
   for (const step of steps) {
@@ -191,7 +193,8 @@ function stateAfter(at: number, object: string, text: string): State[] {
     ? [{ from: at, fill: 'pending', label: 'created' }] : [];
 }
 
-/** Returns the sequence of an object's states in one run. */
+/** Returns the sequence of an object's states in the learner's run or the
+ *  reference solution's run, as selected by `side`. */
 function statesOf(
   steps: readonly PairedStep[], object: string, side: Side,
 ): State[] {
@@ -207,9 +210,9 @@ function statesOf(
   return states;
 }
 
-/** Builds the bar that shows the states of the object involved in the first
- *  wrong step. The object's initial state comes from earlier steps. If they do
- *  not mention it, that part of the bar has no label. */
+/** Builds the timeline bar that shows the states of the object involved in the
+ *  learner's first wrong step. The object's initial state comes from earlier
+ *  steps. If they do not mention it, that part of the bar has no label. */
 function barsOf(
   all: readonly PairedStep[], side: Side, from: number, to: number,
 ): ObjectBar[] {
@@ -233,8 +236,9 @@ function barsOf(
   return [{ object: shortName(object), spans }];
 }
 
-/** Returns the steps to draw, starting at the last fault before the first wrong
- *  step. Anything earlier does not help to explain the difference. */
+/** Returns the steps to draw on the timeline, starting at the last injected
+ *  fault before the learner's first wrong step. Anything earlier does not help
+ *  to explain the difference from the reference solution. */
 function drawnSteps(steps: readonly PairedStep[]): readonly PairedStep[] {
   const wrong = steps.findIndex(({ isFirstWrong }) => isFirstWrong);
   if (wrong === -1) return steps;
@@ -247,8 +251,9 @@ function drawnSteps(steps: readonly PairedStep[]): readonly PairedStep[] {
   return steps.slice(Math.max(0, first), wrong + 1 + AFTER);
 }
 
-/** Finds the write that resulted from the first wrong request. That write is
- *  not drawn, because the request already has an arrow. */
+/** If the learner's first wrong step is a successful API request, finds the
+ *  write that it caused. The timeline omits that write, because the request
+ *  already has an arrow. */
 function writeOf(
   steps: readonly PairedStep[], wrong: number,
 ): PairedStep | undefined {
@@ -260,8 +265,9 @@ function writeOf(
     && step.actor === asked.actor && objectOf(step) === objectOf(asked));
 }
 
-/** Builds the timeline lanes for one of the two compared runs. Both runs get
- *  the same list of times, so they are drawn to the same scale. */
+/** Builds the timeline lanes for the learner's run or the reference solution's
+ *  run, as selected by `side`. Both get the same list of times, so they are
+ *  drawn to the same scale. */
 export function sideLanes(
   all: readonly PairedStep[], side: Side, own: string,
 ): MarkedLanes {

@@ -9,7 +9,7 @@ import { choosePanel } from './tabs.ts';
 export class LineMarker {
   readonly #bench: Bench;
   #lens: Lens | undefined;
-  /** The ID of the check that the highlight belongs to. */
+  /** The ID of the grading check whose failure is highlighted in the editor. */
   #check: string | undefined;
 
   constructor(bench: Bench) {
@@ -46,8 +46,9 @@ export class LineMarker {
     });
   }
 
-  /** Shows the highlight, or hides it if the code has changed since grading.
-   *  Must be called after every change. */
+  /** Shows the highlight on the line that caused a failure, or hides it if the
+   *  code was edited since grading (`isStale`). Must be called after every
+   *  change. */
   show(isStale: boolean): void {
     this.#bench.editor.lens(isStale ? undefined : this.#lens);
   }

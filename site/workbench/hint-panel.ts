@@ -1,6 +1,6 @@
 // The panel of hints below an exercise's task. It shows the hints for the first
-// failed check. If no check has failed, it shows those for the exercise's
-// default check (the `witness` field).
+// failed grading check. If no check has failed, it shows those for the
+// exercise's default check (the `witness` field).
 import { firstFailed } from '../../grader/verdict/verdict.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
 import type { Bench } from './context.ts';

@@ -12,7 +12,7 @@ import type { ValuesSeen, ValuesWanted } from './judge.ts';
 
 interface Shown {
   readonly seen: ValuesSeen;
-  /** Switches to another scenario. */
+  /** Shows the variable values from another of the exercise's scenarios. */
   readonly choose: (scenario: string) => void;
 }
 
@@ -85,8 +85,8 @@ class ValuesWidget extends WidgetType {
   }
 }
 
-/** Holds the displayed values. Any edit clears them, because they would be
- *  stale. */
+/** The CodeMirror state field that holds the variable values shown below the
+ *  cursor's line. Any edit clears them, because they would be stale. */
 const field = StateField.define<Shown | undefined>({
   create: () => undefined,
   update(shown, { docChanged, effects }) {
@@ -105,7 +105,8 @@ const field = StateField.define<Shown | undefined>({
     }),
 });
 
-/** Announces the line's latest values to screen readers. */
+/** Announces the latest variable values of the cursor's line to screen
+ *  readers. */
 const aloud = EditorView.updateListener.of(({ state, startState, view }) => {
   const shown = state.field(field, false);
   if (shown === undefined) return;
@@ -134,7 +135,8 @@ export class Values {
     });
   }
 
-  /** Shows or hides the values. */
+  /** Shows or hides the variable values below the cursor's line. `wanted`
+   *  selects the simulation run that they come from. */
   async toggle(wanted: ValuesWanted): Promise<void> {
     const { view } = this.#bench.editor;
     if (view.state.field(field) === undefined) await this.#show(wanted);

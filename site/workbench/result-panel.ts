@@ -11,7 +11,7 @@ type Views = typeof import('./verdict-view.ts');
 
 export class ResultPanel {
   readonly #bench: Bench;
-  /** The panel's markup before the first run. */
+  /** The result panel's markup before any code has been graded. */
   readonly #idle: string;
   #views: Views | undefined;
   /** The checks that were reported as failed before the overall grading result
@@ -38,14 +38,15 @@ export class ResultPanel {
     this.#body.innerHTML = this.#idle;
   }
 
-  /** Discards the partial results of a run that ended without a verdict. */
+  /** Discards the failed checks reported by a grading run that ended without a
+   *  final result. */
   forget(): void {
     this.#failed = [];
     this.#first = undefined;
     this.#opened.clear();
   }
 
-  /** Resets the panel for a new run. */
+  /** Resets the result panel for a new grading run. */
   begin(): void {
     this.forget();
     this.#hasVerdict = false;
@@ -98,8 +99,8 @@ export class ResultPanel {
       ...this.#shown(), failed: stopsAll(verdict) ? this.#failed : [],
     }));
     if (isProvisional) {
-      // Redraw the progress bar, whose text depends on whether there is a
-      // verdict.
+      // Redraw the grading progress bar, whose text changes once a provisional
+      // result is shown.
       this.progress(this.#progress);
       return;
     }
@@ -107,7 +108,7 @@ export class ResultPanel {
     this.#put('.run-after', afterView(verdict, data));
   }
 
-  /** Marks the run as stopped, keeping its partial results. */
+  /** Shows that grading was stopped, keeping the results reported so far. */
   stopped(): void {
     this.#put('.run-meter', this.#views!.stoppedView());
   }
@@ -157,8 +158,9 @@ function buttonText(button: Element): string {
   return tag.outerHTML;
 }
 
-/** Matches the buttons that the reader has clicked to expand a collapsed group
- *  of equal rows. */
+/** The table that compares the learner's run with the reference solution's
+ *  collapses identical steps. This matches the buttons that the user has
+ *  clicked to expand them. */
 const UNFOLDED = 'tr[hidden] [data-opens]';
 
 /** Returns true if an error or a failed precondition (a gate) prevented all

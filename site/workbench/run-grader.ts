@@ -39,7 +39,8 @@ export class GradingRunner {
   #failing: readonly CheckResult[] = [];
   #judged = '';
   #round: Round = 'none';
-  /** The current run's number, used to ignore results from earlier runs. */
+  /** The number of the current grading run, used to ignore late results from
+   *  earlier ones. */
   #run = 0;
 
   constructor(bench: Bench, saving: Autosave, hints: HintPanel) {
@@ -70,7 +71,7 @@ export class GradingRunner {
     try {
       (await this.#judgeForIt()).warm();
     } catch {
-      // The next run reports the error.
+      // Ignore the error. The next grading run tries again and reports it.
     }
   }
 
@@ -107,9 +108,9 @@ export class GradingRunner {
     }
   }
 
-  /** Shows the extras that follow a passed exercise. The ferry shop demo goes
-   *  first, because the learner is waiting for it and it shares a worker with
-   *  the side-by-side comparison. */
+  /** Runs the optional features that follow a passed exercise. The demo of the
+   *  learner's code serving the example application goes first, because the
+   *  learner is waiting for it and it shares a worker with the comparisons. */
   async #passed(text: string, isFirst: boolean): Promise<void> {
     const run = this.#run;
     if (isFirst) await this.goOnDuty(false);
@@ -124,15 +125,16 @@ export class GradingRunner {
     if (!this.#bench.root.querySelector('.both')) return;
     const [text, run] = [this.#judged, this.#run];
     const source = { [this.#bench.data.file]: text };
-    // Ignore a load failure, which already has its own banner.
+    // Ignore a failed import, because the page already shows an error banner
+    // for it.
     const loaded = await import('./side-by-side.ts').catch(() => undefined);
     await loaded?.showSideBySide(this.#bench,
       async () => (await this.#judgeForIt()).sideBySide(source),
       () => run === this.#run);
   }
 
-  /** Shows or hides the side-by-side section, and clears its previous
-   *  content. */
+  /** Shows or hides the section that compares the learner's component with the
+   *  built-in one, and clears its previous content. */
   #offerBoth(isOffered: boolean): void {
     const both = this.#bench.root.querySelector<HTMLElement>('.both');
     if (both === null) return;
@@ -142,7 +144,8 @@ export class GradingRunner {
     }
   }
 
-  /** Starts or stops the comparison with a real scheduler. */
+  /** Starts or stops comparing the learner's scheduler with decisions recorded
+   *  from a real kube-scheduler. */
   async toggleDecisions(): Promise<void> {
     await (await this.#loadDecisions())?.toggle();
   }
@@ -304,7 +307,9 @@ export class GradingRunner {
     });
   }
 
-  /** Shows the demo in which the learner's passing code runs the ferry shop. */
+  /** Shows the demo in which the learner's passing code serves the example
+   *  application (a ferry ticket shop). `isAsked` is true if the learner
+   *  requested the demo. */
   async goOnDuty(isAsked: boolean): Promise<void> {
     const { data: { file }, editor } = this.#bench;
     const [verdict, text, run] = [this.#verdict, this.#judged, this.#run];

@@ -13,7 +13,8 @@ const EARLIER_EVERY_MS = 120_000;
 /** Deleting at least this many characters at once adds a version to the
  *  history. */
 const REMOVED_MIN = 40;
-/** Deleting at least this many characters counts as replacing the text. */
+/** A save that deletes at least this many characters marks the previous version
+ *  as "replaced" in the version history. */
 const REPLACED_MIN = 200;
 
 export interface PendingEdit extends Pick<Written, 'text' | 'savedAt'> {
@@ -74,8 +75,9 @@ function isDue(
   return Date.parse(savedAt) - since >= EARLIER_EVERY_MS;
 }
 
-/** Puts a conflicting edit into the version history. It replaces any earlier
- *  conflicting edit that this tab made to the same base version. */
+/** Puts an edit that conflicts with another browser tab's save into the version
+ *  history. It replaces any earlier conflicting edit that this tab made to the
+ *  same base version. */
 function putAside(
   old: ExerciseProgress, { text, savedAt, over }: PendingEdit, tab: string,
 ): ExerciseProgress {
@@ -97,21 +99,22 @@ export function removedFrom(before: string, after: string): number {
   return before.length - start - end;
 }
 
-/** Adds a text to the history because it is about to be replaced. */
+/** Adds the learner's code to the version history, because it is about to be
+ *  replaced in the editor. */
 export function keepReplaced(
   slug: string, { text, savedAt }: Pick<Written, 'text' | 'savedAt'>,
 ): Promise<ExerciseProgress | undefined> {
   const replaced = { text, savedAt, isReplaced: true };
-  // Drop any copy of this text that putAside() saved, because the next conflict
-  // would overwrite that copy.
+  // Drop any copy of this code that was added to the history after a conflict
+  // between tabs, because the next conflict would overwrite that copy.
   return change(slug, (old) => {
     const others = (old.earlier ?? []).filter((one) => one.text !== text);
     return { ...old, earlier: keptOf([replaced, ...others]) };
   });
 }
 
-/** Resolves a conflict by making `chosen` current. The other text goes into the
- *  history. */
+/** Resolves a conflict between two browser tabs by making `chosen` the saved
+ *  code. The other tab's code goes into the version history. */
 export function settle(
   slug: string, chosen: Pick<Written, 'text' | 'savedAt'>,
 ): Promise<ExerciseProgress | undefined> {

@@ -25,7 +25,9 @@ export function headView({ headline, isAllSame }: ComparisonWords): Html {
   return html`${isAllSame && glyph('pass')} <strong>${headline}</strong>`;
 }
 
-/** Renders the details below the headline. */
+/** Renders the body of the scheduler comparison: a summary of how the learner's
+ *  decisions differ from the real scheduler's, then the differences for each
+ *  recording. */
 export function wordsView({ sum, tables }: ComparisonWords): Html {
   return html`${sum && sumView(sum)}${tables.map(tableView)}`;
 }

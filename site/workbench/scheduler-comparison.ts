@@ -17,7 +17,7 @@ export class Decisions {
   readonly #bench: Bench;
   readonly #judge: () => Promise<Judge>;
   readonly #button: HTMLElement;
-  /** Label of the button while no comparison runs. */
+  /** The button's label while no scheduler comparison is running. */
   readonly #label: string;
   #underWay: UnderWay | undefined;
   /** The source text for which a finished comparison is shown. */
@@ -37,8 +37,9 @@ export class Decisions {
     else this.stop('Stopped before all tables were compared.');
   }
 
-  /** Starts a comparison for code that has just passed. Does nothing if the
-   *  code has been edited since or has already been compared. */
+  /** Starts comparing the learner's scheduler with a real one after `text` has
+   *  passed the exercise. Does nothing if the code has been edited since or has
+   *  already been compared. */
   async passed(text: string): Promise<void> {
     const isKnown = (this.#underWay?.text ?? this.#shown) === text;
     if (!isKnown && text === this.#bench.editor.text) await this.#compare();
@@ -80,7 +81,8 @@ export class Decisions {
     }
   }
 
-  /** Clears the previous result and shows the new state. */
+  /** Clears the scheduler comparison's previous result and shows the status
+   *  message `says`. `underWay` is the comparison now running, if any. */
   #enter(underWay: UnderWay | undefined, says: Html): void {
     this.#underWay = underWay;
     this.#shown = undefined;

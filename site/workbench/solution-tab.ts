@@ -15,7 +15,9 @@ export class SolutionTab {
     this.#saving = saving;
   }
 
-  /** Called when the learner selects the tab. */
+  /** Called when the learner selects the solution tab. Shows the reference
+   *  solution, or first asks for confirmation if the exercise has not been
+   *  passed. */
   async open(): Promise<void> {
     const isAllowed = this.#saving.work.hasPassed === true;
     const isOpen = isAllowed || this.#comparison !== undefined;

@@ -21,8 +21,8 @@ export class Versions implements TextHost {
     const { data: { slug }, editor, replace, notice } = this.#bench;
     await this.#saving.save();
     const { text, savedAt = '', earlier = [] } = await workOn(slug);
-    // Include the stored text too. During a conflict, that is the other tab's
-    // text.
+    // Offer the currently saved code as a version too. During a conflict
+    // between browser tabs, that is the other tab's code.
     const others = text === undefined ? earlier
       : [{ text, savedAt }, ...earlier];
     const { chooseVersion } = await import('./version-history-dialog.ts');
@@ -47,7 +47,8 @@ export class Versions implements TextHost {
     part('.other-text-when').textContent = whenText(savedAt);
   }
 
-  /** Resolves a conflict in favor of this tab's text. */
+  /** Resolves a conflict between two browser tabs in favor of this tab's
+   *  code. */
   async keepMine(): Promise<void> {
     await this.#settle();
     this.#bench.notice('Your file is what stands here. The other text is kept '

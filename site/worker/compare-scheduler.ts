@@ -26,8 +26,9 @@ export interface Comparison {
   readonly signal: AbortSignal;
 }
 
-/** Compares all recorded tables in a dedicated sandbox. Throws with a
- *  user-facing message if the learner's file does not compile or load. */
+/** Runs the learner's scheduler in its own sandbox against all recorded
+ *  decisions of a real scheduler. Throws with a user-facing message if the
+ *  learner's file does not compile or load. */
 export async function compared(
   { exercise, made, sandboxes, begins, signal }: Comparison,
 ): Promise<ComparisonWords> {

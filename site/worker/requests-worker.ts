@@ -23,7 +23,8 @@ export async function hear({ data }: MessageEvent): Promise<void> {
   const { from = 0, to = Infinity } = run;
   const span = { from: from * 1_000, to: to * 1_000 };
   try {
-    // A step may refer to a request that was sent before the figure's start.
+    // Search the requests in the period that the figure shows. Also allow one
+    // requested by index, because it may have been sent before that period.
     const followed = (await played.log).follow(wanted, (each) => (
       isWithin(span, each)
         || ('index' in wanted && each.index === wanted.index)));

@@ -11,17 +11,19 @@ import type { RunResponse, RunRequest } from '../home/worker-messages.ts';
 import { BEGINS_MS } from '../home/start-times.ts';
 import { hop } from './yield-to-event-loop.ts';
 
-/** The simulated time to run between checks for a newer request. */
+/** How much simulated time to run before checking whether the page has sent a
+ *  newer message. */
 const SLICE_MS = 10_000;
 
 let wanted: RunRequest | undefined;
 let isBusy = false;
 let playing: ScriptRunner | undefined;
-/** The power switch presses that have been applied to the current simulation,
- *  as JSON. */
+/** The user's presses of the nodes' power switches in the home page demo that
+ *  the current simulation has applied, as JSON. */
 let played = '';
-/** A fresh cluster prepared in advance, so that the demo responds quickly to
- *  the next press of a power switch. */
+/** A fresh cluster prepared in advance. The home page demo restarts the
+ *  simulation whenever the user switches a node on or off, and this makes that
+ *  quick. */
 let next: Promise<ScriptRunner> | undefined;
 
 function say(said: RunResponse): void {

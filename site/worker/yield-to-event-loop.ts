@@ -3,7 +3,8 @@
 import type { Hop } from '../../engine/index.ts';
 
 const hops = new MessageChannel();
-/** Pending yields, in order. Several simulations may be running at once. */
+/** The resolvers of the pending hop() calls, in order. There can be several,
+ *  because simulations may run concurrently. */
 const waiting: (() => void)[] = [];
 
 hops.port1.onmessage = () => waiting.shift()!();

@@ -22,8 +22,8 @@ async function keysAt(
   return new Map(ok.found.map((each) => [each.key, each]));
 }
 
-/** Lists the scenario's writes, preceded by the last write of the cluster's
- *  startup. */
+/** Lists the etcd writes made by a lesson's scenario, preceded by the last
+ *  write of the cluster's startup. */
 function writesOf(cluster: Cluster, epoch: string): readonly Write[] {
   const stored = [...cluster.entries()]
     .filter((entry) => entry.kind === 'stored');

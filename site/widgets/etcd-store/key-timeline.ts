@@ -11,11 +11,12 @@ import { gistOf } from './captions.ts';
 
 export const STRIP_HEIGHT = 48;
 
-/** The margin at each end of the slider, in percent of the strip's width. It
- *  must match etcd-store.css. */
+/** The margin at each end of the revision slider, in percent of the timeline's
+ *  width. It must match etcd-store.css. */
 const MARGIN = 4;
-/** How far a card extends beyond the center of its first or last column, in
- *  column widths. */
+/** Each value of a key is drawn as a rectangle spanning its revisions. This is
+ *  how far it extends beyond the center of its first and last revision, as a
+ *  fraction of one revision's width. */
 const REACH = 0.45;
 
 /** Returns the x position of a possibly fractional revision, in percent. */

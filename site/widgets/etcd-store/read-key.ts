@@ -15,12 +15,13 @@ export interface Write {
   readonly clock: string;
 }
 
-/** The history of the keys that a run wrote, as JSON that a page can embed. */
+/** The history of the etcd keys that a simulation wrote, as JSON that a lesson
+ *  page can embed. */
 export interface History {
-  /** Revision at which the run began. */
+  /** The etcd revision at which the simulation began. */
   readonly first: Revision;
   readonly last: Revision;
-  /** Keys that the run has written, in etcd's order. */
+  /** The keys that the simulation wrote, in etcd's order. */
   readonly keys: readonly EtcdKey[];
   /** The values that the keys had at revision `first`, followed by all later
    *  changes in order. */
@@ -73,7 +74,8 @@ export function lookInto(
   };
 }
 
-/** Returns the first revision of the run at which a key had a value. */
+/** Returns the first etcd revision at which `key` had a value, but no earlier
+ *  than the start of the recorded history. */
 export function firstValueOf(
   { first, changes }: History, key: EtcdKey,
 ): Revision {

@@ -8,7 +8,8 @@ export interface Moment<S> {
   /** A one-sentence caption. Names are enclosed in asterisks. */
   readonly says: string;
   readonly because: string;
-  /** The label of the slider segment that this step belongs to. */
+  /** The label of the segment of the experiment's step slider that contains
+   *  this step, such as 'waiting'. */
   readonly stretch: string;
   /** Set for repetitive steps, which playback goes through quickly. */
   readonly isQuick?: boolean;
@@ -16,7 +17,8 @@ export interface Moment<S> {
 }
 
 export interface Variant<S> {
-  /** Index of the chosen option, for each of the experiment's choices. */
+  /** The reader's selection that leads to this simulation run: one option index
+   *  per group of radio buttons. */
   readonly chosen: readonly number[];
   /** A summary of the run's result, short enough to fit on the option's
    *  button. */

@@ -15,7 +15,8 @@ class Stepper implements Panel {
   readonly #frame: HTMLElement;
   readonly #experiment: Experiment;
   readonly #range: HTMLInputElement;
-  /** The runs that the reader has watched to the end. */
+  /** The experiment's variants that the reader has watched to the end. Only
+   *  their outcomes are revealed on the option buttons. */
   readonly #seen = new Set<Variant<unknown>>();
   #variant: Variant<unknown>;
   #step = 0;
@@ -44,7 +45,8 @@ class Stepper implements Panel {
     else this.#pause();
   }
 
-  /** Starts autoplay, unless the reader prefers reduced motion. */
+  /** Starts playing the experiment's steps, unless the reader prefers reduced
+   *  motion. */
   #open(): void {
     if (!reduced.matches) this.#play();
   }

@@ -10,7 +10,8 @@ import { darkWords } from './machines-view.ts';
 import { cardsOf, podsOn, roomsOf, seatsOf } from './state-at-step.ts';
 import type { Scene } from './state-at-step.ts';
 
-/** The most cards and Pods to describe, which keeps the text short. */
+/** The most API objects, and the most Pods per node, that a figure's screen
+ *  reader text lists. The limits keep the text short. */
 const CARDS_MAX = 8;
 const PODS_MAX = 8;
 

@@ -34,8 +34,8 @@ export function requestTelling(
       because: quoted(message),
     };
   }
-  // Check the message, because bindings and failed preconditions also cause
-  // conflicts.
+  // A 409 Conflict does not always mean a stale resourceVersion: bindings and
+  // failed preconditions cause it too. The message tells them apart.
   if (reason === 'Conflict' && message.includes('has been modified')) {
     return {
       travel: 'refused', sheet: what, doing: 'has an old copy',

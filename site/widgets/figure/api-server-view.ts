@@ -28,7 +28,8 @@ function isDoubtful({ things }: Scene, { resource, node }: Card): boolean {
 }
 
 const GAP = 10;
-/** If there are more nodes than this, they are summarized on one card. */
+/** With more nodes than this, the figure shows one summary card instead of a
+ *  card per Node object. */
 const NODES_MAX = 3;
 const VALUE_MAX = 18;
 const MARK_MAX = 'network-unavailable'.length;
@@ -102,8 +103,8 @@ function nodesTogether(all: readonly Laid[]): readonly Laid[] {
   ];
 }
 
-/** Drops a card's unchanged fields, starting from the last, until the card fits
- *  in the width `room`. */
+/** Narrows the card that shows an API object to at most `room` pixels, by
+ *  dropping the fields that did not change in this step, last first. */
 function fitting(each: Laid, room: number): Laid {
   let { fields } = each;
   while (cardWidth(fields) > room) {
@@ -115,8 +116,8 @@ function fitting(each: Laid, room: number): Laid {
   return { ...each, fields };
 }
 
-/** Picks the cards that fit in the width `room` and returns them in a stable
- *  order. */
+/** Picks the API object cards that fit side by side in `room` pixels, and
+ *  returns them in a stable order. `rest` counts those left out. */
 function chosen(
   all: readonly Laid[], room: number,
 ): { readonly cards: readonly Laid[]; readonly rest: number } {

@@ -1,7 +1,7 @@
-// Generates a figure's captions for each kind of simulation event. An event
-// gets a sentence of at most 16 words that starts with what changed, and a
-// second line that says why or what comes next. It also gets short labels for
-// the message and the component. Names are enclosed in asterisks.
+// Generates the captions of the step-by-step cluster figure. Each simulation
+// event gets a sentence of at most 16 words that starts with what changed, a
+// second line that says why or what comes next, and short labels for the arrow
+// and the acting component. Names are enclosed in asterisks.
 import {
   columnsOf, conditionOf, doneBy, isTerminating, objectName,
 } from '../../../engine/index.ts';
@@ -30,8 +30,8 @@ import { workloadTelling } from './workload-captions.ts';
 
 const LEASES = 'leases.coordination.k8s.io';
 
-/** Returns those values on an object's card that differ between `before` and
- *  `after`. */
+/** Returns the values that differ between two versions of an object,
+ *  considering only the fields that the figure displays for it. */
 function newFacts(
   resource: string, before: ApiObject | undefined, after: ApiObject,
 ): readonly string[] {
@@ -50,13 +50,15 @@ export interface CaptionContext {
   readonly yours?: string;
   /** The components that are currently down. */
   readonly away: ReadonlySet<string>;
-  /** True if the fault's target was already paused before this fault. */
+  /** For an injected fault, true if the affected node or component was already
+   *  paused beforehand. */
   readonly wasFrozen?: boolean;
 }
 
 interface Write extends CaptionContext {
   readonly entry: Stored;
-  /** The writer's name in prose, such as 'the scheduler'. */
+  /** The component that wrote the object, as named in a caption, such as 'the
+   *  scheduler'. */
   readonly who: string;
   /** The object's short name, such as 'web'. */
   readonly name: string;
@@ -135,8 +137,8 @@ function refusedText(pod: v1.Pod): string | undefined {
   return scheduled?.status === 'False' ? scheduled.message : undefined;
 }
 
-/** Describes a change in a Pod's status that is not visible on the Pod's
- *  card. */
+/** Returns caption text for a minor change in a Pod's status, such as getting
+ *  an IP address, that the figure does not otherwise show. */
 function smallFact(
   before: v1.Pod | undefined, { status }: v1.Pod,
 ): string | undefined {
@@ -194,7 +196,8 @@ interface Marks {
   readonly because?: string;
 }
 
-/** Describes a cordon or taint change that the Node's card does not show. */
+/** Returns caption text for a write that cordons or uncordons a Node or changes
+ *  its taints, in cases that the figure does not otherwise show. */
 function marksChanged({ before, after }: Stored): Marks | undefined {
   const [old, fresh] = [before, after].map((node) => (
     (node as v1.Node | undefined)?.spec.taints ?? []));

@@ -30,7 +30,8 @@ function isAway({ things }: Scene): boolean {
   return things.has(`absent/${PROVIDER}`);
 }
 
-/** Returns the card fields of each load balancer, newest first. */
+/** Returns the label and value pairs that the figure shows for each cloud load
+ *  balancer, newest first. */
 function balancersOf(
   scene: Scene, isNarrow = false,
 ): readonly (readonly CardField[])[] {
@@ -58,8 +59,9 @@ function chosenMachines(scene: Scene, max: number): readonly string[] {
     .map(([name]) => name);
 }
 
-/** Makes a card's fields, and highlights those that are new since the step
- *  before. */
+/** Converts the label and value pairs in `now` to drawable fields, and
+ *  highlights those not in `before`, the previous step. Values are cut to
+ *  `letters` characters. */
 function fieldsOf(
   now: readonly CardField[], before: readonly CardField[], letters: number,
 ): readonly Field[] {
@@ -91,7 +93,7 @@ function cardsView(scene: Scene, { width, isNarrow }: Layout): Html {
     && words(x - 8, top + 29, `${rest.length} more`, 't12 faint end')}`;
 }
 
-/** Draws the arrows for a component's call to the provider and for the
+/** Draws the arrows for a component's call to the cloud provider and for the
  *  response. */
 function askView(scene: Scene, places: Layout, bottom: number): Html {
   const { who, travel, sheet = '' } = scene.step;
@@ -110,8 +112,8 @@ function askView(scene: Scene, places: Layout, bottom: number): Html {
       said}`;
 }
 
-/** Returns the provider's drawing and its height, or undefined if the cluster
- *  has no provider. */
+/** Returns the drawing of the cloud provider and its height, or undefined if
+ *  the cluster has no provider. */
 export function cloudView(
   scene: Scene, places: Layout,
 ): { readonly view: Html; readonly height: number } | undefined {

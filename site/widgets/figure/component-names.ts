@@ -85,8 +85,8 @@ export const AWAY: Readonly<Record<Absent['why'], string>> = {
   'has no leader': 'has no leader',
 };
 
-/** The most characters of a message to quote in a caption. The event table has
- *  the full text. */
+/** The most characters of an error or log message to quote in a figure's
+ *  caption. The figure's table of events has the full text. */
 const QUOTE_MAX = 70;
 
 export function quoted(text: string): string {

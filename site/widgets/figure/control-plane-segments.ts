@@ -35,7 +35,9 @@ function countWords(
     ? `${count}: no quorum` : `${count} left`;
 }
 
-/** Returns a label for each step, or undefined if no replica ever fails. */
+/** Returns a time slider label for each step of a figure, such as '2 of 3 left'
+ *  or 'cp-1 leads'. Returns undefined if no control plane replica ever
+ *  fails. */
 export function planeLife(told: Told): readonly string[] | undefined {
   const slot = slotHit(told);
   if (slot === undefined) return undefined;

@@ -15,7 +15,8 @@ import type { Scene } from './state-at-step.ts';
 const NAMES = 62;
 const GAP = 3;
 const LOG = 18;
-/** The most columns at which the text 'no leader' still fits in a cell. */
+/** The most machines (columns) per table. With more, the status 'no leader'
+ *  would not fit in a cell on a phone. */
 export const COLUMNS_MAX = 4;
 
 /** Returns the row height. Interactive rows are taller, to be easy to tap. */
@@ -59,7 +60,7 @@ function cellView(scene: Scene, seat: ReplicaState, width: number): Html {
 }
 
 export interface Row {
-  /** The replicas on each machine in this row. */
+  /** The control plane replicas, grouped by the machine that they run on. */
   readonly houses: readonly (readonly ReplicaState[])[];
   readonly columns: number;
   readonly width: number;

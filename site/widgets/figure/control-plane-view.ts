@@ -90,8 +90,9 @@ function housesView(scene: Scene, { houses, columns, width, end }: Row) {
   return { view, height };
 }
 
-/** Returns the control plane band and its height, or undefined if the control
- *  plane is not replicated. */
+/** Draws the control plane replicas as a band above the figure, and returns the
+ *  drawing and its height. Returns undefined if the control plane is not
+ *  replicated. */
 export function planeView(
   scene: Scene, width: number,
 ): { readonly view: readonly Html[]; readonly height: number } | undefined {

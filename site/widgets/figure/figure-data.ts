@@ -46,8 +46,8 @@ export interface Container {
   readonly name: string;
   readonly kind: ContainerKind;
   readonly state: ContainerState;
-  /** The start and end of the current image pull or restart backoff. The end
-   *  may be after the run's end. */
+  /** The start and end of the container's current image pull or restart
+   *  backoff. The end may be later than the end of the simulation. */
   readonly from?: Millis;
   readonly until?: Millis;
   /** The delays between each failure and the next start, in milliseconds. The
@@ -108,9 +108,9 @@ export interface Provider {
 export type FigureItem =
   Card | MachineData | MachinePod | Absent | ReplicaState | Provider;
 
-/** The kind of arrow drawn for a step. 'alone' means no arrow. The arrows for
- *  'asks' and 'unanswered' point to the cloud provider. All others point to or
- *  from the API server. */
+/** The kind of arrow that a figure step draws at the acting component. 'alone'
+ *  means no arrow. The arrows for 'asks' and 'unanswered' point to the cloud
+ *  provider. All others point to or from the API server. */
 export type ArrowKind =
   | 'writes' | 'hears' | 'refused' | 'times out' | 'lost' | 'alone' | 'fault'
   | 'asks' | 'unanswered';
@@ -127,9 +127,11 @@ export interface Step {
   readonly travel: ArrowKind;
   /** The component involved, such as 'kube-scheduler' or 'kubelet/node-1'. */
   readonly who: string;
-  /** The label on the message, such as 'shop goes to node-1'. */
+  /** The label on the arrow between the acting component and the API server,
+   *  such as 'shop goes to node-1'. */
   readonly sheet?: string;
-  /** The label next to the component, such as 'has chosen a node'. */
+  /** The label that says what the acting component does in this step, such as
+   *  'has chosen a node'. */
   readonly doing: string;
   /** Set if the step is a single request whose route can be traced. */
   readonly isRequest?: true;
@@ -139,13 +141,15 @@ export interface Step {
 export type Captions =
   Pick<Step, 'says' | 'because' | 'sheet' | 'doing' | 'travel'>;
 
-/** Sets an item's state from a step on, or removes the item if the state is
- *  null. Cards are named after their objects, as in 'pod/web'. Other names look
- *  like 'room/node-1', 'on/node-1/UID' and 'absent/kube-scheduler'. */
+/** Sets the state of one item in the figure from `step` on, or removes the item
+ *  if `thing` is null. API objects have names like 'pod/web', machines
+ *  'room/node-1', Pods on a machine 'on/node-1/UID', and failed components
+ *  'absent/kube-scheduler'. */
 export type Change =
   readonly [step: number, name: string, thing: FigureItem | null];
 
-/** Records an item's new state, or its removal if `thing` is null. */
+/** Records the new state of a named item in the figure, or its removal if
+ *  `thing` is null. */
 export type Put = (name: string, thing: FigureItem | null) => void;
 
 /** A user request: when it was sent, when it finished, the node that it went to
@@ -155,16 +159,18 @@ export type UserRequest = readonly [
   sent: Millis, over: Millis, node: string, isAnswered: 0 | 1, count?: number,
 ];
 
-/** A segment of the slider, as its first step and its label. */
+/** A labeled segment of the figure's time slider, as its first step and its
+ *  label. */
 export type Segment = readonly [step: number, name: string];
 
 export interface FigureData {
   /** The components drawn above the API server, in order. */
   readonly people: readonly string[];
-  /** The name of the learner's component. */
+  /** The name of the component that runs the learner's code, if any. */
   readonly yours?: string;
   readonly steps: readonly Step[];
-  /** The changes, sorted by step. The initial state has step 0. */
+  /** The changes to the items drawn in the figure, sorted by step. The initial
+   *  state has step 0. */
   readonly changes: readonly Change[];
   readonly stretches: readonly Segment[];
   /** User requests, sorted by send time. Absent if the run has no traffic. */

@@ -42,9 +42,10 @@ export class FigureState {
     this.#cloud = new Cloud(changed, this.machines);
   }
 
-  /** Applies one simulation event. `isTold` is true if the figure shows the
-   *  event as a step. If a card appears for this step only, returns its
-   *  name. */
+  /** Applies one simulation event to the figure. `isTold` is true if the figure
+   *  shows the event as a step. Some objects are drawn only during the step
+   *  that writes them. For those, returns the object's name so that the caller
+   *  can remove it afterward. */
   read(entry: JournalEntry, isTold: boolean): string | undefined {
     // Hide CoreDNS Pods on the nodes, unless the `objects` option specifies
     // what to show.
@@ -57,7 +58,8 @@ export class FigureState {
     return entry.kind === 'stored' ? this.#stored(entry, isTold) : undefined;
   }
 
-  /** Records an item's state if it has changed. */
+  /** Passes the state of a figure item to the `put` callback, unless it is the
+   *  same as last time. */
   #changed(name: string, thing: FigureItem | null): void {
     this.#notice(name, thing);
     const text = JSON.stringify(thing);
@@ -86,7 +88,7 @@ export class FigureState {
   }
 
   /** Returns true for a write to a Service that has or had a cloud load
-   *  balancer. The card of such a Service stays visible after the step. */
+   *  balancer. The figure keeps showing such a Service in later steps. */
   #hasBalancer({ resource, key, after }: EntryOf<'stored'>): boolean {
     if (resource !== 'services' || !this.#cloud.provider) return false;
     return (after as v1.Service | undefined)?.spec.type === 'LoadBalancer'

@@ -20,7 +20,8 @@ export interface FigureOptions {
   /** The order in which to show components. A name prefix can match several
    *  components. */
   readonly actors?: readonly string[];
-  /** Name prefixes of the objects that get a card on the API server. */
+  /** Name prefixes, such as 'pod/web', of the objects that the figure draws
+   *  inside the API server. */
   readonly objects?: readonly string[];
 }
 
@@ -56,8 +57,9 @@ export function stepOf(
   };
 }
 
-/** Trims the list of changes to the first `count` steps. Of the changes made
- *  before the first step, keeps only the last one for each item. */
+/** Trims a figure's state changes to its first `count` steps. Of the changes
+ *  that make up the initial state (step 0), keeps only the last one for each
+ *  item. */
 function shown(all: readonly Change[], count: number): readonly Change[] {
   const first = new Map<string, Change>();
   const rest: Change[] = [];

@@ -37,11 +37,12 @@ export interface Layout {
   readonly width: number;
   readonly height: number;
   readonly isNarrow: boolean;
-  /** The y coordinate of the components' desks above the API server. */
+  /** The baseline y coordinate of the components, such as the scheduler, that
+   *  are drawn above the API server. */
   readonly base: number;
   /** The x coordinate of each component's center, by name. */
   readonly people: ReadonlyMap<string, number>;
-  /** The number of idle components that do not fit. */
+  /** The number of idle components left out of the figure for lack of space. */
   readonly others: number;
   readonly counter: Rect;
   readonly rooms: readonly PlacedRoom[];
@@ -71,8 +72,8 @@ function shownPeople(
   return people.filter((name) => chosen.includes(name));
 }
 
-/** The x coordinates of the components. Element n holds the positions to use
- *  when n components are shown. */
+/** The x coordinates of the components drawn above the API server. Element n
+ *  holds the positions to use when n components are shown. */
 const DESKS: readonly (readonly number[])[] = [
   [], [214], [214, 520], [60, 380, 700], [24, 262, 500, 738],
 ];

@@ -10,7 +10,7 @@ import type {
 import { isAbove, stepOf } from './from-journal.ts';
 import { FigureState } from './figure-state.ts';
 
-/** How long user requests are kept. */
+/** How long the live figure keeps simulated user requests for display. */
 const REMEMBERED_MS = 60_000;
 /** A running simulation cannot look ahead, so the end times of image pulls and
  *  restart backoffs are unknown. */
@@ -35,7 +35,8 @@ export class LiveFigure {
   #asks: UserRequest[] = [];
   readonly #stripReader = new StripReader();
   #step: Step | undefined;
-  /** The name of a card that is shown for the last step only. */
+  /** The name of an API object that is drawn during the latest step only, and
+   *  removed when the next step begins. */
   #passing: string | undefined;
   /** True if something has changed since data() was last called. */
   hasNews = true;

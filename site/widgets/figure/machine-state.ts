@@ -27,7 +27,8 @@ export interface EndTimes {
    *  run. */
   imageUntil(node: string, pod: string, container: string, from: Millis):
     Millis | undefined;
-  /** Finds when the container's next process starts. */
+  /** Returns when the container next starts after `from`, or undefined if it
+   *  does not in this run. */
   startAfter(node: string, pod: string, container: string, from: Millis):
     Millis | undefined;
 }
@@ -48,7 +49,8 @@ function specOf({ spec }: v1.Pod, name: string): v1.Container | undefined {
     .find((each) => each.name === name);
 }
 
-/** Strips the internal fields from a container's state. */
+/** Converts a tracked container to the figure's data format, leaving out the
+ *  probe failure count. */
 function plain(
   { name, kind, state, from, until, waits }: Running,
 ): Container {
@@ -69,8 +71,8 @@ export class Machines {
   readonly #put: Put;
   readonly #ahead: EndTimes;
   readonly #rooms = new Map<string, MachineData>();
-  /** Machines whose VM and Node object have both been deleted. Each is drawn as
-   *  an empty plot of land until a new Node joins. */
+  /** Machines whose VM and Node object have both been deleted. The figure keeps
+   *  an empty placeholder for each until a new Node joins. */
   readonly #lots = new Set<string>();
   /** The Pods on all machines, keyed by node and UID, such as 'node-1/5f…'. */
   readonly #held = new Map<string, Held>();

@@ -1,5 +1,5 @@
-// Draws each node as a room with its kubelet and Pods. A room shows what is
-// actually running, never the state in the API server.
+// Draws each node of a figure as a box (a "room") with its kubelet and Pods.
+// The box shows what is actually running, never the state in the API server.
 import { html, shortTime } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { lot, shutter, soldSign } from '../../art/cloud.ts';
@@ -199,7 +199,8 @@ function strip(scene: Scene, placed: PlacedRoom): Html {
   ]));
 }
 
-/** Cells narrower than this show only the Pod count. */
+/** With many nodes, each is drawn as a grid cell. A cell narrower than this
+ *  many pixels omits the node's name and shows only its Pod count. */
 const NAMED = 84;
 
 /** Draws a node as a grid cell with its Pod count and, if there is space, its

@@ -12,8 +12,8 @@ import type { Scene } from './state-at-step.ts';
 /** The x coordinate of the center of the first component on a node. The
  *  component that acts in the current step is drawn there. */
 export const RESIDENT_X = 120;
-/** Widths in pixels: DESK for one component with its label, and NAME for the
- *  node's name. */
+/** Widths in pixels along the top of a node's box: DESK for one component, such
+ *  as kube-proxy, with its label, and NAME for the node's name. */
 const DESK = 132;
 const NAME = 70;
 

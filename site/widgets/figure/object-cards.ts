@@ -1,5 +1,5 @@
-// Chooses the text on an object's card in a figure: its kind, its name and the
-// two or three fields that determine what happens next.
+// Chooses the text on the card that represents an API object in a figure: the
+// object's kind, its name and two or three key fields.
 import { fitted } from '../../../engine/entry/drawing.ts';
 import {
   conditionOf, groupResource, isFinished, isTerminating, keyOf, readyStatus,
@@ -13,7 +13,7 @@ import { podsText } from './component-names.ts';
 
 export const SLICES = 'endpointslices.discovery.k8s.io';
 export const CONFIG_MAPS = 'configmaps';
-/** The most characters of a ConfigMap key or value that fit on a card. */
+/** The most characters of a ConfigMap key or value that a figure displays. */
 const ENTRY_MAX = 14;
 const KINDS: ReadonlyMap<string, Resource> = new Map(
   RESOURCES.map((kind) => [groupResource(kind), kind]));
@@ -158,14 +158,15 @@ function serviceCard(service: v1.Service): Omit<Card, 'kind' | 'resource'> {
   return { fields: [name, ['node port', String(port)], ['address', address]] };
 }
 
-/** Returns true for resources whose cards are shown for as long as the object
- *  exists. */
+/** Returns true if a figure shows objects of this resource for as long as they
+ *  exist. Other objects appear only during the step that writes them. */
 export function staysOnCounter(resource: string): boolean {
   return resource === 'pods' || resource === 'nodes' || resource === SLICES
     || KINDS.get(resource)?.workload !== undefined;
 }
 
-/** Shows a ConfigMap's first entry and its resourceVersion. */
+/** Returns the fields that a figure displays for a ConfigMap: its name, first
+ *  entry and resourceVersion. */
 function configMapCard(map: v1.ConfigMap): Omit<Card, 'kind' | 'resource'> {
   const entries = Object.entries(map.data ?? {}).slice(0, 1)
     .map(([name, value]): CardField => (

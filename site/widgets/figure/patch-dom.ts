@@ -1,8 +1,9 @@
 // Patches the DOM in place to match new markup. Unchanged elements are kept,
 // which preserves the focus and any click in progress.
 
-/** Returns true if `old` can be patched into `fresh`. Buttons for different
- *  objects cannot, so that a click in progress never hits the wrong object. */
+/** Returns true if the DOM node `old` can be updated in place to match `fresh`.
+ *  A button is never reused for a different Kubernetes object, so that a click
+ *  in progress cannot hit the wrong one. */
 function isSame(old: Node, fresh: Node): boolean {
   if (old.nodeName !== fresh.nodeName) return false;
   return !(old instanceof Element && fresh instanceof Element)

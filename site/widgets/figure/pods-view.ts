@@ -122,8 +122,9 @@ function column(containers: readonly Container[], now: number, height: number) {
 export interface PodOptions {
   readonly now: number;
   readonly isNarrow: boolean;
-  /** All backoff delays by the end of the run, in seconds, so that every step
-   *  uses the same scale. */
+  /** The longest series of container restart delays in the whole run, in
+   *  seconds. It fixes the scale of the backoff bars, so that the scale is the
+   *  same at every step. */
   readonly longest?: readonly number[];
   /** Set to draw Pods as buttons. */
   readonly isPressable?: boolean;
@@ -220,7 +221,8 @@ function crowd(
   ]);
 }
 
-/** With this many Pods or more, names are only shown as tooltips. */
+/** When a node has this many Pods or more, their names are shown only as
+ *  tooltips. */
 const CROWD = 9;
 
 /** Draws all Pods on a machine, as large as the area allows. */

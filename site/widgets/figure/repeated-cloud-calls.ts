@@ -2,9 +2,9 @@
 // seconds, but a figure should only get a new step when the answer changes.
 import type { JournalEntry } from '../../../engine/index.ts';
 
-/** After a gap this long, a query about a node no longer counts as a repeat.
- *  The controller polls unready nodes every 5 s, so the node must have
- *  recovered during the gap. */
+/** The cloud node lifecycle controller asks the provider about an unready node
+ *  every 5 s. After a gap this long, the node must have recovered in between,
+ *  so the same answer no longer counts as a repeat. */
 const PAUSE_MICROS = 30_000_000;
 
 export class RepeatFilter {

@@ -13,8 +13,9 @@ interface Told {
   readonly changes: readonly Change[];
 }
 
-/** Returns the label for a Pod's lifecycle stage. `isOver` is true if the Pod
- *  has existed at some point. */
+/** Returns the slider label for a Pod's lifecycle stage. If the Pod has no API
+ *  object (`card`) and is not running, `isOver` distinguishes a Pod that was
+ *  deleted (true) from one that has not been created yet (false). */
 function lifeOf(
   card: Card | undefined, pod: MachinePod | undefined, isOver: boolean,
 ): string {
@@ -34,8 +35,8 @@ function lifeOf(
     ? 'starting' : 'placed';
 }
 
-/** Returns the first Pod that changes during the run, or else the first that
- *  exists. */
+/** Picks the Pod whose lifecycle labels the figure's slider: the first Pod that
+ *  changes during the run, or else the first that exists. */
 function heroOf({ changes }: Told): string | undefined {
   const isPod = ([, name, thing]: Change): boolean => (
     name.startsWith('pod/') && thing !== null);
@@ -118,8 +119,9 @@ function configMapLife(
   });
 }
 
-/** Labels each step with the progress of a VM's deletion. If no VM is deleted,
- *  labels the wait for a load balancer's address instead. */
+/** Returns a slider label for each step of a cloud cluster's figure. The labels
+ *  follow a VM's deletion or, if there is none, the wait for a load balancer's
+ *  address. Returns undefined if neither occurs. */
 function cloudLife({ steps, changes }: Told): readonly string[] | undefined {
   if (!changes.some(([, name]) => name === PROVIDER)) return undefined;
   const later = changes.filter(([step]) => step > 0);

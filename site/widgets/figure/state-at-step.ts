@@ -14,10 +14,11 @@ export interface Scene {
   readonly things: ReadonlyMap<string, FigureItem>;
   /** The state at the previous step, used to highlight changes. */
   readonly before: ReadonlyMap<string, FigureItem>;
-  /** Set if the figure is interactive, so components, machines and Pods are
-   *  buttons. */
+  /** Set if the figure is interactive, in which case its components, machines
+   *  and Pods are drawn as buttons. */
   readonly press?: {
-    /** The object whose menu is open, or '' for none. */
+    /** The component, node or Pod whose action menu is open, such as
+     *  'node/node-1', or '' for none. */
     readonly open: string;
   };
 }

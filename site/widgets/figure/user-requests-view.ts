@@ -1,6 +1,6 @@
-// Draws user requests as ferry passengers at the node that received them. A
-// passenger holds a ticket if the request succeeded, and waits in a queue if it
-// failed.
+// Draws each simulated user request as a person (a customer of the example
+// ferry shop) at the node that received it. The person holds a ticket if the
+// request succeeded, and waits in a queue if it failed.
 import { html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { passenger, QUEUE_MAX, queue } from '../../art/request-icons.ts';
@@ -18,8 +18,8 @@ export function hasVisitors({ data }: Scene): boolean {
   return data.asks !== undefined;
 }
 
-/** The area for passengers, who stand on the line `y` between `x` and
- *  `right`. */
+/** The area in a node's box where user requests are drawn as people, who stand
+ *  on the line `y` between `x` and `right`. */
 interface Standing {
   readonly x: number;
   readonly y: number;
@@ -27,8 +27,8 @@ interface Standing {
   readonly isDark: boolean;
 }
 
-/** Makes a passenger clickable, so that the reader can trace the request that
- *  it represents. */
+/** Makes the drawing of a user request clickable, so that the reader can trace
+ *  the request's route. */
 function asking(fate: string, sent: number, view: Html): Html {
   return html`<g data-ask="${fate}" data-sent="${sent}">${view}</g>`;
 }

@@ -4,7 +4,8 @@ import type { JournalEntry, Millis } from '../../../engine/index.ts';
 import type { v1 } from '../../../engine/index.ts';
 import type { UserRequest } from './figure-data.ts';
 
-/** Requests are included from this long before the figure's first step. */
+/** A figure also includes the user requests sent up to this long before its
+ *  first step. */
 const BEFORE_MS = 5_000;
 /** Requests within this interval that have the same node and outcome are
  *  merged. */

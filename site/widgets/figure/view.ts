@@ -43,7 +43,8 @@ function peopleView(scene: Scene, places: Layout): readonly Html[] {
   const desks = [...people.values()];
   const views = [...people].map(([name, x], place) => {
     const { doing, says } = doingOf(scene, name);
-    // The number of characters that fit before the next component or the edge.
+    // How many characters of this component's status text fit before the next
+    // component or the figure's right edge.
     const room = Math.floor(((desks[place + 1] ?? width + 16) - x - 45) / 6.6);
     const isYours = scene.data.yours === name;
     const isIdle = doing === 'nothing';
@@ -66,8 +67,8 @@ function peopleView(scene: Scene, places: Layout): readonly Html[] {
         ? `${says.slice(0, 20)}…` : isNarrow ? says : fitted(says, room),
       doing === 'crashed' ? 't13 bold trouble' : 't13 soft')}`;
   });
-  // Omit the count of idle components if the rightmost component's message
-  // label would overlap it.
+  // Omit the note that counts the components not drawn if the label on the
+  // rightmost component's arrow would overlap it.
   const isTaken = people.get(scene.step.who) === Math.max(...people.values())
     && scene.step.sheet !== undefined;
   const rest = others > 0 && !isTaken && words(width - 4, base + 32,
@@ -106,8 +107,9 @@ function travelView(scene: Scene, places: Layout): Html {
   const { from, to } = way;
   const isUp = from[1] > to[1];
   const colour = scene.step.who === scene.data.yours ? YOURS : INK;
-  // If the sender runs on a node, draw the message just below the API server.
-  // Otherwise, draw it halfway along the arrow.
+  // Position the sheet of paper that represents the API request: just below the
+  // API server if the sender runs on a node, and otherwise halfway along the
+  // arrow.
   const middle = isUp ? to[1] + 21 : (from[1] + to[1]) / 2 - 2;
   const said = words(from[0] + 18, middle + 5, paper.length > 34
     ? `${paper.slice(0, 33)}…` : paper, 't14 bold');

@@ -21,12 +21,14 @@ class PanelElement extends HTMLElement {
     this.addEventListener('click', ({ target }) => {
       this.#press((target as Element).closest('button')?.dataset['does']);
     });
-    // Input that arrives before the panel's script does is queued, not lost.
+    // Mark the element as ready right away. Input that arrives before the
+    // widget's script has loaded is queued, not lost.
     this.dataset['ready'] = '';
   }
 
-  /** Runs the action that reveals a prediction question's answer, if there is
-   *  one. */
+  /** Runs the widget action named by `data-opens`, if any. Called once the
+   *  reader has answered the lesson's question about what the widget will
+   *  show. */
   playOnce(): void {
     this.#press(this.dataset['opens']);
   }

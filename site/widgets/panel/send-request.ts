@@ -2,7 +2,8 @@
 // build and tests use this; pages embed the responses.
 import type { Cluster } from '../../../engine/index.ts';
 
-/** Runs the simulation until the response arrives. Throws if the call fails. */
+/** Sends `request` to a simulated component, such as 'etcd', and runs the
+ *  cluster until the response arrives. Throws if the call fails. */
 export async function ask<Answer>(
   cluster: Cluster, component: string, request: unknown,
 ): Promise<Answer> {

@@ -26,7 +26,8 @@ export function legend({ events, lanes, folds }: PlayerData): Html {
     kind === 'stored' ? 'local' : kind
   )));
   const isYours = lanes.some((lane) => lane.isYours);
-  // A 504 is not a rejection, because the write may still be stored.
+  // Mention timeouts separately in the legend. A 504 is drawn like a rejection,
+  // but the write may still have been stored.
   const hasTimedOut = events.some(({ code }) => code === 504);
   return html`<ul class="legend" aria-label="Legend">${isYours && item(
     html`<path class="lane yours" d="M1 7H27"/>`, 'your code',

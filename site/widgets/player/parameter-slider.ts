@@ -5,9 +5,10 @@ import type { Html } from '../../../engine/entry/drawing.ts';
 import type { LessonRun } from '../../client/lesson-run.ts';
 
 export interface Dial {
-  /** The slider's label, such as 'Passengers a second'. */
+  /** The slider's label, such as 'Passengers a second' for a request rate. */
   readonly label: string;
-  /** The part of the scenario that contains the number, such as 'rate=20/s'. */
+  /** The substring of the scenario script that contains the number to change,
+   *  such as 'rate=20/s'. */
   readonly of: string;
   readonly values: readonly number[];
 }
@@ -27,8 +28,9 @@ export function checkDial(dial: Dial, scenario: string): void {
   }
 }
 
-/** Returns the run with its parameter slider set to `value`. Clears `pauseAt`,
- *  because the event to pause at may not occur with the new value. */
+/** Returns a copy of a lesson's simulation settings, with the number that the
+ *  slider `dial` controls set to `value`. Clears `pauseAt`, because the event
+ *  to pause at may not occur with the new value. */
 export function dialled(run: LessonRun, dial: Dial, value: number): LessonRun {
   const of = dial.of.replace(/\d+/, String(value));
   return {

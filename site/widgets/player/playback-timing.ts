@@ -5,7 +5,8 @@ import type { PlayerData } from './data.ts';
 const TICK_MS = 100;
 const VIRTUAL_WAIT_MAX = 2_000;
 const QUIET_MS = 20_000;
-/** The wall time for which user traffic keeps playing after the last step. */
+/** After the last step, the player animates the run's remaining user requests
+ *  over this much real time. */
 const TAIL_MS = 5_000;
 
 /** Returns how long to show a step. `speed` is in events per second, or 'time'
@@ -18,15 +19,16 @@ export function pauseMs(
   if (speed === 'time') {
     return Math.max(TICK_MS, Math.min(VIRTUAL_WAIT_MAX, gap));
   }
-  // Linger on long gaps with user traffic, so that its outcome can be seen.
+  // Show a step longer if a long stretch of simulated time with user traffic
+  // follows it, so that the reader can see whether the requests succeed.
   return (hasUsers && gap > QUIET_MS ? 8_000 : 1_000) / Number(speed);
 }
 
 export interface End {
   /** The simulated time at which playback ends. */
   readonly at: number;
-  /** The wall time over which the figure animates to `at`, or 0 to jump
-   *  there. */
+  /** How long the figure takes to animate to the simulated time `at`, in real
+   *  milliseconds, or 0 to jump there. */
   readonly ms: number;
 }
 

@@ -4,8 +4,9 @@ import { html, stopsOf, timeText } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import type { PlayerData, RecordedStep } from './data.ts';
 
-/** The tolerance for matching two times. Both come from the same event log, so
- *  they differ only by rounding. */
+/** The tolerance for matching a step recorded on a real cluster to a simulated
+ *  event. The step's `at` is taken from the same simulation's event log, so the
+ *  two times differ only by rounding. */
 const SAME_MS = 1;
 
 /** Steps recorded on a real cluster, keyed by the index of a simulated event.

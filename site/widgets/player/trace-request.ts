@@ -22,7 +22,8 @@ export interface TraceResponse {
   readonly failed?: string;
 }
 
-/** The worker shared by all players on the page. It caches the latest run. */
+/** The web worker that traces requests, shared by all timeline players on the
+ *  page. It caches the latest simulation run. */
 let worker: Worker | undefined;
 let asked = 0;
 
@@ -54,8 +55,9 @@ export class RequestTracing {
     this.#panel = new RequestPanel(player);
   }
 
-  /** Handles a click on a `[data-ask]` element while the player is at
-   *  `step`. */
+  /** Opens the route of the user request that the reader clicked. `pressed` is
+   *  the clicked `[data-ask]` element, and `step` is the player's current
+   *  step. */
   async press(
     pressed: HTMLElement, event: MouseEvent, data: PlayerData, step: number,
   ): Promise<void> {

@@ -6,7 +6,8 @@ import type { Visit } from './request-result.ts';
 
 interface Post {
   readonly name: string;
-  /** The question that the stage answers, such as 'Who are you?'. */
+  /** The question that this stage of the API server's pipeline answers, such as
+   *  'Who are you?' for authentication. */
   readonly asks: string;
   /** The label shown in the margin next to the YAML lines that this stage adds
    *  to the object. */

@@ -30,7 +30,8 @@ export function attach(frame: HTMLElement, data: unknown): Panel {
     });
   }
 
-  /** Resets the display, with the chosen request before the first stage. */
+  /** Resets the widget to show the selected request waiting, unsent, before the
+   *  first pipeline stage. */
   function changed(): void {
     clearTimeout(timer);
     renew(frame, {

@@ -5,7 +5,7 @@ export interface Sender {
   readonly label: string;
   /** The ServiceAccount whose token is sent. */
   readonly account?: string;
-  /** An invalid token to send instead. */
+  /** An invalid bearer token to send instead of a ServiceAccount's token. */
   readonly madeUp?: string;
 }
 

@@ -18,7 +18,8 @@ const COLOURS: Readonly<Record<State, string>> = {
   idle: IDLE, passed: INK, refuses: TROUBLE,
 };
 const FLOOR = 78;
-/** The pivot point of a barrier's arm. */
+/** Each pipeline stage is drawn as a boom barrier. This is the pivot point of
+ *  its arm. */
 const HINGE = [78, 56] as const;
 
 function barrier(state: State): Html {

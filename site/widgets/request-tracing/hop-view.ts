@@ -1,5 +1,5 @@
-// Draws one stop on a request's route, inside a box that represents the node. A
-// stop is the client, a Pod, or a proxy rule drawn as a signpost.
+// Draws one stop on a traced request's route, inside a box that represents the
+// node. A stop is the client, a Pod, or a kube-proxy rule drawn as a signpost.
 import { fitted, html } from '../../../engine/entry/drawing.ts';
 import type { Html } from '../../../engine/entry/drawing.ts';
 import { tile } from '../../art/container-tiles.ts';

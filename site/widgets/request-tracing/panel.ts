@@ -63,8 +63,8 @@ export class RequestPanel {
   readonly #pin = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   #follow: Follow | undefined;
   #shown: TracedRequest | undefined;
-  /** The number of lookups so far, used to ignore a late response to an earlier
-   *  lookup. */
+  /** Counts the lookups of a request's route, so that a late response to an
+   *  earlier lookup can be ignored. */
   #asked = 0;
 
   constructor(frame: HTMLElement) {
@@ -117,8 +117,8 @@ export class RequestPanel {
     return this.#panel.querySelector(selector)!;
   }
 
-  /** Inserts the panel with the height of the content that it hides, so that
-   *  the page does not shift. */
+  /** Inserts the request tracing panel in place of the figure's content, at the
+   *  same height, so that the page does not shift. */
   #cover(): void {
     const frame = this.#frame;
     const before = frame.getBoundingClientRect().height;

@@ -21,8 +21,8 @@ export type Neighbour = 'earlierLost' | 'laterLost' | 'earlier' | 'later';
 
 export interface TracedRequest {
   readonly client: string;
-  /** When the request was sent. `sent` is on the cluster's clock, and `clock`
-   *  is relative to the figure's start. */
+  /** When the request was sent. `sent` is in absolute simulated time, and
+   *  `clock` is relative to the start of the period that the figure shows. */
   readonly sent: Millis;
   readonly clock: Millis;
   readonly trace: Trace;

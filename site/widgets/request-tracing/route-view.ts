@@ -15,7 +15,8 @@ import { roomView, stationView } from './hop-view.ts';
 interface Placed {
   readonly station: Station;
   readonly spot: Rect;
-  /** The points at which the route enters and leaves this stop. */
+  /** The points at which the line for the request's route enters and leaves the
+   *  drawing of this client, proxy rule or Pod. */
   readonly entry: Point;
   readonly exit: Point;
 }
@@ -25,8 +26,8 @@ type Rows = readonly (readonly Placed[])[];
 const WIDE = 968;
 const NARROW = 366;
 const MARGIN = 12;
-/** The length in pixels of the line drawn after the last stop, for a request
- *  that ends beyond that stop. */
+/** If a request ends after leaving the last stop on its route, a line of this
+ *  many pixels is drawn beyond that stop. */
 const TAIL = 36;
 
 function across(stages: readonly Stage[]): Rows {

@@ -22,8 +22,9 @@ export interface Station {
   isFatal?: boolean;
 }
 
-/** Alternative stops, drawn side by side. A request passes through at most
- *  one. */
+/** One position along a traced request's route. It holds a single stop, or
+ *  alternatives such as a Service's endpoints, of which the request passes
+ *  through at most one. */
 export interface Stage {
   readonly stations: readonly Station[];
   readonly taken?: Station;
@@ -33,7 +34,8 @@ export interface Stage {
 
 export interface RouteLimits {
   readonly stages: number;
-  /** The most stops that can be drawn side by side. */
+  /** The most alternatives, such as a Service's endpoints, to draw side by side
+   *  in a request's route. */
   readonly abreast: number;
 }
 
@@ -54,8 +56,9 @@ function targetStation(
   };
 }
 
-/** Builds a fork with the chosen endpoint and its neighbors. Endpoints that do
- *  not fit are summarized as a count. */
+/** Builds the point in a request's route where one of a Service's endpoints is
+ *  chosen. It shows that endpoint and its neighbors, at most `abreast` entries
+ *  in all, and summarizes the rest as a count. */
 function fork({ by, targets, chosen }: TraceChoice, abreast: number): Stage {
   const all = targets.map(targetStation);
   const taken = all[chosen ?? -1];
@@ -98,8 +101,8 @@ function visit(stages: Stage[], here: Station, step: TraceStep): Station {
   return next;
 }
 
-/** Collapses the early stages of a route into one, so that at most `max` stages
- *  remain. */
+/** Shortens a request's route to at most `max` stages, by collapsing those
+ *  right after the client into one placeholder. */
 function folded(stages: Stage[], max: number): readonly Stage[] {
   if (stages.length <= max) return stages;
   const numbers = stages.splice(1, stages.length - max + 1)

@@ -4,18 +4,19 @@ import type { JournalEntry, Millis } from '../../../engine/index.ts';
 import { columnOf } from './traffic-strips.ts';
 import type { Mark, Strip, Strips } from './traffic-strips.ts';
 
-/** With up to this many requests, each gets its own mark. */
+/** If a client has sent at most this many requests, each is drawn individually
+ *  on its timeline. More are merged into bars. */
 const SINGLES_MAX = 120;
 const STRIPS_MAX = 4;
-/** The time span that the strips initially cover while a simulation is still
- *  running. */
+/** The time span that the clients' request timelines (strips) initially cover
+ *  while a simulation is still running. */
 const SPAN_MS = 60_000;
 
 type Span = Pick<Strips, 'from' | 'to'>;
 
-/** Merges the request marks that fall in the same column of a strip. Marks on
- *  opposite sides of a time in `stops` are never merged, so that counts are
- *  exact at those times. */
+/** Merges a client's requests (`marks`) that fall in the same column of its
+ *  timeline. Requests on opposite sides of a time in `stops` are never merged,
+ *  so that counts are exact at those times. */
 function joined(
   marks: readonly Mark[], span: Span, stops: readonly Millis[],
 ): Mark[] {
@@ -50,12 +51,14 @@ export class StripReader {
     this.#last = Math.max(this.#last, sent);
   }
 
-  /** Returns the strips for a time span, or undefined if there were no
-   *  requests. `stops` must be sorted. */
+  /** Returns each client's request timeline for a time span, or undefined if
+   *  there were no requests. `stops` lists, in order, the times at which
+   *  request counts must be exact. */
   within(span: Span, stops: readonly Millis[] = []): Strips | undefined {
     if (this.#marks.size === 0) return undefined;
     const all = [...this.#marks].map(([name, marks]): Strip => {
-      // Keep only the merged marks, so that later calls do not get slower.
+      // Replace the client's individual requests with the merged counts, so
+      // that later calls do not get slower.
       const kept = joined(marks, span, stops);
       this.#marks.set(name, [...kept]);
       return { name, marks: kept };
@@ -71,9 +74,9 @@ export class StripReader {
     };
   }
 
-  /** Returns the strips of a simulation that is still running. The time span
-   *  doubles whenever it is full, so marks rarely move, and columns merge in
-   *  pairs when they do. */
+  /** Returns each client's request timeline for a simulation that is still
+   *  running. The time span doubles whenever it is full, so the drawn requests
+   *  rarely move. */
   soFar(): Strips | undefined {
     const from = Math.floor(this.#first / 1_000) * 1_000;
     let span = SPAN_MS;

@@ -6,14 +6,16 @@ import { EDGE, INK, OK, TROUBLE } from '../../art/svg.ts';
 import { columnOf, COLUMNS, tallyOf } from './traffic-strips.ts';
 import type { Mark, Strip, Strips } from './traffic-strips.ts';
 
-/** The baseline's y coordinate and the maximum bar height, in pixels. */
+/** The y coordinate of the line between successful and failed requests, and the
+ *  maximum bar height, in pixels. */
 const LINE = 19;
 const BAR = 16;
 /** The minimum bar height, so that one failure among thousands stays
  *  visible. */
 const BAR_MIN = 4;
 
-/** Returns a time's x position on a strip as a percentage, such as '12.5%'. */
+/** Returns the x position of the time `t` on a client's request timeline, as a
+ *  percentage such as '12.5%'. */
 export function xOf({ from, to }: Pick<Strips, 'from' | 'to'>, t: number) {
   const share = Math.max(0, Math.min(1, (t - from) / Math.max(1, to - from)));
   return `${Math.round(share * 1_000) / 10}%`;
@@ -67,8 +69,8 @@ function marksView(strips: Strips, { marks }: Strip, now: number): Html {
   return html`<g fill="${OK}"><g opacity=".22">${pale}</g>${full}</g>`;
 }
 
-/** Renders all clients' strips. `origin` is the time at which the figure's
- *  clock shows 0. */
+/** Renders a request timeline for each client, with a cursor at `now`. Time
+ *  labels are relative to `origin`. */
 export function stripsView(strips: Strips, now: number, origin = 0): Html {
   const { from, to, clients } = strips;
   const time = (t: number): string => (

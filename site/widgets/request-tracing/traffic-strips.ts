@@ -10,21 +10,23 @@ export type Mark = readonly [sent: Millis, answered: number, lost: number];
 export interface Strip {
   /** The client's name, or a summary such as '3 others'. */
   readonly name: string;
-  /** Set for the strip that combines the clients that did not fit. */
+  /** Set for the one timeline that combines the requests of all clients that
+   *  did not get their own. */
   readonly isRest?: true;
   /** The requests, sorted by send time. */
   readonly marks: readonly Mark[];
 }
 
 export interface Strips {
-  /** `from` and `to` are the times at the strips' left and right edges. */
+  /** `from` and `to` are the times at the left and right edges of the request
+   *  timelines. */
   readonly from: Millis;
   readonly to: Millis;
   readonly clients: readonly Strip[];
 }
 
-/** The number of columns in a strip that has too many requests to draw
- *  individually. */
+/** The number of bars into which a client's request timeline is divided when it
+ *  has too many requests to draw individually. */
 export const COLUMNS = 100;
 
 export function columnOf(
@@ -34,7 +36,8 @@ export function columnOf(
   return Math.max(0, Math.min(COLUMNS - 1, column));
 }
 
-/** Counts the requests sent before `now`: 'passengers: 13 of 44 lost'. */
+/** Summarizes a client's requests sent before `now`, such as 'passengers: 13 of
+ *  44 lost'. */
 export function tallyOf({ name, marks }: Strip, now: Millis): string {
   let [all, lost] = [0, 0];
   for (const mark of marks) {

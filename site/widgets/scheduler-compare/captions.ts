@@ -1,4 +1,5 @@
-// Captions for the scheduler comparison: what happened in an hour, and the
+// Captions for the widget that compares two scheduling strategies, spreading
+// and bin packing, over a simulated day: what happened in each hour, and the
 // result under each strategy.
 import type { Day, DayPod, Machine } from './hourly-placement.ts';
 
@@ -27,7 +28,8 @@ function list(names: readonly string[]): string {
   return names.map((name) => `*${name}*`).join(' and ');
 }
 
-/** Describes where a Pod is under each strategy. */
+/** Describes where the Pod `name` runs under each scheduling strategy. `sides`
+ *  holds one list of Pods per strategy. */
 function whereText(
   sides: readonly (readonly DayPod[])[], name: string,
 ): string {
@@ -39,8 +41,9 @@ function whereText(
   }).join(' ');
 }
 
-/** Returns a Pod that was pending in either cluster and has just been
- *  scheduled. */
+/** Returns the name of a Pod that was pending in the previous step and now has
+ *  a node. `before` and `now` each hold one list of Pods per scheduling
+ *  strategy. */
 function startedLate(
   before: readonly (readonly DayPod[])[], now: readonly (readonly DayPod[])[],
 ): string | undefined {
@@ -52,8 +55,9 @@ function startedLate(
   })[0]?.name;
 }
 
-/** Describes the Pods that finished since the previous step. If a Pod finished
- *  in only one of the two clusters, says which. */
+/** Returns a caption for the Pods that finished since the previous step. If
+ *  they finished under only one of the two compared scheduling strategies, it
+ *  says which. */
 function leavingText(
   before: readonly (readonly DayPod[])[], now: readonly (readonly DayPod[])[],
 ): Caption {

@@ -1,5 +1,6 @@
-// The <cw-same-day> element, which steps both clusters through the day with one
-// slider.
+// The <cw-same-day> element. It shows two clusters that get the same Pods over
+// a simulated day, one spreading them and one bin packing them, with a shared
+// slider for the hour.
 import type { Day } from './hourly-placement.ts';
 import { dayTrack, sidesView, storyView } from './view.ts';
 import { clockOf, tellingOf } from './captions.ts';

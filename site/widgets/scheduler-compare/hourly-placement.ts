@@ -18,11 +18,13 @@ export interface Machine {
   readonly cpus: number;
 }
 
-/** An hour in which something changes in either cluster. */
+/** An hour of the simulated day in which a Pod is created, is scheduled or
+ *  finishes under either of the two compared scheduling strategies. */
 export interface Hour {
   /** The hour of the day, such as 20 for 20:00. */
   readonly hour: number;
-  /** Each cluster's Pods, in the order in which they were scheduled. */
+  /** The Pods under each of the two scheduling strategies, in the order in
+   *  which they were scheduled. */
   readonly sides: readonly [readonly DayPod[], readonly DayPod[]];
 }
 
@@ -31,8 +33,8 @@ export interface Day {
   readonly hours: readonly Hour[];
 }
 
-/** The simulated time that stands for one hour of the day: one minute, in
- *  microseconds. */
+/** The scenario compresses a day's workload, so that one simulated minute is
+ *  displayed as one hour. This is that minute in microseconds. */
 const HOUR_US = 60_000_000;
 
 /** The hours at which a Pod was created, scheduled and finished in one
@@ -98,7 +100,8 @@ function machinesIn(entries: Iterable<JournalEntry>): readonly Machine[] {
   return [...machines.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Compares two runs of one scenario. */
+/** Builds the hourly Pod placements from the event logs of two runs of one
+ *  scenario, each with a different scheduling strategy. */
 export function dayOf(
   one: readonly JournalEntry[], other: readonly JournalEntry[],
 ): Day {

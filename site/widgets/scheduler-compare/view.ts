@@ -15,7 +15,8 @@ const RULES = [
   'the fullest machine gets the next Pod',
 ] as const;
 
-/** The parts of the day, each with the hour at which it ends. */
+/** The time slider's segments, each as the hour at which it ends and its
+ *  label. */
 const PARTS: readonly (readonly [number, string])[] = [
   [12, 'morning'], [18, 'afternoon'], [24, 'evening'],
 ];

@@ -3,7 +3,8 @@
 import type { Cluster, v1 } from '../../../engine/index.ts';
 import { lessonCluster } from '../../client/lesson-run.ts';
 
-/** One line of the ticket database's file, such as '1 Ada'. */
+/** One ticket sale in the example application, parsed from a line of its
+ *  database file such as '1 Ada'. */
 export interface Sale {
   readonly seat: number;
   readonly passenger: string;
@@ -21,7 +22,8 @@ export interface ShopPod {
   readonly kept?: readonly Sale[];
 }
 
-/** Commands that print the sales, by the container in which they run. */
+/** The shell commands that print the example application's ticket sales, keyed
+ *  by the container in which they run. */
 const READS = {
   tickets: 'wget -qO- $DB:5432/seats', db: 'cat /data/seats',
 } as const;

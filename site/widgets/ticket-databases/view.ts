@@ -9,7 +9,8 @@ import { capital } from '../../client/capitalize.ts';
 import { sentenceView } from '../figure/caption-view.ts';
 import type { Sale, ShopPod } from './read-sales.ts';
 
-/** The seat number that every replica is asked about. */
+/** The figure shows who each replica of the ticket shop believes has booked
+ *  this seat. */
 const SEAT = 1;
 const LETTERS = 'ABCDEFGH';
 const NUMBERS = ['no', 'one', 'two', 'three'];
@@ -22,7 +23,8 @@ function holderOf(sales: readonly Sale[] = []): string {
   return sales.find(({ seat }) => seat === SEAT)?.passenger ?? 'nobody';
 }
 
-/** Returns the distinct answers that the replicas give. */
+/** Returns the distinct answers that the ticket shop's replicas give about who
+ *  has booked seat number SEAT. */
 export function answersOf(pods: readonly ShopPod[]): readonly string[] {
   return [...new Set(pods.flatMap(({ heard }) => (
     heard === undefined ? [] : [holderOf(heard)])))];
@@ -50,7 +52,8 @@ function podView({ node, ip, heard, kept }: ShopPod, place: number): Html {
     kept && bookView(kept)}</li>`;
 }
 
-/** Draws a line from each of `count` booths to the center below them. */
+/** Draws lines from `count` application Pods in a row to the shared database
+ *  centered below them. */
 function wiresView(count: number): Html {
   return html`<svg class="wires" width="100%" height="44" aria-hidden="true">${
     Array.from({ length: count }, (_, place) => html`<line x1="${

@@ -2,8 +2,9 @@
 // filter and score results is rendered only when the reader opens it.
 import type { WhyMatrix } from './score-table-view.ts';
 
-/** Updates the button and its table. Returns false if this step has no decision
- *  to explain. */
+/** Updates the button that explains a scheduling decision, and its table of
+ *  filter and score results if that is open. Returns false if the current step
+ *  has no decision (`matrix`) to explain. */
 export function offerWhy(
   frame: HTMLElement, matrix: WhyMatrix | undefined, isOpen: boolean,
 ): boolean {

@@ -21,8 +21,9 @@ export function whyMatrix(
   return matrixOf(explanation);
 }
 
-/** Returns only the filter results of the first attempt. The scheduler's
- *  message is cut after its first sentence. */
+/** Returns the scheduler's filter results, without scores, for its first
+ *  attempt to schedule `pod`. The scheduler's message is cut after its first
+ *  sentence. */
 export function filterMatrix(
   entries: readonly JournalEntry[], pod: string,
 ): WhyMatrix {

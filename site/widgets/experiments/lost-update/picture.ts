@@ -98,7 +98,8 @@ function ship(): readonly Html[] {
   ];
 }
 
-/** Circles the passenger who is missing from the stored count. */
+/** In the drawing of the ferry, circles the passenger whom the stored count
+ *  misses because of the lost update. */
 function uncounted(place: number): Html {
   const [x, y] = seat(place);
   const line = { stroke: TROUBLE, width: 2 };

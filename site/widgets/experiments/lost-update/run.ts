@@ -81,7 +81,8 @@ function turnstile(
   };
 }
 
-/** Runs both clients in the given order. 'ABAB' means two reads, then two
+/** Simulates two clients, A and B, that each increment the same counter.
+ *  `order` interleaves their operations: 'ABAB' means two reads, then two
  *  writes. */
 export function playTurnstiles(
   order: string, manner: WriteMode,

@@ -5,10 +5,11 @@ import { playTurnstiles } from './run.ts';
 import type { Count, Operation, WriteMode, Turnstile } from './run.ts';
 
 export interface TurnstileScene {
-  /** The number of passengers on board at the start. */
+  /** The number of passengers on the ferry before either client increments the
+   *  count. */
   readonly before: number;
   readonly stored: Count;
-  /** The value that each turnstile read most recently. */
+  /** The passenger count that each turnstile (client) read most recently. */
   readonly notes: Readonly<Partial<Record<Turnstile, Count>>>;
   /** The turnstiles (clients) whose write has succeeded and whose passenger has
    *  therefore boarded. */

@@ -15,14 +15,15 @@ const HEIGHT = 222;
 const GROUND = 216;
 const HOUSE = { width: 108, height: 68 };
 const BOOTH_SCALE = 0.4;
-/** The time that the chart's full width represents. */
+/** The duration that the full width of the recovery time chart represents. */
 const SCALE_MS = 372_000;
 const MINUTES = [0, 1, 2, 3, 4, 5, 6];
-/** The shortest waiting phase whose bar is wide enough to hold a label on a
- *  phone. */
+/** In the recovery time chart, only phases at least this long get a label.
+ *  Shorter bars are too narrow for one on a phone. */
 const NAMED_MS = 38_000;
 const ROW = 68;
-/** The fill and stroke colors for each kind of wait. */
+/** The fill and stroke colors of the bars in the recovery time chart, for each
+ *  phase of waiting before the lost Pod is replaced. */
 const PAINTS: Readonly<Record<Wait[0], readonly [string, string]>> = {
   silence: [CHANGED, EDGE], question: [INK, INK],
   orphan: ['var(--trouble-bg)', TROUBLE],

@@ -7,8 +7,8 @@ import { minutesText } from './picture.ts';
 import { LOST, playLoss } from './run.ts';
 import type { Recovery, Loss } from './run.ts';
 
-/** One phase of waiting before the Pod is replaced, clipped to the current
- *  time. */
+/** One phase of the wait between the loss of a VM and the replacement of its
+ *  Pod, clipped to the time currently shown. */
 export type Wait = readonly [
   name: 'silence' | 'question' | 'orphan' | 'toleration',
   from: Millis, until: Millis,
@@ -25,12 +25,13 @@ export interface Shop {
   readonly node: 'Ready' | 'Unknown' | 'deleted';
   readonly pod: 'ready' | 'not ready' | 'has to end' | 'deleted';
   readonly waits: readonly Wait[];
-  /** Time and node of the new Pod, once it is ready. */
+  /** When and on which node the replacement Pod became ready. Absent until
+   *  then. */
   readonly replaced?: readonly [after: Millis, node: string];
 }
 
 export interface SaleScene {
-  /** Time since the loss. */
+  /** The time since the VM was lost. */
   readonly now: Millis;
   readonly shops: readonly Shop[];
 }
@@ -40,8 +41,9 @@ interface Told {
   readonly says: string;
   readonly because: string;
   readonly stretch: string;
-  /** Set to show each cluster at the moment when its own cloud provider
-   *  responded. The two responses are a few milliseconds apart. */
+  /** Set on the step in which the two compared clusters get their cloud
+   *  provider's answer about the lost VM. The answers are a few milliseconds
+   *  apart, so each cluster is shown at its own time. */
   readonly isAnswer?: true;
 }
 
@@ -76,7 +78,8 @@ const ANSWERS: Readonly<
   'no answer': ['no answer', 'No answer is not “gone”. So the Node stays.'],
 };
 const CHOICES: readonly Loss[] = ['sold', 'stopped', 'sold unheard'];
-/** The interval between filler steps, in which only the clock advances. */
+/** The simulated time between filler steps. These are inserted between
+ *  captioned events so that the displayed clock keeps advancing. */
 const TICK_MS = 15_000;
 const BEFORE: Millis = -1;
 
@@ -167,7 +170,8 @@ function variant(
     .flatMap((tell) => tell(crashed, other));
   const moments = told.flatMap(({ at, isAnswer, ...words }, index) => {
     const next = told[index + 1]?.at ?? at;
-    // Repeat the caption in filler steps until the next caption is due.
+    // Fill the time until the next event with steps that repeat this event's
+    // caption and only advance the clock.
     const ticks = Array.from(
       { length: Math.max(1, Math.round((next - at) / TICK_MS)) },
       (_, tick) => at + tick * TICK_MS);

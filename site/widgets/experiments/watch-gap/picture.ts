@@ -12,8 +12,8 @@ import type { Change, PodVersions, GapScene } from './steps.ts';
 
 const HEIGHT = 222;
 const SHELF = 96;
-/** The order of the Pods' cards. The API server and the cache use the same
- *  order, so that they are easy to compare. */
+/** The left-to-right order of the Pods. The drawings of the API server and of
+ *  the controller's cache share it, so that they are easy to compare. */
 const PLACES = ['web', 'crew', 'guest', 'shop'];
 const SLIP = 61;
 const LINES: Readonly<Record<GapScene['line'], string>> = {
@@ -21,7 +21,8 @@ const LINES: Readonly<Record<GapScene['line'], string>> = {
   expired: '✕ expired',
 };
 
-/** Draws a card per Pod, flagging those whose version differs from `truth`. */
+/** Draws a box for each Pod in `copies`, flagging those whose resourceVersion
+ *  differs from the API server's, given in `truth`. */
 function cards(copies: PodVersions, truth: PodVersions): readonly Html[] {
   return Object.entries(copies).map(([name, version]) => card(
     12 + PLACES.indexOf(name) * 90, 37, [{

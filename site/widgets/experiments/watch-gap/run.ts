@@ -10,7 +10,8 @@ import type { Component, New, v1 } from '../../../../engine/realm.ts';
 
 export interface GapOptions {
   readonly isCut: boolean;
-  /** The number of extra updates to the Pod `web` after all other changes. */
+  /** How many extra updates the Pod `web` gets. Enough of them make the
+   *  disconnected controller's resourceVersion expire. */
   readonly flood: number;
 }
 
@@ -30,8 +31,8 @@ export const CONTROLLER = 'controllers/sleeper';
 const SECOND = 1_000;
 const CUT_AT = 5 * SECOND;
 const AWAY_MS = 600 * SECOND;
-/** How long to keep running afterward. Informers back off for up to a
- *  minute. */
+/** How long to keep simulating after the controller's connection is restored.
+ *  Informers back off for up to a minute. */
 const RETURN_MS = 150 * SECOND;
 
 /** Returns a Pod that no scheduler picks up, so only the experiment modifies

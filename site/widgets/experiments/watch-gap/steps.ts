@@ -177,7 +177,8 @@ class Story {
         cache, name, handler === 'onDelete' ? undefined : Number(version)),
     };
     if (line === 'list') {
-      // Merge handler calls caused by a list into that list's step.
+      // Show the informer handler calls that a list request causes in the same
+      // step as that request.
       const { says, because } = this.moments.pop()!;
       this.tell(says, because, { ...change, fresh: fresh + 1 });
       return;

@@ -13,7 +13,8 @@ import type { StormScene } from './steps.ts';
 
 const HEIGHT = 216;
 const PER_ROW = 17;
-/** The width of a backoff bar, in pixels per millisecond. */
+/** The scale of the bars that show a failed key's backoff delay, in pixels per
+ *  millisecond. */
 const WAIT_SCALE = 0.19;
 
 /** Draws a key icon, 36 pixels wide, centered on (x, y). */

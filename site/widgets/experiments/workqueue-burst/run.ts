@@ -5,7 +5,8 @@ import { configmaps, keyOf } from '../../../../engine/realm.ts';
 import type { Component, v1 } from '../../../../engine/realm.ts';
 
 export interface StormOptions {
-  /** The number of updates that arrive during the first sync. */
+  /** How many times the ConfigMap is updated during the controller's first
+   *  sync. */
   readonly changes: number;
   /** The number of syncs that fail before one succeeds. */
   readonly failures: number;
@@ -13,8 +14,9 @@ export interface StormOptions {
   readonly queuesChanges: boolean;
 }
 
-/** An event in the controller. `change` numbers the object's versions, starting
- *  at 0 for its creation. */
+/** Something that the controller did: it observed a change, or a worker
+ *  started, finished or failed a sync. `change` numbers the object's versions,
+ *  starting at 0 for its creation. */
 type Doing = { readonly change: number } & (
   | { readonly what: 'heard' }
   | { readonly what: 'took' | 'ended' | 'failed'; readonly worker: number });

@@ -35,7 +35,8 @@ const TROUBLES: readonly (readonly [StormOptions, readonly string[]])[] = [
     ['a key that fails,', 'and waits'],
   ],
 ];
-/** How many steps of each kind are played slowly enough to read. */
+/** How many of the first updates and syncs are played slowly enough to read
+ *  their captions. Later ones are played quickly. */
 const SLOW = 3;
 
 function isBusy({ hands }: StormScene): boolean {
@@ -45,8 +46,8 @@ function isBusy({ hands }: StormScene): boolean {
 function after(
   scene: StormScene, now: QueueEvent, next: QueueEvent | undefined,
 ): StormScene {
-  // The queue hands an item directly to an idle worker. Show the item in the
-  // queue for one step anyway.
+  // The workqueue hands an item directly to an idle worker. Draw the item in
+  // the queue for one step anyway, so that the reader sees it pass through.
   const isHandedOn = now.what !== 'took' && next?.what === 'took'
     && next.ms === now.ms;
   const waiting = Math.max(now.length, Number(isHandedOn));
