@@ -1,6 +1,6 @@
-// A trial host runs a submission's trials, each of which is one run of a
-// scenario. Every host has its own simulation engine and sandbox. The grader
-// has one host in its own thread, and may use more in parallel.
+// A `TrialHost` runs a submission's trials (one run of a scenario each) with
+// its own simulation engine and sandbox. One host runs in the same thread as
+// the grading code, and others may run in parallel workers.
 
 import type { Hop, RealmEnd, SlotFill } from '@clusterwright/engine';
 import type { Outcome } from '../kit/check.ts';
@@ -27,8 +27,8 @@ export interface TrialJob {
    *  exercise or one of its earlier stages. */
   readonly exercise: string;
   readonly spec: TrialSpec;
-  /** The IDs of checks whose failure details need not be collected, because an
-   *  earlier run already supplied them. */
+  /** The IDs of checks that already failed in an earlier run of this
+   *  submission. Their failure details need not be collected again. */
   readonly shown: readonly string[];
 }
 
@@ -37,18 +37,20 @@ export interface TrialJob {
 export interface TraceJob extends Pick<TrialJob, 'exercise' | 'spec'> {
   /** The IDs of the checks that failed in this run. */
   readonly checks: readonly string[];
-  /** The indices of the failed test cases, if the checks are based on cases. */
+  /** The indexes of the failed test cases, if the checks call the learner's
+   *  function directly with test cases. */
   readonly asked: readonly number[];
 }
 
 export interface TrialHost {
   /** The preferred number of scenarios to run concurrently. */
   readonly atOnce: number;
-  /** Resolves when the host is ready. Rejects with SubmissionError if the
-   *  program fails to load. */
+  /** Resolves once the learner's program is loaded in the sandbox. Rejects with
+   *  SubmissionError if it fails to load. */
   loaded(): Promise<void>;
-  /** Runs one scenario. A crash or a missed deadline also ends the other runs
-   *  in progress on this host, and the next run gets a fresh sandbox. */
+  /** Runs one scenario with the learner's code. A crash or a missed deadline
+   *  also ends the other runs that share the sandbox, and the next run gets a
+   *  fresh one. */
   play(job: TrialJob): Promise<Finding>;
   /** Reruns a scenario and records the variable values at each line of the
    *  learner's code. Calls must not overlap. */
@@ -71,7 +73,7 @@ export interface HostTools {
 }
 
 /** The default number of scenarios to run concurrently. While one run waits for
- *  the sandbox's thread, the other runs can advance in this thread. */
+ *  the learner's code in the sandbox, the simulator can advance the others. */
 export const AT_ONCE = 4;
 
 /** Runs a submission's scenarios in the current thread. */
@@ -118,9 +120,10 @@ export class LocalTrialHost implements TrialHost {
     });
   }
 
-  /** Confirms a difference from the reference solution with more runs. The
-   *  difference may be due to chance, or to user commands that had different
-   *  effects in the two runs. */
+  /** Reruns a scenario in which the learner's result differed from the
+   *  solution's, to confirm the difference. It may be due to chance, or to
+   *  kubectl commands that had different effects in the learner's run and the
+   *  solution's. */
   async #confirmed(
     exercise: Exercise, { scenario, seed }: TrialSpec, mine: RunResult,
     shown: readonly string[],
@@ -156,8 +159,9 @@ export class LocalTrialHost implements TrialHost {
     const opened = asked.length > 0 ? this.#open(tracedProgram(program, asked))
       : this.#tracing ??= this.#open(tracedProgram(program));
     const sandbox = await opened.catch((error: unknown) => {
-      // A name in the learner's file collides with one that the instrumentation
-      // uses.
+      // The instrumented code fails to load if a name in the learner's file
+      // collides with one that the instrumentation uses. No line is blamed in
+      // that case.
       if (error instanceof SubmissionError) return undefined;
       throw error;
     });
@@ -235,8 +239,8 @@ export class LocalTrialHost implements TrialHost {
   }
 }
 
-/** Whether a run that ended early also killed its sandbox. Exceeding a budget
- *  ends only that run. */
+/** Whether a run that ended early also killed its sandbox. A run that only
+ *  exceeded its budget leaves the sandbox usable. */
 export function hasEndedSandbox({ ended }: Pick<Finding, 'ended'>): boolean {
   return ended !== undefined && ended.kind !== 'budget';
 }

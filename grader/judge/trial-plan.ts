@@ -37,10 +37,11 @@ export interface Play {
   readonly orderingsAfter?: number;
 }
 
-/** The gap between consecutive ranks. It leaves room for all the message
- *  orderings of any scenario. */
+/** The gap between the sort keys (ranks) of consecutive trials. It leaves room
+ *  to insert a scenario's reruns with other message orderings. */
 const PLACE = 10_000;
-/** The rank offset between stages, larger than any rank within one exercise. */
+/** The offset added to a trial's sort key (rank) for each earlier stage of the
+ *  exercise. It is larger than any rank within one stage. */
 const STAGE = 100_000 * PLACE;
 
 /** Returns the runs that are known up front: every run of the submitted

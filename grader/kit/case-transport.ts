@@ -80,8 +80,8 @@ const ANSWERS = { namespace: 'default', name: 'answers' };
 /** How many test cases to run before yielding, because each uninterrupted
  *  stretch of sandboxed code has a deadline. */
 const TURN = 500;
-/** Limits on the length and the number of distinct outputs, so that they fit in
- *  a ConfigMap. Correct code stays within both. */
+/** Limits on the length and the number of distinct test case outputs, so that
+ *  they fit in a ConfigMap. Correct code stays within both. */
 const TEXT_MAX = 100;
 const TEXTS_MAX = 500;
 
@@ -150,7 +150,7 @@ export function describeMissing(given: unknown): string | undefined {
 }
 
 export interface Answers {
-  /** When the outputs were stored. */
+  /** When the test cases' outputs were stored, in virtual time. */
   readonly at: Millis;
   /** The outputs in case order, or empty if none were stored. They come from
    *  the learner's code, so they are untrusted. */

@@ -19,7 +19,7 @@ import type { RuleResults } from './rule-results.ts';
  *  `review` function to use. Those fields are left out of the verdict. */
 export interface CaseFault<Rule extends string = string>
   extends Omit<Failure, 'at' | 'asked'> {
-  /** The id of the check that fails. */
+  /** The ID of the check that this test case fails. */
   readonly rule: Rule;
   /** The index of the test case that is traced to find the line to blame.
    *  Defaults to this case. Set it to undefined to blame no line. */
@@ -37,17 +37,19 @@ export interface CaseContext<Rule extends string> {
   readonly index: number;
   /** The outputs of all cases. */
   readonly outputs: readonly string[];
-  /** Rules that earlier cases have broken. */
+  /** The rules (check IDs) that earlier test cases have already failed. */
   readonly broken: ReadonlySet<Rule>;
-  /** Add a rule to this set if the output shows that the code implements it. A
-   *  check earns its points only if its rule is proven in some run. */
+  /** Add a rule (a check ID) to this set if the test case's output shows that
+   *  the learner's code implements it. A check earns its points only if its
+   *  rule is proven in some run. */
   readonly proven: Set<Rule>;
 }
 
 type Outputs = Iterable<unknown>;
 
 interface RunEach<Learner, Input> {
-  /** Runs one case in the sandbox. The result is converted with `String`. */
+  /** Calls the learner's code for one test case, inside the sandbox. The result
+   *  is converted with `String`. */
   readonly run: (learner: Learner, input: Input) => unknown;
   /** Describes an input. If `run` throws, this is logged next to the error. */
   readonly describe?: (input: Input) => string;
@@ -69,19 +71,22 @@ export type CaseSpec<Learner, Input, Fault extends CaseFault> =
     /** The name of the scenario that runs the cases. Set this only if the
      *  harness calls `start` itself instead of using `serve`. */
     readonly scenario?: string;
-    /** The inputs, smallest first and in the same order on every call. */
+    /** The test cases' inputs, smallest first and in the same order on every
+     *  call. */
     readonly inputs: () => Iterable<Input>;
     /** Outputs are cut to this many characters. The default is 100. */
     readonly outputLimit?: number;
     /** What `check` gets in place of an output that never arrived. The default
      *  is 'nothing'. */
     readonly missingOutput?: string;
-    /** Checks one output, which is untrusted and may be any string. */
+    /** Checks the output of the learner's code for one test case. The output is
+     *  untrusted and may be any string. */
     readonly check: (
       input: Input, output: string, context: CaseContext<Fault['rule']>,
     ) => Fault | readonly Fault[] | undefined;
-    /** Runs after all cases were checked. It may reorder the failures, drop
-     *  those that only follow from another mistake, and edit `proven`. */
+    /** Runs after all test cases were checked. It may reorder the failures,
+     *  drop those that only follow from another mistake, and change which rules
+     *  count as proven. */
     readonly review?: (
       failed: readonly FailedCase<Input, Fault>[],
       context: Pick<CaseContext<Fault['rule']>, 'outputs' | 'proven'>,
@@ -103,8 +108,8 @@ export interface CaseSuite<Learner, Rule extends string> {
   /** Grades the test cases executed in `run`. Returns the first failure of each
    *  rule, and the rules that were proven. */
   results(run: Run): RuleResults<Rule>;
-  /** Like `results`, but grades the given outputs, which were stored at the
-   *  virtual time `at`. */
+  /** Like `results`, but grades the given test case outputs, which were stored
+   *  at the virtual time `at`. */
   grade(outputs: readonly string[], at?: Millis): RuleResults<Rule>;
   /** Wraps `check` so that it reports the test cases' result in the run that
    *  executed them. In every other run, it behaves as before. */

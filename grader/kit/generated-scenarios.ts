@@ -54,8 +54,8 @@ export interface UserActions {
   /** The namespace and name of the exercise's main Pod, or of one to create. */
   readonly namespace: string;
   readonly name: string;
-  /** Steps occur during the first `until` seconds, and `rest` idle seconds
-   *  follow. */
+  /** A generated scenario's steps occur during the first `until` seconds, and
+   *  `rest` idle seconds follow. */
   readonly until: number;
   readonly rest: number;
   /** Nodes that may fail and recover. Defaults to none. */

@@ -6,15 +6,16 @@ import type { ComponentContext, Millis } from '../../engine/realm.ts';
 export interface TimedCase {
   /** Starts the learner's code. */
   begin(now: Millis): void;
-  /** Takes the script's next step. Returns false once the case is over. */
+  /** Performs the test case's next scripted step. Returns false once the case
+   *  is over. */
   advance(now: Millis): boolean;
 }
 
-/** Advances every case once per virtual millisecond, so that the learner's code
- *  has reacted to one step before the next arrives. The first case runs alone
- *  and the rest run together. A suite can repeat the first case as its second:
- *  a different result then shows that the learner keeps state outside of their
- *  function. */
+/** Runs timed test cases, advancing each once per virtual millisecond, so that
+ *  the learner's code has reacted to one step before the next arrives. The
+ *  first case runs alone and the rest run together. If a suite repeats its
+ *  first case as the second, a different result reveals state kept outside the
+ *  learner's function. */
 export async function runInLockstep(
   all: readonly TimedCase[], { clock }: Pick<ComponentContext, 'clock'>,
 ): Promise<void> {

@@ -9,9 +9,9 @@ import { perRun } from './journal-queries.ts';
 export interface RuleResults<Rule extends string = string> {
   /** The failure to report for each broken rule. */
   readonly failures: ReadonlyMap<Rule, Failure>;
-  /** Rules that the code satisfied in a situation where it had to act. Avoiding
-   *  failures is not enough, because code that does nothing breaks few
-   *  rules. */
+  /** The rules that the learner's code satisfied in a situation where it had to
+   *  act. Avoiding failures is not enough, because code that does nothing
+   *  breaks few rules. */
   readonly proven: ReadonlySet<Rule>;
 }
 

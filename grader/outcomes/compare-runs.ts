@@ -1,5 +1,5 @@
-// Runs the solution and another answer in the same scenario with the same seed,
-// and compares the user-visible state of the two clusters.
+// Runs the reference solution and another answer in the same scenario with the
+// same seed, and compares the user-visible cluster state that each produces.
 
 import type { World } from '../exercise/exercise.ts';
 import { compare } from './compare.ts';
@@ -13,9 +13,11 @@ export interface RunResult {
   readonly ended?: string;
 }
 
-/** Two runs that differ. */
+/** A scenario in which an answer's run (`other`) differs from the
+ *  solution's. */
 export interface Divergence {
-  /** The scenario as both runs actually executed it. */
+  /** The scenario that was compared, without any kubectl steps that got
+   *  different responses in the solution's run and the other answer's. */
   readonly world: World;
   readonly solution: RunResult;
   readonly other: RunResult;
@@ -34,19 +36,20 @@ export interface Players {
   readonly other: Play;
 }
 
-/** Extra seeds that must also show a difference. A race can make two correct
- *  answers differ with one seed, but rarely with all of them. */
+/** Extra seeds for confirming that an answer differs from the solution. A race
+ *  can make two correct answers differ with one seed, but rarely with all of
+ *  them. */
 const CONFIRMING = ['2', '3', '4'];
 
-/** Returns how the two answers differ, or undefined if they match in this
- *  scenario or differ only with some seeds. */
+/** Returns how an answer's run differs from the solution's in the scenario
+ *  `world`, or undefined if they match or differ only with some seeds. */
 export async function apartIn(
   world: World, seed: string, players: Players,
 ): Promise<Divergence | undefined> {
   const found = await apartWith(world, seed, players);
   if (found === undefined) return undefined;
-  // A race rarely leaves an object missing permanently, so one more seed is
-  // enough to confirm such a difference.
+  // A race rarely leaves an object permanently missing from one run, so one
+  // more seed is enough to confirm such a difference.
   const isPlain = found.differences.length === 0 || found.differences
     .some(({ isAtEnd, path }) => isAtEnd && path.length === 0);
   const others = CONFIRMING.filter((each) => each !== seed);
@@ -56,9 +59,9 @@ export async function apartIn(
   return found;
 }
 
-/** Compares the two answers with one seed. If a kubectl command got different
- *  responses in the two runs, the runs would diverge for that reason alone. So
- *  all such commands are removed, and both answers are run again. */
+/** Compares an answer with the solution, using one seed. A kubectl step that
+ *  gets different responses in their runs would make them diverge by itself, so
+ *  such steps are removed and both are run again. */
 export async function apartWith(
   world: World, seed: string, players: Players,
 ): Promise<Divergence | undefined> {
@@ -76,8 +79,8 @@ export async function apartWith(
     ? { world, solution, other, differences } : undefined;
 }
 
-/** Returns the differences that count in this scenario: all of them, or only
- *  those that last to the end. */
+/** Returns the differences between the run results `a` and `b` that count in
+ *  this scenario: all of them, or only those that last to the end. */
 export function differencesIn(
   { outcome = 'always' }: Pick<World, 'outcome'>, a: Outcome, b: Outcome,
 ): readonly Difference[] {

@@ -17,12 +17,12 @@ export interface Difference {
   readonly path: readonly string[];
 }
 
-/** Differences shorter than this many seconds are ignored. */
+/** Two runs count as equal if they differ for fewer than this many seconds. */
 export const MOMENT = 3;
 
-/** Returns the differences that last at least MOMENT seconds or until the end,
- *  earliest first. `a` is the reference, and extra Events in `b` are
- *  allowed. */
+/** Compares the cluster state of two runs. Returns the differences that last at
+ *  least MOMENT seconds or until the end, earliest first. `a` is the reference,
+ *  and extra Events in `b` are allowed. */
 export function compare(a: Outcome, b: Outcome): readonly Difference[] {
   const end = Math.min(a.endedAt, b.endedAt);
   const names = new Set([...a.courses.keys(), ...b.courses.keys()]);
@@ -43,7 +43,8 @@ function isMereTalk(name: string, { texts, isAtEnd }: Stretch): boolean {
 }
 
 interface Stretch extends Pick<Difference, 'from' | 'to' | 'isAtEnd'> {
-  /** Each run's JSON value at the start of the interval. */
+  /** The object's JSON in each of the two compared runs, at the start of the
+   *  interval in which they differ. */
   readonly texts: readonly [string, string];
 }
 
@@ -96,8 +97,9 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return value !== null && typeof value === 'object';
 }
 
-/** Returns a row for each time at which the field changed in either run. Values
- *  are JSON, or undefined where the field is absent. */
+/** Lists the values of the differing field in the runs `a` and `b`, with a row
+ *  for each time at which it changed. Values are JSON, or undefined if
+ *  absent. */
 export function valuesAt(
   { name, path }: Pick<Difference, 'name' | 'path'>, a: Outcome, b: Outcome,
 ): { readonly at: number; readonly values: readonly (string | undefined)[] }[] {

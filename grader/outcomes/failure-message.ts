@@ -8,8 +8,8 @@ import type { Divergence } from './compare-runs.ts';
 import { valuesAt } from './compare.ts';
 import type { Difference } from './compare.ts';
 
-/** Describes the first difference as expected (the solution's value) and actual
- *  (the other answer's). */
+/** Builds a check failure from the first difference between the learner's run
+ *  and the solution's. The solution's value is the expected one. */
 export function failureIn(
   { world, solution, other, differences, needed = world }: Divergence,
 ): Failure | undefined {
@@ -81,7 +81,8 @@ function processSaid(container: string, value: string | undefined): string {
     : `${container} ${JSON.parse(value)}`;
 }
 
-/** Describes the last scenario step before the two runs began to differ. */
+/** Describes the last scenario step before `from`, the time in seconds at which
+ *  the learner's run began to differ from the solution's. */
 function occasion(steps: readonly string[], from: number): string {
   const last = steps.map((step) => /^at (\S+) (.+)$/.exec(step))
     .findLast((found) => found !== null

@@ -8,7 +8,8 @@ import { apartWith } from './compare-runs.ts';
 import type { Divergence, Players } from './compare-runs.ts';
 import { fewest } from './minimize-list.ts';
 
-/** The maximum number of smaller scenarios to try, each with both answers. */
+/** The most smaller scenarios to try. Each try runs both the learner's code and
+ *  the solution. */
 const TRIES_MAX = 14;
 
 /** A removable piece of a scenario: a step, or one manifest in a file. */
@@ -36,7 +37,8 @@ export async function neededOf(
       throw error;
     }
   };
-  // Steps after the difference began cannot have caused it.
+  // Drop the steps that come after the learner's run began to differ from the
+  // solution's, since they cannot have caused the difference.
   const parts = partsOf(world).filter((part) =>
     !('step' in part) || secondOf(part.step) <= first.from);
   return worldOf(world, await fewest(parts, async (fewer) =>

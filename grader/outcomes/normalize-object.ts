@@ -1,5 +1,5 @@
-// Normalizes an object to JSON, without the details in which two correct
-// answers may differ.
+// Normalizes an API object to JSON for comparing two runs, leaving out the
+// details in which two correct answers may differ.
 
 import type { ApiObject } from '@clusterwright/engine';
 
@@ -12,8 +12,8 @@ const FREE_FIELDS = new RegExp('^(uid|resourceVersion|generation|managedFields'
   + '|fullyLabeledReplicas|terminatingReplicas'
   + '|.*(Time|Timestamp|At))$');
 
-/** This Pod condition is ignored, because the kubelet's last status update
- *  races with the removal of the Pod sandbox. */
+/** A Pod condition that is ignored when two runs are compared, because the
+ *  kubelet's last status update races with the removal of the Pod sandbox. */
 const FREE_CONDITION = 'PodReadyToStartContainers';
 
 const GENERATED_VOLUME = /^kube-api-access-\w+$/;

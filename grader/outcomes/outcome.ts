@@ -8,7 +8,7 @@ import { PodGroups } from './pod-groups.ts';
 import { textOf } from './normalize-object.ts';
 
 export interface Version {
-  /** When this version appeared, in seconds. */
+  /** When the object took on this value, in seconds of simulated time. */
   readonly at: number;
   /** The value as JSON, or '' if the object does not exist. */
   readonly text: string;
@@ -25,18 +25,18 @@ export interface Outcome {
   readonly endedAt: number;
 }
 
-/** Resources that hold reports and heartbeats, and are left out of the
- *  comparison. The graded component's Events are recorded separately, because
- *  users do read those. */
+/** Resources that hold reports and heartbeats, and are ignored when a learner's
+ *  run is compared with the solution's. The graded component's Events are
+ *  recorded separately, because users do read those. */
 const UNSEEN = new Set([
   'events', 'events.events.k8s.io', 'leases.coordination.k8s.io',
   'endpointslices.discovery.k8s.io',
 ]);
 const WRITES = new Set(['create', 'update', 'patch', 'delete']);
 
-/** API error reasons that a race cannot cause. Conflict and Invalid are not
- *  listed, because an object that was recreated with a new UID can cause
- *  them. */
+/** API error reasons that always indicate a bug in the graded component,
+ *  because a race cannot cause them. Conflict and Invalid are not listed,
+ *  because an object that was recreated with a new UID can cause them. */
 const MISTAKES = new Set(['AlreadyExists', 'BadRequest', 'Forbidden',
   'MethodNotAllowed', 'UnsupportedMediaType']);
 /** The most requests that an idle component may send in a run's last minute. */
@@ -72,7 +72,7 @@ export function outcomeOf(
 }
 
 /** Returns the times, in seconds, at which kubectl got different responses in
- *  the two runs. */
+ *  the runs `a` and `b`. */
 export function otherAnswers(a: Outcome, b: Outcome): readonly number[] {
   const seconds = new Set([...a.answers.keys(), ...b.answers.keys()]);
   return [...seconds].sort((x, y) => x - y)
@@ -111,15 +111,17 @@ class Histories {
     const name = `${resource} ${key}`;
     const age = at - (this.#madeAt.get(name) ?? -Infinity);
     if (after === undefined && age > MOMENT * 1e6) {
-      // Both runs may delete the object, but its final state can still differ.
+      // Record a deleted object's last state. The learner's code and the
+      // solution may both delete it, but leave it in different states before
+      // that.
       const last = this.all.get(name)?.at(-1)?.text ?? '';
       this.#note(`last state of ${name}`, at, last);
     }
     this.#note(name, at, after === undefined ? '' : textOf(after));
     if (before === undefined && after !== undefined) {
       this.#madeAt.set(name, at);
-      // Compare the initial state too. A wrong value can mislead other
-      // components even if it is soon overwritten.
+      // Record a new object's initial state for comparison too. A wrong value
+      // can mislead other components even if it is soon overwritten.
       this.#note(`first state of ${name}`, at, textOf(after));
     }
   }

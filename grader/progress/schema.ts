@@ -13,8 +13,8 @@ z.config({ ...en(), jitless: true });
 
 export const PROGRESS_VERSION = 2;
 
-/** Limits the nesting of unknown fields, so that copying them cannot overflow
- *  the stack. */
+/** The maximum nesting depth of a progress file. Unknown fields are preserved,
+ *  and copying deeply nested ones could overflow the stack. */
 const DEPTH_MAX = 50;
 
 const name = z.string().check(z.regex(
@@ -42,7 +42,7 @@ export const replaySchema = z.object({
 
 const writtenSchema = z.looseObject({
   text,
-  /** When this version was last edited. */
+  /** When this version of the learner's code was last edited. */
   savedAt: time,
   /** Whether this version was replaced wholesale rather than edited: by the
    *  starter, the solution, or code from a link, a file or another tab. */

@@ -36,7 +36,8 @@ const MEMBERS: Readonly<Record<string, string>> = {
   'WeakMap.prototype': 'delete get has set @toStringTag',
   'WeakSet': '',
   'WeakSet.prototype': 'add delete has @toStringTag',
-  // This list includes SYMBOLS_THAT_STAY.
+  // This list includes the two symbols newer than ES2023 that cannot be deleted
+  // (see SYMBOLS_THAT_STAY).
   'Symbol': `asyncDispose asyncIterator dispose for hasInstance
     isConcatSpreadable iterator keyFor match matchAll replace search species
     split toPrimitive toStringTag unscopables`,
@@ -82,7 +83,8 @@ const MEMBERS: Readonly<Record<string, string>> = {
     getFloat32 getFloat64 getInt16 getInt32 getInt8 getUint16 getUint32 getUint8
     setBigInt64 setBigUint64 setFloat32 setFloat64 setInt16 setInt32 setInt8
     setUint16 setUint32 setUint8 @toStringTag`,
-  // These objects have no global name. See `hiddenObjects`.
+  // The following built-ins have no global name, so `hiddenObjects` finds them
+  // through prototypes.
   'TypedArray': `${FROM_TEXT} @species`,
   'TypedArray.prototype': `at buffer byteLength byteOffset copyWithin entries
     every fill filter find findIndex findLast findLastIndex forEach includes
@@ -184,7 +186,7 @@ export function membersBeside(
   });
 }
 
-/** Deletes every member that is not on the list. */
+/** Deletes every member of a built-in object that is not on the allowlist. */
 export function closeMembers(global: object): void {
   for (const listed of listedObjects(global)) {
     for (const key of membersBeside(listed)) {

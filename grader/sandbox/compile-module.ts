@@ -10,9 +10,9 @@ import { stripTypes } from './strip.ts';
 export const ENGINE_ENTRY = 'engine/realm.ts';
 
 export interface CompiledModule {
-  /** The paths of the modules that it imports. */
+  /** The paths of the modules that this module imports. */
   readonly imports: readonly string[];
-  /** The names of the values that it exports. */
+  /** The names of the values that this module exports. */
   readonly values: readonly string[];
   readonly template: ModuleTemplate;
 }
@@ -22,7 +22,7 @@ interface CacheEntry {
   readonly compiled: CompiledModule;
 }
 
-/** Holds the latest version of each path. */
+/** The most recently compiled version of each source file, by path. */
 const cache = new Map<string, CacheEntry>();
 
 export function compileModule(path: string, source: string): CompiledModule {

@@ -7,7 +7,8 @@ type WordsOf = (error: unknown) => string;
 
 let wordsOf: WordsOf = String;
 
-/** The most lines to buffer before the component has started. */
+/** The most `console` lines to buffer until the component has started and has a
+ *  log. */
 const EARLY_MAX = 100;
 let early: string[] = [];
 let write: Write = (line) => {

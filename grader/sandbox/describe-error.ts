@@ -6,7 +6,8 @@ import { MISTAKE_WORDS } from './error-messages.ts';
 
 const MESSAGE_MAX = 400;
 
-/** Describes a load error as JSON of the form {message, where?}. */
+/** Describes an error thrown while loading the learner's file, as JSON of the
+ *  form {message, where?}. */
 export function describeFailure(error: unknown): string {
   const where = whereOf(error);
   const message = messageOf(error);
@@ -30,8 +31,8 @@ interface Codec {
   decode(data: unknown): unknown;
 }
 
-/** Wraps an error codec so that bugs in the learner's code include their
- *  line. */
+/** Wraps the codec that serializes errors leaving the sandbox, so that a bug in
+ *  the learner's code is reported with its file and line. */
 export function withLines(errors: Codec): Codec {
   return {
     decode: errors.decode,

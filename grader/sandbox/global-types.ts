@@ -4,8 +4,9 @@
 
 import { INSTEAD, METHODS_INSTEAD } from './globals.ts';
 
-/** The globals that TypeScript's standard library already declares. Its
- *  declarations take precedence over ours. */
+/** Globals that the sandbox removes but TypeScript's standard library declares.
+ *  They cannot be redeclared, because the library's declarations take
+ *  precedence. */
 const OF_LIBRARY: readonly string[] = [
   'Atomics', 'Date', 'FinalizationRegistry', 'Function', 'Intl',
   'SharedArrayBuffer', 'WeakRef', 'eval',

@@ -14,8 +14,9 @@ import type { Edit } from './text-edits.ts';
 /** The hook functions that the sandbox's support code exports. */
 export const HOOKS = ['caught', 'handedBack'] as const;
 
-/** Inserts the hooks into `javaScript`, a module with its types stripped.
- *  `ground` is the specifier of the module that exports the hooks. */
+/** Inserts calls to the `caught` and `handedBack` hooks into `javaScript`, a
+ *  learner's module with its types stripped. `ground` is the specifier of the
+ *  module that exports the hooks. */
 export function withHooks(
   file: string,
   javaScript: string,
@@ -61,7 +62,8 @@ function editsOfCatch(
   if (ts.isIdentifier(name)) {
     return [{ from, text: `${caught}(${name.text});` }];
   }
-  // Move the destructuring pattern, with its line breaks, into the block.
+  // The `catch` clause destructures the error. Move its pattern, with any line
+  // breaks, into the block, so that the error can be normalized first.
   const start = name.getStart(source);
   const pattern = name.getText(source);
   const whole = `${caught}Whole`;

@@ -1,5 +1,6 @@
-// Instruments a learner's JavaScript with a probe after each statement, to
-// record a line's values each time it runs. Line numbers are preserved.
+// Instruments a learner's JavaScript with a probe call after each statement, so
+// that the editor and the CLI can show the variables' values each time a line
+// ran. Line numbers are preserved.
 
 import ts from 'typescript';
 import { VALUE_PROBE } from './sandbox.ts';
@@ -7,7 +8,8 @@ import { edited } from './text-edits.ts';
 import type { Edit } from './text-edits.ts';
 import { boundBy, isInFunction, valuesIn } from './instrument-trace.ts';
 
-/** Inserts the probes into `javaScript`, a module with its types stripped. */
+/** Inserts calls that record variable values into `javaScript`, a learner's
+ *  module with its types stripped. */
 export function valued(file: string, javaScript: string): string {
   const source = ts.createSourceFile(
     file, javaScript, ts.ScriptTarget.ES2023, true, ts.ScriptKind.JS,

@@ -13,7 +13,8 @@ const NAMES_MAX = 6;
  *  function call. */
 const FRAME = '$frame';
 
-/** Inserts the probes into `javaScript`, a module with its types stripped. */
+/** Inserts tracing calls into `javaScript`, a learner's module with its types
+ *  stripped. */
 export function traced(file: string, javaScript: string): string {
   const source = ts.createSourceFile(
     file, javaScript, ts.ScriptTarget.ES2023, true, ts.ScriptKind.JS,

@@ -13,7 +13,7 @@ const VALUE_EXPORT = /^export \{([^}]*)\}\s+from '\.\/([^']+)';/gm;
 
 interface Definition {
   readonly path: string;
-  /** The name under which that module exports the value. */
+  /** The name under which the module at `path` exports the value. */
   readonly name: string;
 }
 

@@ -19,7 +19,7 @@ export type ModuleTemplates = Readonly<Record<string, ModuleTemplate>>;
 export type Section = string | { readonly path: string };
 
 /** A sandbox program without the learner's file, before its modules are linked
- *  in. The program is plain JSON, and refers to the modules by path. */
+ *  in. This form is plain JSON, and refers to the modules by path. */
 export interface UnlinkedGround extends Omit<Ground, 'modules'> {
   /** The main module, without its source code. */
   readonly main: Omit<ModuleText, 'parts'>;
@@ -29,7 +29,8 @@ export interface UnlinkedGround extends Omit<Ground, 'modules'> {
   readonly facades: readonly ModuleText[];
 }
 
-/** The variable that holds the exports of the module at this position. */
+/** Returns the name of the variable that holds a module's exports in the linked
+ *  sandbox program. `position` is the module's index in link order. */
 export function moduleVariable(position: number): string {
   return `$${position}`;
 }

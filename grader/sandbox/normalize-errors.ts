@@ -129,8 +129,8 @@ export function caught<T>(error: T): T {
   return error;
 }
 
-/** An identity function that insert-error-hooks.ts wraps around return
- *  values. */
+/** An identity function that insert-error-hooks.ts wraps around tail calls, so
+ *  that WebKit keeps the caller on the stack as other engines do. */
 export function handedBack<T>(value: T): T {
   return value;
 }

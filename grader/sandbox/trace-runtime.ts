@@ -14,7 +14,7 @@ interface Seen {
   readonly names: readonly string[];
   /** The values of the variables in `names`. */
   values: readonly unknown[];
-  /** The earlier statements that assigned those variables. */
+  /** The earlier statements that assigned the variables in `names`. */
   readonly makers: readonly Seen[];
   /** The returned value. Absent if the statement returns nothing. */
   result?: readonly [unknown];
@@ -53,7 +53,8 @@ let shown: (value: unknown) => string = String;
 let seen: Seen[] = [];
 let asked: number | undefined;
 let only: readonly number[] | undefined;
-/** The frame that is executing, and the virtual time at which it resumed. */
+/** The call of a learner's function that is now executing, and the virtual time
+ *  at which it started or resumed. */
 let running: { readonly frame: Frame; readonly at: number } | undefined;
 
 /** Starts sending probe records to this component's log. */
@@ -95,7 +96,8 @@ class Frame {
     this.run();
   }
 
-  /** Called before a statement. `made` lists the variables that it assigns. */
+  /** Instrumented code calls this before a statement. `made` lists the
+   *  variables that the statement assigns. */
   does(
     line: number, calls: readonly string[], names: readonly string[],
     values: Values, made: readonly string[],
@@ -106,7 +108,8 @@ class Frame {
     for (const name of made) this.#makers.set(name, this.now);
   }
 
-  /** Called before a return. The returned function records the result. */
+  /** Instrumented code calls this before a `return`, and passes the return
+   *  value through the function that it gets back, which records the value. */
   gives<T>(
     line: number, calls: readonly string[], names: readonly string[],
     values: Values,
@@ -123,8 +126,8 @@ class Frame {
     };
   }
 
-  /** Like `gives`, but for a concise arrow function within the current
-   *  statement. */
+  /** Records the result of a concise arrow function, such as a callback, as
+   *  part of the statement that contains it. */
   notes<T>(
     line: number, calls: readonly string[], names: readonly string[],
     values: Values,
@@ -148,7 +151,8 @@ class Frame {
     };
   }
 
-  /** Called when the function ends without returning a value. */
+  /** Instrumented code calls this when a function ends without returning a
+   *  value. */
   ends(
     line: number, calls: readonly string[], names: readonly string[],
     values: Values,
@@ -159,7 +163,8 @@ class Frame {
     this.#end(told);
   }
 
-  /** Called before an `await`, during which other code runs. */
+  /** Instrumented code calls this before an `await`, during which other code
+   *  runs. */
   away<T>(waited: T): T {
     this.#leave();
     this.#hasWaited = true;
@@ -240,7 +245,8 @@ function tell(): void {
     const { frame: { asked: question, by }, calls, isEnd, makers } = each;
     const isAnswer = isEnd && question !== undefined;
     const from = each.told ?? makers.findLast((maker) => maker.told)?.told
-      // Fall back on the last function called, which best explains the result.
+      // If no called function supplied this statement's values, point to the
+      // last function called before it, which best explains the result.
       ?? (by === undefined || isAnswer ? each.before : undefined);
     return {
       ...inWords(each), asked: question, calls, isEnd,
@@ -260,8 +266,8 @@ function wordsFor({ frame, line, names, values, result }: Seen): object {
   };
 }
 
-/** Schedules a callback for the end of the current instant. Returns false if no
- *  component has started yet. */
+/** Schedules `tellIt` to run once the code due at the current virtual time has
+ *  run. Returns false if no component has started yet. */
 export function atEnd(tellIt: (log: Context['log']) => void): boolean {
   const told = context;
   told?.clock.after(0, () => tellIt(told.log));

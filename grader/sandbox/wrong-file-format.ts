@@ -11,8 +11,8 @@ const KINDS: readonly (readonly [begin: RegExp, words: string])[] = [
     'this is a document of a word processor (RTF): save it as plain text'],
 ];
 
-/** Returns an error message and its offset if the file is one of these
- *  formats. */
+/** If a submitted file is fenced Markdown, a web page or RTF instead of source
+ *  code, returns an error message and its offset. */
 export function otherText(
   text: string,
 ): { readonly message: string; readonly start: number } | undefined {

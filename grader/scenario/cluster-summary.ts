@@ -17,7 +17,7 @@ export interface CountedPod extends Looks {
   readonly restarts: number;
   readonly containers: readonly string[];
   readonly images: readonly string[];
-  /** The probe types that its containers use: 'readiness', 'liveness',
+  /** The probe types that the Pod's containers use: 'readiness', 'liveness',
    *  'startup'. */
   readonly probes: readonly string[];
 }
@@ -38,7 +38,7 @@ export interface Census {
   readonly workloads: readonly {
     /** The workload's kind and name, such as 'deployment/web'. */
     readonly object: string;
-    /** Its progress, such as '2 of 3 ready'. */
+    /** The workload's progress, such as '2 of 3 ready'. */
     readonly label: string;
   }[];
 }
@@ -124,7 +124,8 @@ function countedPod(pod: v1.Pod): CountedPod {
   return found;
 }
 
-/** The resources that report their progress. */
+/** The workload resources that have a progress label, such as '2 of 3
+ *  ready'. */
 const COUNTED = RESOURCES.filter(({ progress }) => progress !== undefined);
 
 function workloadsIn(holder: Holder): Census['workloads'] {

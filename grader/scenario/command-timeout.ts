@@ -2,8 +2,8 @@
 
 import { parseDuration } from './duration.ts';
 
-/** The base timeout in virtual time. A command's explicit waits are added to
- *  it. */
+/** A scenario command's base timeout, in virtual time. Its explicit waits are
+ *  added to this. */
 const LIMIT_MS = 120_000;
 /** Matches an explicit wait: a `--timeout` flag or a `sleep`. */
 const WAITS = /--timeout[= ]\s*['"]?([\w.]+)|\bsleep\s+([\w.]+)/g;

@@ -47,7 +47,8 @@ export async function startKubectl(
   return command;
 }
 
-/** `enable` is short for `kubectl apply` with an addon's manifest. */
+/** Rewrites the scenario command `enable ingress` as `kubectl apply` with that
+ *  addon's manifest. */
 function asApply(directive: Directive): Directive {
   readForm(withoutAlone(directive), ENABLE);
   return { ...directive, command: 'apply', words: [], input: ADDONS.ingress };

@@ -13,8 +13,9 @@ export interface Remark {
   readonly text: string;
 }
 
-/** How late a command may run and still count as on time. Commands with the
- *  same `at` time run in sequence, and each kubectl call takes a moment. */
+/** How late a scenario command may run without a warning if the previous one
+ *  has the same `at` time. Such commands run in sequence, and each takes a
+ *  moment. */
 const TOGETHER_MS = 1_000;
 
 /** Warns about a command that runs later than its `at` time. `nowMs` is when it
@@ -42,7 +43,8 @@ const TOPICS = Object.keys({
   'raft-log': true, cloud: true,
 } satisfies Record<JournalEntry['kind'], true> & Record<string, true>);
 
-/** The commands in which `of NAME` selects requests by their sender. */
+/** The fault injection commands in which `of NAME` selects requests by their
+ *  sender. */
 const ON_CALLS = new Set(['slow', 'lose', 'refuse']);
 
 /** Warns about names in a scenario that matched nothing in the cluster. A node

@@ -10,7 +10,7 @@ type Rules = EntryOf<'rules'>;
 export type Write = Stored | Rules;
 
 interface Kind {
-  /** The error message for a run in which this action never happened. */
+  /** The error message for a demo run in which this action never happened. */
   readonly missing: string;
   readonly isIn?: (entry: Stored) => boolean;
   readonly isInRules?: (entry: Rules) => boolean;

@@ -15,7 +15,8 @@ import type { ShopSpec } from '../exercise/shop-spec.ts';
 export interface Done {
   readonly deed: ShopAction;
   readonly at: Millis;
-  /** The time since the latest scenario step, which triggered the action. */
+  /** The time from the scenario step that triggered this action to the action
+   *  itself. */
   readonly after: Millis;
   /** The affected object's resource, such as 'pods' or 'nodes', and its key. */
   readonly resource: string;
@@ -26,8 +27,8 @@ export interface Done {
 
 export interface ShopPlayed {
   readonly cluster: Cluster;
-  /** The actions found, in the order of the exercise's `deeds` list followed by
-   *  its `then` list. */
+  /** The expected actions that happened in the demo, in the order of the
+   *  exercise's `deeds` list followed by its `then` list. */
   readonly done: readonly Done[];
 }
 
@@ -70,7 +71,7 @@ export async function playShop(
   return { cluster, done };
 }
 
-/** Returns the start and end times of the part of the run that is shown. */
+/** Returns the start and end times of the ferry shop demo's animation. */
 export function spanOf({ from, run }: ShopSpec): readonly [Millis, Millis] {
   return [parseDuration(from)!, parseDuration(run)!];
 }

@@ -23,8 +23,8 @@ export const GATE_WORDS: Readonly<Record<GateResult['id'], string>> = {
   'same-seed-same-digest': 'the same seed has to give the same run',
 };
 
-/** Describes an error that was retried, such as 'oops (keep-one.ts:5), 3 times
- *  from 1.004s on; each time …'. */
+/** Describes an error that the learner's code threw and that caused a retry,
+ *  such as 'oops (keep-one.ts:5), 3 times from 1.004s on; each time …'. */
 export function thrownText({ at, message, times }: Thrown): string {
   return times === 1
     ? `${message}, at ${seconds(at)}; after that it was called again`

@@ -17,8 +17,8 @@ export function whenText(step: PairedStep, side: Side): string {
   const other = side === 'yours' ? step.yoursAt : step.referenceAt;
   const time = other === undefined ? '' : secondsText(other, at);
   if (step[side] !== undefined) {
-    // When both runs have a step here, a small time difference is not worth
-    // showing.
+    // The learner's run and the reference run both have this step, so mention
+    // its time only if the times differ noticeably.
     return Math.abs((other ?? at) - at) < NEAR_MS ? '' : `, at ${time}`;
   }
   if (side === 'yours' && isFirstWrong) {

@@ -8,7 +8,8 @@ import { testsOf, totalOf } from './test-results.ts';
 
 const TYPES = ['individual', 'group', 'team'] as const;
 
-/** The workflow's metadata about a submission. See `fromEnvironment`. */
+/** The metadata that Classroom 50's workflow provides about a submission. See
+ *  `fromEnvironment`. */
 export interface SubmissionInfo {
   readonly classroom: string;
   readonly assignment: string;
@@ -67,9 +68,9 @@ export function classroom50(
   });
 }
 
-/** The install directory, outside the checkout so that the learner's files
- *  cannot affect it. Each test runs in a new shell, so each repeats the
- *  path. */
+/** Where the Classroom 50 tests install the grader. It is outside the checkout,
+ *  so that the learner's files cannot affect it. Each test runs in a new shell,
+ *  so each repeats the path. */
 const PLACE = '"${RUNNER_TEMP:-/tmp}/clusterwright"';
 const RESULTS = `${PLACE}/graded`;
 

@@ -31,7 +31,8 @@ export function exercism(all: readonly Graded[]): string {
       name: test.sentence,
       status: STATES[test.state],
       ...test.state === 'passed' ? {} : { message: test.message },
-      // Attach the log to the first failed test, whose run it came from.
+      // A verdict's log comes from the run in which the first check failed, so
+      // attach it to that test only.
       ...test === shown ? outputOf(verdict.logs.lines) : {},
     })),
   });

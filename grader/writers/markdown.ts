@@ -23,7 +23,8 @@ export function markdown(all: readonly Graded[]): string {
       rows.map(({ submission, cells, points, pointsMax }) => [
         text(submission), ...cells.map(cellOf), `${points} / ${pointsMax}`,
       ])),
-    // With a single learner, the list of reasons below is enough.
+    // Summarize where the class is stuck only if there are several learners.
+    // For one learner, the list of failure reasons is enough.
     ...rows.length > 1 ? stuckLines(all, exercises) : [],
     ...reasonLines(all),
     ...noteLines(all),

@@ -13,7 +13,7 @@ export interface Test {
   /** The check's description, or the test's name if it is not a check. */
   readonly sentence: string;
   readonly state: Case['state'];
-  /** Empty on a pass. */
+  /** The failure message, or '' if the test passed. */
   readonly message: string;
   readonly points: number;
   readonly pointsMax: number;

@@ -23,13 +23,13 @@ export interface Flow {
   readonly end?: 'refused' | 'dropped';
 }
 
-/** What happens after a clause. 'on' continues with the rule's next clause, and
- *  'next' with the chain's next rule. 'done' exits all chains, including the
- *  hook's base chain. */
+/** How rule evaluation continues after a clause (one match or action). 'on'
+ *  goes to the rule's next clause, and 'next' to the chain's next rule. 'done'
+ *  exits all chains, including the hook's base chain. */
 export type Verdict = 'on' | 'next' | 'return' | 'done'
   | { readonly jump: string } | { readonly goto: string };
 export type Branch = readonly [Flow, Verdict];
-/** Match or action within a rule. */
+/** One match or action within a netfilter rule. */
 export type Clause = (flow: Flow) => readonly Branch[];
 export type Rule = readonly Clause[];
 /** Pairs of a clause's pattern and a function that builds the clause from the

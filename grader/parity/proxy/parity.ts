@@ -16,26 +16,29 @@ export interface ProxyRow {
   readonly mode: RecordedMode;
   readonly step: number;
   readonly does: string;
-  /** How many packets and rule lines were compared. */
+  /** How many test packets and rule lines were compared between the real and
+   *  the simulated kube-proxy. */
   readonly packets: number;
   readonly lines: number;
-  /** When each sync finished, relative to the response to the step's first
-   *  write. */
+  /** When each kube-proxy sync finished, measured from the response to the
+   *  first API write in this step of the recording. */
   readonly syncsMs: {
     readonly real: readonly Millis[];
     readonly engine: readonly Millis[];
   };
-  /** The first difference of each kind. Empty if everything matches. */
+  /** The first difference from the real kube-proxy in packet handling, in rule
+   *  text and in sync timing. Empty if everything matches. */
   readonly differences: readonly string[];
 }
 
 type Span = readonly [Millis, Millis];
 
-/** The allowed timing difference between a simulated sync and the real one,
- *  each measured from the previous sync. Real syncs took 5 to 36 ms. */
+/** The allowed timing difference between a simulated kube-proxy sync and the
+ *  real one, each measured from the previous sync. Real syncs took 5 to 36
+ *  ms. */
 const SYNC_TOLERANCE_MS: Millis = 35;
-/** Commits closer together than this are the IPv4 and IPv6 halves of one
- *  sync. */
+/** Netfilter commits closer together than this are the IPv4 and IPv6 halves of
+ *  one kube-proxy sync. */
 const ONE_SYNC_MS: Millis = 500;
 const SERVICE_RANGE = '10.96.0.0/16';
 const READERS = { iptables: readIptables, nftables: readNftables };
@@ -65,7 +68,8 @@ export function proxyParity(
     const spans = syncsOf(step);
     const syncsMs = {
       real: spans.map(([, last]) => last),
-      // Step 0 has no writes, and its startup commits were not timed.
+      // The recording's first step has no writes, and kube-proxy's startup
+      // syncs were not timed, so there is nothing to compare.
       engine: at === 0 ? [] : commits.map((time) =>
         Math.round(time - (begins.get(step.step) ?? begin))),
     };
@@ -116,8 +120,9 @@ function act(cluster: Cluster, node: string, step: ProxyStep): void {
   }
 }
 
-/** Tests the addresses of all Services seen so far, including deleted ones, to
- *  detect stale rules. */
+/** Checks that test packets are handled the same by the real kube-proxy's rules
+ *  (`text`) and the simulated ones (`ours`). `services` includes deleted
+ *  Services, to detect stale rules. */
 function comparePackets(
   mode: RecordedMode,
   text: readonly string[],
@@ -131,8 +136,8 @@ function comparePackets(
     const { source, protocol, ip, port } = probe;
     const expected = fateByText(real, probe, ours.ip);
     const found = fateByTable(ours, probe);
-    // nftables drops packets to an unallocated cluster IP. The engine lets them
-    // pass, but they are lost anyway because no node has that address.
+    // nftables drops packets to an unallocated cluster IP. The simulator lets
+    // them pass, but they are lost anyway because no node has that address.
     const isLost = expected === 'dropped' && found === UNTOUCHED
       && isWithin(SERVICE_RANGE, ip) && !owned.has(ip);
     if (found === expected || isLost) continue;
@@ -155,8 +160,9 @@ function lineDifference(
     real[at] ?? 'the end'}, found ${ours[at] ?? 'the end'}`;
 }
 
-/** Returns the times of each sync's first and last commit, because the
- *  recording does not say which commit was for IPv4. */
+/** Groups a recorded step's netfilter commits into kube-proxy syncs. Returns
+ *  each sync's first and last commit time, because the recording does not say
+ *  which commit was for IPv4. */
 function syncsOf({ ruleCommits = [] }: ProxyStep): readonly Span[] {
   const spans: [Millis, Millis][] = [];
   for (const seconds of ruleCommits) {
@@ -168,8 +174,8 @@ function syncsOf({ ruleCommits = [] }: ProxyStep): readonly Span[] {
   return spans;
 }
 
-/** Compares the time from the write to the first sync, and from each sync to
- *  the next. */
+/** Compares the timing of real and simulated kube-proxy syncs: from the API
+ *  write to the first sync, and from each sync to the next. */
 function syncDifference(
   real: readonly Span[],
   engine: readonly Millis[],

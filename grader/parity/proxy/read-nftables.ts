@@ -5,7 +5,7 @@ import { does, isWithin, knows, notes, readRule, translates, when }
   from './netfilter.ts';
 import type { Clause, Flow, Grammar, Rule, Ruleset } from './netfilter.ts';
 
-/** Set, map or chain of the table. */
+/** A set, map or chain in kube-proxy's nftables table. */
 export interface Block {
   /** The block's first line without the brace, such as 'chain services'. */
   readonly head: string;

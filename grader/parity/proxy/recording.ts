@@ -8,7 +8,7 @@ export const RECORDED_MODES = ['iptables', 'nftables'] as const;
 export type RecordedMode = typeof RECORDED_MODES[number];
 
 export interface RecordedWrite {
-  /** The `kind` of the response, which is 'Status' for a deleted
+  /** The `kind` of the API response to this write. It is 'Status' for a deleted
    *  EndpointSlice. */
   readonly kind: string;
   readonly name: string | null;
@@ -21,7 +21,8 @@ export interface ProxyStep {
   readonly step: number;
   readonly do: string;
   readonly writes?: readonly RecordedWrite[];
-  /** When netfilter commits happened, on the same time scale as `answered`. */
+  /** When kube-proxy committed rules to netfilter, in seconds after the
+   *  response to the step's first write. */
   readonly ruleCommits?: readonly number[];
   /** The objects stored after the step. Absent once kube-proxy has been
    *  stopped. */

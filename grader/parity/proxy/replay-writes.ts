@@ -8,14 +8,17 @@ import { keyOf } from '@clusterwright/engine';
 import type { Process, ResourceClient } from '@clusterwright/engine/realm';
 import type { ProxyStep } from './recording.ts';
 
-/** The time allowed for each step. The longest step waits for 35 s. */
+/** The simulated time allotted to each step of a kube-proxy recording. The
+ *  longest step waits for 35 s. */
 export const STEP_MS: Millis = 40_000;
-/** An annotation that is added so that each intermediate write really changes
- *  the object. The recording only has an object's final state in each step. */
+/** An annotation added to the replayed writes that precede an object's last
+ *  write in a step. The recording has only the final state, so without it those
+ *  writes would change nothing. */
 const DRAFT = 'draft';
 
-/** Creates the replay component. For each step, it stores in `begins` the time
- *  at which the first write got its response. */
+/** Creates a component that replays the recorded API writes in `steps`. For
+ *  each step, it stores in `begins` the time at which the first write got its
+ *  response. */
 export function recorder(
   steps: readonly ProxyStep[],
   begins: Map<number, Millis>,

@@ -14,8 +14,9 @@ export interface Probe {
   readonly protocol: 'TCP' | 'UDP';
 }
 
-/** Source addresses: a local Pod that is not an endpoint, and clients inside
- *  and outside the recorded source ranges. The node's own IP is added later. */
+/** Source addresses for test connections: a local Pod that is not an endpoint,
+ *  and clients inside and outside the recorded Services' source ranges. The
+ *  node's own IP is added later. */
 const SOURCES = ['10.244.1.99', '198.51.100.20', '192.0.2.20'];
 /** A port that no recorded Service uses. */
 const OTHER_PORT = 7;

@@ -7,11 +7,12 @@ import type { Cluster, ClusterOptions } from '@clusterwright/engine';
 export interface Topology {
   readonly controlPlane: NonNullable<ClusterOptions['controlPlane']>;
   /** The control plane node whose scheduler and controller manager are the
-   *  leaders at t = 0. */
+   *  leaders when the recording starts. */
   readonly leading: string;
-  /** Replicas that do not run at t = 0. */
+  /** The control plane replicas that are not running when the recording
+   *  starts. */
   readonly down: readonly string[];
-  /** Maps component names in the recording's steps to those in the engine. */
+  /** Maps component names in the recording's steps to the simulator's names. */
   readonly names: Readonly<Record<string, string>>;
 }
 

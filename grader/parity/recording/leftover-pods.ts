@@ -9,14 +9,16 @@ export interface Neighbour {
   readonly cpu: string;
 }
 
-/** The namespace for these Pods, which comparisons ignore. */
+/** The namespace in which a replay creates leftover Pods. Comparisons with the
+ *  recording ignore it. */
 export const NEIGHBOURHOOD = 'neighbours';
 
-/** The leftover Pods, by scenario name. */
+/** The Pods that were left over in the real cluster, by the name of the
+ *  recording. */
 export const NEIGHBOURS: ReadonlyMap<string, readonly Neighbour[]> = new Map([
-  // The `unschedulable` scenario had ended in the same cluster three seconds
-  // earlier, and its Pods were still there. As a result, node-2 was full at
-  // first, and two Pods were unschedulable until the Pod `fourth` was gone.
+  // The real cluster still had the Pods of the `unschedulable` scenario, which
+  // had ended three seconds before this recording. So node-2 was full at first,
+  // and two Pods were unschedulable until the Pod `fourth` was gone.
   ['preemption', [
     { name: 'fourth', node: 'node-2', cpu: '1500m' },
     { name: 'gpu', node: 'node-2', cpu: '100m' },

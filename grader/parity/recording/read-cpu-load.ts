@@ -6,8 +6,9 @@ import { FieldReader, refuse } from './fields.ts';
 const PODS_MAX = 100_000;
 const MILLI_MAX = 1e9;
 
-/** Returns the total CPU in the first response, such as '100m', or undefined if
- *  there is none. Throws a RecordingError if the line is malformed. */
+/** Returns the total CPU usage in the first recorded metrics response, such as
+ *  '100m', or undefined if there is none. Throws a RecordingError if the line
+ *  is malformed. */
 export function readLoad(text: string): string | undefined {
   const [first = ''] = text.split('\n', 1);
   if (first.trim() === '') return undefined;

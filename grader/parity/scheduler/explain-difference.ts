@@ -14,9 +14,11 @@ export interface Difference {
   /** The part of kube-scheduler that causes the difference, such as 'the score
    *  ImageLocality'. Differences are grouped by this value. */
   readonly part: string;
-  /** The explanation, as a sentence without a final period. */
+  /** Why the learner's decision differs from kube-scheduler's, as a sentence
+   *  without a final period. */
   readonly why: string;
-  /** Set if that part of kube-scheduler is beyond the scope of the exercise. */
+  /** Set if the difference comes from a kube-scheduler feature that the
+   *  exercise does not cover. */
   readonly isBeyond?: true;
 }
 
@@ -86,8 +88,9 @@ function anyOf(nodes: readonly string[]): string {
 
 type Why = Pick<Difference, 'part' | 'why' | 'isBeyond'>;
 
-/** Builds an explanation. `deed` is what the plugin did, such as 'refuses
- *  n1'. */
+/** Explains a differing decision by the plugin `part`, which the learner's
+ *  scheduler may lack (`isMissing`). `deed` is what the plugin did, such as
+ *  'refuses n1'. */
 function because(part: string, isMissing: boolean, deed: string): Why {
   return isMissing
     ? { part, why: `your file lacks ${part}, which ${deed}`, isBeyond: true }
@@ -150,8 +153,8 @@ function lowerScore(
     (scores[winner]?.[plugin] ?? 0) - (scores[nodeName]?.[plugin] ?? 0);
   const sumOf = (node: string): number => known.reduce((sum, plugin) =>
     sum + (scores[node]?.[plugin] ?? 0), 0);
-  // The chosen node is acceptable if it scores best on the plugins that the
-  // learner's scheduler has.
+  // If the learner's node scores best on the plugins that the exercise covers,
+  // then the difference must come from one of kube-scheduler's other plugins.
   const isBestKnown = Object.keys(scores).every((node) =>
     sumOf(node) <= sumOf(nodeName));
   if (!isBestKnown) return numbersOf(scores, [winner, nodeName], known);
@@ -164,8 +167,9 @@ function lowerScore(
       scores[nodeName]?.[plugin] ?? 0}`);
 }
 
-/** Lists kube-scheduler's scores that differ between the two nodes. The
- *  learner's scores are unknown, because only the chosen node is observable. */
+/** Lists kube-scheduler's plugin scores that differ between its best node and
+ *  the node that the learner's scheduler chose. The learner's scores are
+ *  unknown, because only the chosen node is observable. */
 function numbersOf(
   scores: NonNullable<Placement['scores']>,
   nodes: readonly string[],

@@ -1,5 +1,6 @@
-// Builds the messages for a scheduler comparison. The CLI and the site only lay
-// them out, so the learner reads the same text in both.
+// Builds the messages that compare a learner's scheduler with recordings of
+// kube-scheduler. The CLI and the site only lay them out, so both show the same
+// text.
 
 import { counted } from '../../base/format-count.ts';
 import type { SubmissionError } from '../../sandbox/sandbox.ts';

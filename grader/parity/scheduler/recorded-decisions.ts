@@ -5,7 +5,7 @@
 import type { v1 } from '@clusterwright/engine';
 
 export interface RecordedTable {
-  /** The table's name, such as 't05-pod-affinity'. */
+  /** The recording's name, such as 't05-pod-affinity'. */
   readonly table: string;
   /** Version of the scheduler, and its configuration if it had one. */
   readonly scheduler?: string | { readonly config?: object };

@@ -50,7 +50,8 @@ export class ReplayCluster {
       nodes: 0, seed: 1, storage: 'none', retention: { lastMs: 60_000 }, hop,
       slots: {
         [SLOT]: slot,
-        // Disabled because these nodes have no kubelets to send heartbeats.
+        // Disable the node controllers, because these nodes have no kubelets to
+        // send heartbeats.
         'node-lifecycle-controller': 'empty',
         'taint-eviction-controller': 'empty',
       },
@@ -73,8 +74,8 @@ export class ReplayCluster {
       this.#pod(name)?.spec.nodeName !== undefined
         || this.#saidOf(name)?.status === 'False', PATIENCE_MS);
     const isRefused = this.#pod(name)?.spec.nodeName === undefined;
-    // Wait for any preemption victims, which are deleted at about the same
-    // time.
+    // If the Pod was not scheduled, wait briefly in case the scheduler preempts
+    // other Pods for it.
     if (isRefused) await this.#cluster.runAsync(EVICTION_MS);
     const said = this.#saidOf(name);
     if (isRefused && said === undefined) this.#checkThatItRuns();
@@ -111,8 +112,8 @@ export class ReplayCluster {
     return undefined;
   }
 
-  /** Corrects the cluster so that it matches the recorded decision for this
-   *  Pod. */
+  /** Corrects the cluster after the learner's decision (`answer`), so that it
+   *  matches kube-scheduler's recorded decision for this Pod. */
   async settle(
     { pod, node, victims = [] }: Placement,
     answer: Decision | undefined,
