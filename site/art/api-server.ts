@@ -12,12 +12,13 @@ export interface Counter {
   readonly height?: number;
   readonly name?: string;
   readonly about?: string;
-  /** Puts the name and description on one line, leaving space for cards
-   *  below. */
+  /** Puts the API server's name and description on one line, leaving space
+   *  below for its objects. */
   readonly isFlat?: boolean;
   /** Set while the API server is not serving requests. */
   readonly isClosed?: boolean;
-  /** The number of object cards that do not fit. */
+  /** How many objects are left out of the drawing for lack of space. Shown as
+   *  "N more". */
   readonly more?: number;
 }
 
@@ -61,15 +62,16 @@ export type CardLook = 'plain' | 'waits' | 'deleted';
 
 export const CARD_HEIGHT = 48;
 
-/** The x coordinate of the first field's text. */
+/** The x coordinate of the first field's text within the card that represents
+ *  an API object. */
 const FIRST = 13;
 
 function field(x: number, shown: Field): Html {
   const { label, value, width, isChanged, isYours, isWords } = shown;
   const colour = isYours ? YOURS : INK;
   const in1 = isChanged ? isYours ? 6 : 3 : 0;
-  // Each field's background touches the next one. The first background starts
-  // at the card's edge.
+  // Find where this field's highlight starts: at the card's edge for the first
+  // field, and otherwise where the previous field's ends.
   const from = x <= FIRST ? 1 : x - 8;
   const looks = ['t14', isWords || 'mono', isChanged && 'bold',
     shown.isTrouble && 'trouble'].filter((each) => typeof each === 'string');

@@ -6,10 +6,12 @@ import {
   box, EDGE, INK, moved, ON_UNLIT, PAPER, path, short, SURFACE, TROUBLE, words,
 } from './svg.ts';
 
-/** Height of the billows along a cloud's upper edge. */
+/** The height in pixels of the bumps along the top of the cloud that represents
+ *  the cloud provider. */
 export const BILLOW = 16;
 const ROUND_MAX = 32;
-/** A repeating pattern of billow widths, as fractions of the mean width. */
+/** The widths of the bumps along the top of the cloud drawing, as a repeating
+ *  pattern of fractions of the mean width. */
 const BILLOWS = [0.8, 1.3, 0.9, 1.15, 0.85];
 
 export interface Cloud {
@@ -52,7 +54,8 @@ export function shutter(
   return path(slats.join(''), { stroke: ON_UNLIT, width: 1 });
 }
 
-/** Draws bare ground with some grass; (x, y) is its left end. */
+/** Draws an empty plot of land, which marks where a deleted VM used to be. (x,
+ *  y) is its left end. */
 export function lot(x: number, y: number, width: number): Html {
   const tufts = [0.18, 0.3, 0.68, 0.78].map((share) => (
     `M${short(width * share)} 0l-4 -7m4 7v-10m0 10l4 -7`));

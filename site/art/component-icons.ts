@@ -13,7 +13,8 @@ export type Activity = 'nothing' | 'acts' | 'hears' | 'crashed' | 'away';
 export interface Person {
   readonly doing: Activity;
   readonly isYours?: boolean;
-  /** The background color, used to outline the cap. */
+  /** The background color, used to outline the cap that marks the learner's
+   *  component. */
   readonly ground?: string;
   readonly scale?: number;
 }
@@ -35,8 +36,8 @@ export function colourOf({ doing, isYours = false }: Person): string {
   return doing === 'acts' || doing === 'hears' ? INK : IDLE;
 }
 
-/** Draws a person, 46 pixels high and 32 wide. (x, y) is the middle of the
- *  desk's edge. */
+/** Draws a cluster component as a person icon, 46 pixels high and 32 wide. (x,
+ *  y) is the middle of its bottom edge. */
 export function person(x: number, y: number, who: Person): Html {
   const { doing, isYours = false, ground = SURFACE, scale = 1 } = who;
   if (doing === 'away') return moved(x, y, outline(EDGE), scale);

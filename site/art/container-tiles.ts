@@ -104,8 +104,8 @@ export interface Waits {
   /** How many seconds of the last backoff delay have elapsed. */
   readonly over: number;
   readonly width: number;
-  /** All delays that will eventually be shown, in seconds. The bars are scaled
-   *  so that all of these delays fit in `width`. */
+  /** All restart delays that the container will have had by the end of the run,
+   *  in seconds. The bars are scaled so that these fit in `width`. */
   readonly longest?: readonly number[];
 }
 

@@ -8,12 +8,12 @@ import {
   YOURS,
 } from './svg.ts';
 
-/** The state of a Pod's booth. 'opens' means that its containers are starting,
- *  and 'dark' that its node is powered off. */
+/** The state of a Pod that is drawn as a ticket booth. 'opens' means that its
+ *  containers are starting, and 'dark' that its node is powered off. */
 export type BoothState = 'todo' | 'opens' | 'open' | 'dark';
 
 export interface Booth {
-  /** The letter shown on the booth, such as 'A'. */
+  /** The letter that identifies the Pod in the drawing, such as 'A'. */
   readonly name: string;
   readonly state: BoothState;
   readonly scale?: number;
@@ -74,7 +74,7 @@ export function booth(
 export interface House {
   readonly width: number;
   readonly height: number;
-  /** The label on the house, such as 'Machine 2'. */
+  /** The label on the house that represents a node, such as 'Machine 2'. */
   readonly name: string;
   /** A caption for a node that is powered off, such as 'no power for 31 s'.
    *  Absent while the node is on. */

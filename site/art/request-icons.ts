@@ -39,7 +39,8 @@ export interface Queue {
   readonly length: number;
   readonly fate?: RequestStatus;
   readonly scale?: number;
-  /** The number of the passenger at the front of the queue. */
+  /** The `who` number, which selects the appearance, of the passenger at the
+   *  front of the queue. The others count up from it. */
   readonly first?: number;
   /** The distance between passengers in pixels, at scale 1. */
   readonly gap?: number;
@@ -47,7 +48,8 @@ export interface Queue {
 
 export const QUEUE_MAX = 8;
 
-/** Draws a queue that starts at (x, y) and extends to the left. */
+/** Draws requests as a queue of passengers that starts at (x, y) and extends to
+ *  the left. */
 export function queue(
   x: number, y: number,
   { length, fate = 'waits', scale = 1, first = 0, gap = 16 }: Queue,

@@ -9,7 +9,7 @@ export interface NamedLesson {
   readonly href: string;
 }
 
-/** Lesson titles and URLs, keyed by slug. */
+/** The titles and URLs of lessons, keyed by slug. */
 export type NamedLessons = Readonly<Record<string, NamedLesson>>;
 
 /** Renders text with each lesson reference as a link. `plain` renders the text

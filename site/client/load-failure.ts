@@ -6,7 +6,7 @@ import { NOT_LOADED } from '../worker/load-error.ts';
 const SENTENCE
   = 'The course has changed or the network is away. Your code is saved.';
 
-/** Errors for which the banner has been shown. */
+/** The errors for which the page has already shown its load failure banner. */
 const told = new WeakSet<Error>();
 
 /** Shows an error banner with a Reload button at the bottom of the page.
@@ -26,12 +26,13 @@ export function loadFailure(error = new Error(SENTENCE)): Error {
   return error;
 }
 
-/** Removes the banner, for use when a failed load is retried. */
+/** Removes the load failure banner, for use when a failed load is retried. */
 export function forgetLoadFailure(): void {
   document.querySelector('.load-failure')?.remove();
 }
 
-/** Returns true if the banner has already been shown for this error. */
+/** Returns true if this error is a failure to load one of the site's files, for
+ *  which the page has already shown a banner. */
 export function isLoadFailure(error: unknown): boolean {
   return error instanceof Error && told.has(error);
 }

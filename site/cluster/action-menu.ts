@@ -7,7 +7,8 @@ import type { Choice } from './fault-menu.ts';
 export class Menu {
   readonly #strip: HTMLElement;
   readonly #closed: () => void;
-  /** The scroll positions before and after the menu was scrolled into view. */
+  /** The page's scroll position before and after the action menu was scrolled
+   *  into view. */
   #moved: readonly [from: number, to: number] = [0, 0];
 
   /** `closed` is called when the menu closes, after a choice or on Escape. */
@@ -31,7 +32,8 @@ export class Menu {
   close(): void {
     if (this.#strip.hidden) return;
     this.#strip.hidden = true;
-    // Scroll back, so that the user sees the effect of their choice.
+    // Undo the scrolling that revealed the menu, so that the user sees the
+    // effect of their choice in the cluster diagram.
     const [from, to] = this.#moved;
     if (scrollY === to) scrollTo({ top: from, behavior: 'instant' });
     this.#closed();

@@ -17,8 +17,8 @@ export interface Completions {
 /** Names that completions may offer. */
 export interface KnownNames {
   readonly verbs: Verbs;
-  /** Lists the object names of a resource, such as 'pods' or
-   *  'deployments.apps', in a namespace. */
+  /** Lists the names of a resource's objects in a namespace. `resource` is a
+   *  name such as 'pods' or 'deployments.apps'. */
   names(resource: string, namespace: string): readonly string[];
   /** Component names, such as 'kube-scheduler' or 'kubelet/node-1'. */
   readonly components: readonly string[];
@@ -72,8 +72,9 @@ function senders(there: KnownNames): readonly string[] {
 }
 
 /** Completes a command's optional arguments, such as '(rate=10/s)' in its usage
- *  pattern, once all required words are typed. After an "=", offers the values
- *  in the pattern. After `from=`, offers the possible senders. */
+ *  pattern `form`, once all required words are typed. After an "=", offers the
+ *  values in the pattern. After `from=`, offers the places that a request can
+ *  be sent from. */
 function optionsOf(
   form: string, words: readonly string[], begun: string, there: KnownNames,
 ): readonly string[] {
@@ -98,8 +99,9 @@ function ofForm(
 ): readonly string[] {
   const word = form.replace(/[()…]/g, '').split(/\s+/)[place] ?? '';
   const services = (): readonly string[] => there.names('services', 'default');
-  // For `traffic`, NAME is a new name, so there is nothing to complete. For
-  // `flush`, `sell` and `shut`, NAME is a node.
+  // The placeholder NAME in a usage pattern depends on the command. For
+  // `traffic`, it is a new name, so there is nothing to complete. For `flush`,
+  // `sell` (delete a VM) and `shut down`, it is a node.
   if (word === 'NAME' && form.startsWith('traffic ')) return [];
   if (word === 'NAME' && /^(flush|sell|shut) /.test(form)) return there.nodes;
   switch (word) {

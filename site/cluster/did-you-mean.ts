@@ -2,7 +2,8 @@
 // habits.
 import { nearWord } from '../../grader/base/did-you-mean.ts';
 
-/** Maps everyday words used in lessons and figures to the actual commands. */
+/** Maps words that lessons use for an action to the command that performs it.
+ *  For example, `join` adds a VM and `sell` deletes one. */
 const CALLED: ReadonlyMap<string, string> = new Map([
   ['rent', 'join'], ['buy', 'join'], ['shutdown', 'shut down'],
   ['terminate', 'sell'],

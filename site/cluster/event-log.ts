@@ -9,7 +9,7 @@ export interface LogLine {
 /** A log line with the number of times that it was repeated. */
 export interface RepeatedLine extends LogLine {
   readonly times: number;
-  /** The log index of the earliest occurrence. */
+  /** The index in the full event log of this line's earliest occurrence. */
   readonly first: number;
 }
 

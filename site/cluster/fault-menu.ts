@@ -145,7 +145,8 @@ export function mendsOf(
 ): readonly Choice[] {
   return troublesIn(lines)
     .filter(({ words, mend }) => `${words} ${mend}`.split(/['\s,]+/)
-      // A fault of 'kube-proxy/node-1' belongs to both kube-proxy and node-1.
+      // Match each part of a name too, so that a fault of 'kube-proxy/node-1'
+      // appears in the menus of both kube-proxy and node-1.
       .some((word) => word === name || word.split('/').includes(name)))
     .map(({ words, mend }) => ({ words: `Mend it: ${words}`, line: mend }));
 }
@@ -208,7 +209,8 @@ export function troublesIn(
         troubles.delete(mend);
       }
     }
-    // Once a VM is deleted, its faults can no longer be fixed.
+    // The `sell` command deletes a VM. Drop that VM's faults, because they can
+    // no longer be fixed.
     const [, sold] = /^sell (\S+)$/.exec(line) ?? [];
     for (const mend of [...troubles.keys()]) {
       if (mend.split(/[ /]/).some((word) => word === sold)) {

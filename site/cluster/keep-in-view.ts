@@ -1,7 +1,7 @@
 // Keeps the focused prompt scrolled into view while the content above it grows.
 
-/** The space to keep visible below the prompt, in pixels. Closer to the bottom
- *  of the window, other elements may cover the prompt. */
+/** The space to keep visible below the command prompt, in pixels. Closer to the
+ *  bottom of the window, other elements may cover the prompt. */
 const ROOM = 200;
 
 /** Scrolls the focused form into view when an element in `above` is resized. */

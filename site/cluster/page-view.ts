@@ -21,8 +21,8 @@ export class Screen {
   #picture: Picture | undefined;
   #shown = NOTHING;
   #told: LogLine[] = [];
-  /** How many future commands and event log lines there were at the last
-   *  render. */
+  /** The number of commands after the displayed time, and of event log lines up
+   *  to it, at the last render. Used to skip needless redraws. */
   #later = -1;
   #toldCount = -1;
   /** When the worker's last message arrived, as a performance.now()
@@ -71,7 +71,7 @@ export class Screen {
       deed.at <= at && (deed as Partial<CommandResult>).isWaiting === true);
   }
 
-  /** Empties the page until the next cluster has started. */
+  /** Empties the cluster page while a new simulated cluster is starting. */
   clear(): void {
     this.show(NOTHING);
     this.#part('.time-state').textContent = 'The cluster starts.';

@@ -101,7 +101,8 @@ export class ClusterPage extends HTMLElement {
       const moment = await momentIn(location.hash);
       if (moment !== undefined) {
         await this.#open(moment.story, moment.at, false);
-        // On phones the list of questions fills the screen, so scroll past it.
+        // On phones the list of what-if questions fills the screen, so scroll
+        // past it to the session that the link opened.
         if (narrow.matches) this.#part('.about').scrollIntoView();
         return;
       }
@@ -274,7 +275,8 @@ export class ClusterPage extends HTMLElement {
       this.#dropped.add(name);
       this.#prompt.suggest(`kubectl apply -f ${[...this.#dropped]
         .join(' -f ')}`);
-      // On phones the keyboard would cover the notice, so do not take focus.
+      // Focus the command prompt, except on phones, where the keyboard would
+      // cover the message about the dropped file.
       if (!narrow.matches) this.#part('.prompt input').focus();
     }, (problem) => this.#say(problem));
   }

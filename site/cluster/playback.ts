@@ -15,7 +15,7 @@ import type { Script } from './session-script.ts';
 
 export interface PlaybackHost {
   readonly session: SessionHost;
-  /** The learner's component, if there is one. */
+  /** The name of the component that runs the learner's code, if any. */
   readonly yours?: string;
   /** Wall time in milliseconds. */
   now(): number;
@@ -34,11 +34,12 @@ const PEOPLE = [
 
 const CLOUD_PEOPLE = [CLOUD_MANAGER, ...PEOPLE.slice(1)];
 
-/** How much real time one call of turn() may take, so that commands stay
- *  responsive. */
+/** Playback advances the simulation in repeated calls of turn(). This is how
+ *  much real time one call may take, so that user commands stay responsive. */
 const TURN_MS = 12;
-/** The most real time that one call of turn() accounts for, so that a suspended
- *  tab does not try to catch up. */
+/** Playback advances simulated time in proportion to the real time that has
+ *  passed. This caps the real time counted per update, so that a suspended tab
+ *  does not try to catch up. */
 const PASSED_MS_MAX = 100;
 /** How far the simulation advances right after a command is entered, so that
  *  the output appears even while playback is paused. */
@@ -51,7 +52,8 @@ const STEP_MS_MAX = 600_000;
  *  DRAWN_REST times as long as the last update took. */
 const DRAWN_EVERY_MS = 100;
 const DRAWN_REST = 9;
-/** The simulated time to run between checks of the wall clock. */
+/** How much simulated time to run at once before checking whether this playback
+ *  update has used up its real time. */
 const SLICE_MS = 50;
 
 export class Playback {
@@ -63,8 +65,8 @@ export class Playback {
   /** Simulated milliseconds per wall millisecond, or 0 while paused. */
   #speed = 0;
   #lastTurn = 0;
-  /** The fraction of a simulated millisecond left over from the last call of
-   *  turn(). */
+  /** Playback advances in whole simulated milliseconds. This is the fraction
+   *  left over, which is carried into the next update. */
   #rest = 0;
   /** The index of the running command that playback is waiting for. Playback
    *  pauses when that command finishes. */
@@ -152,7 +154,8 @@ export class Playback {
     return !isOver;
   }
 
-  /** Seeks to any time. Seeking into the past does not rerun the simulation. */
+  /** Moves the displayed time to `to`, in simulated milliseconds, running the
+   *  simulation further if needed. Going back in time does not rerun it. */
   async goTo(to: number): Promise<void> {
     const at = Math.max(0, Math.min(Math.round(to), TIME_MS_MAX));
     this.#rest = 0;
@@ -169,7 +172,8 @@ export class Playback {
     this.#show();
   }
 
-  /** Steps to the next or previous event. */
+  /** Pauses playback and moves the displayed time to the next (1) or previous
+   *  (-1) line of the event log. */
   async step(by: 1 | -1): Promise<void> {
     this.pause();
     const sight = this.#sight;
@@ -202,7 +206,8 @@ export class Playback {
     try {
       await playing.enter(text, input);
     } catch (error) {
-      // Update the display, because the cluster may have been rewound.
+      // The command was rejected, but update the display anyway, because the
+      // simulation may have been rewound to run it.
       this.#show();
       throw error;
     }
@@ -223,7 +228,8 @@ export class Playback {
     return this.#playing.done[index]?.isWaiting === true;
   }
 
-  /** Drops the commands scheduled after the displayed time. */
+  /** Drops the session's commands that come after the displayed time. There are
+   *  such commands once the user has gone back in time. */
   async forgetLater(): Promise<void> {
     await this.#begin(this.#at);
     this.#playing.forgetLater();

@@ -32,8 +32,8 @@ export class RequestTracing {
         kind: 'ask-request', wanted: each,
       });
       this.#at = this.#screen.shown.at;
-      // Wait until the chart of requests has been redrawn, because a later
-      // redraw would erase the highlight.
+      // Wait until the request timelines have been redrawn, because a later
+      // redraw would erase the marker for the traced request.
       await new Promise(requestAnimationFrame);
       return followed;
     });

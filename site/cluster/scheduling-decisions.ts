@@ -29,8 +29,8 @@ export class Decisions {
     });
   }
 
-  /** Updates the button and table. Both are hidden during playback, when the
-   *  table would change too fast to read. */
+  /** Updates the button and table that explain a scheduling decision. Both are
+   *  hidden during playback, when the table would change too fast to read. */
   async show({ figure, isPlaying }: PageUpdate): Promise<void> {
     const step = figure?.steps.at(-1);
     const index = isPlaying || step?.who !== 'kube-scheduler' ? -1 : step.index;

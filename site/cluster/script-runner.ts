@@ -53,9 +53,12 @@ export class ScriptRunner {
   /** Indexes of kubectl commands that were still running when the next command
    *  came. */
   readonly #overlaps = new Set<number>();
-  /** Indexes of scripted commands that could not be run in this replay. */
+  /** The indexes of the script's commands that failed as invalid when replayed,
+   *  for example because the user inserted an earlier command that deleted
+   *  their target. */
   readonly #impossible = new Set<number>();
-  /** Incremented whenever `done` changes. */
+  /** Incremented whenever a command is run or its output or status changes, so
+   *  that callers can detect updates. */
   changes = 0;
 
   private constructor(session: Session, story: Script) {
@@ -99,8 +102,8 @@ export class ScriptRunner {
     return [...this.#done, ...this.#story.deeds.slice(this.#done.length)];
   }
 
-  /** The script to replay on this page, without the commands that could not be
-   *  run. */
+  /** The script to replay when the user rewinds the simulation. It omits the
+   *  commands that have become invalid. */
   get repeated(): Script {
     return {
       ...this.#story,
@@ -124,8 +127,8 @@ export class ScriptRunner {
     };
   }
 
-  /** Advances to a whole millisecond, running the scripted commands on the
-   *  way. */
+  /** Runs the simulation until `to`, a whole number of milliseconds, executing
+   *  each of the script's commands when it is due. */
   async playTo(to: number): Promise<void> {
     for (;;) {
       const next = this.#story.deeds[this.#done.length];
@@ -144,7 +147,8 @@ export class ScriptRunner {
     while (this.#done.at(-1)?.at === this.now) {
       await this.playTo(this.now + 1);
     }
-    // The page never waits for a command, so a trailing `&` has no effect.
+    // Strip a trailing `&`, because the cluster page already runs every command
+    // without waiting for it to finish.
     const deed = { at: this.now, text: text.replace(/\s*&$/, ''), input };
     const index = this.#done.length;
     await this.#perform(deed);

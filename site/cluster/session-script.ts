@@ -10,7 +10,7 @@ import { parseYaml } from '../../grader/base/yaml.ts';
 
 /** One command of a session, with its input. */
 export interface Command {
-  /** Virtual milliseconds since t = 0, a whole number. */
+  /** When the command runs, in whole milliseconds of simulated time. */
   readonly at: number;
   /** The command line, such as 'kubectl apply -f -' or 'crash node-2'. */
   readonly text: string;
@@ -38,7 +38,7 @@ export class ScriptError extends Error {
 
 export const DEEDS_MAX = 300;
 export const NODES_MAX = 50;
-/** A day of virtual time. */
+/** The longest that a session can run: 24 hours of simulated time. */
 export const TIME_MS_MAX = 24 * 3_600_000;
 const ABOUT_LENGTH_MAX = 600;
 

@@ -9,7 +9,8 @@ const WHAT = 'commands';
 
 export interface Moment {
   readonly story: Script;
-  /** Virtual milliseconds since t = 0, a whole number. */
+  /** The point in the session at which the link opens, in whole milliseconds of
+   *  simulated time. */
   readonly at: number;
 }
 

@@ -46,8 +46,8 @@ export class JournalView {
     this.#journal = cluster.journal;
   }
 
-  /** Moves to the time `at`. Returns true if the API objects may have
-   *  changed. */
+  /** Reconstructs the cluster's state as of the simulated time `at`. Returns
+   *  true if the API objects may have changed. */
   goTo(at: number): boolean {
     const journal = this.#journal;
     const last = this.#next === 0 ? undefined : journal.entry(this.#next - 1);

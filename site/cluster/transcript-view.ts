@@ -29,8 +29,8 @@ function pointTo(button: HTMLElement, at: number, to = Math.ceil(at)): void {
   button.dataset['at'] = String(to);
 }
 
-/** Creates a button that seeks to just before a command, so that the user can
- *  discard the command. */
+/** Creates a button that goes back in time to just before a command was run, so
+ *  that the user can discard the command. */
 function beforeButton({ at }: Command): HTMLElement {
   const button = timeButton(at, Math.max(0, at - 1));
   button.title = 'Go back to right before it';

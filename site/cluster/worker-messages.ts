@@ -39,7 +39,7 @@ export type ToCluster =
   | {
     readonly kind: 'complete';
     readonly id: number;
-    /** The input up to the cursor. */
+    /** The command line to complete, up to the cursor. */
     readonly line: string;
     /** The names of the files that the user has dropped onto the page. */
     readonly files: readonly string[];
@@ -56,8 +56,8 @@ export type ToCluster =
     readonly id: number;
     readonly wanted: RequestQuery;
   }
-  /** The reply to `open-frame`. It transfers a port to the new sandbox
-   *  iframe. */
+  /** The page's reply to the worker's `open-frame` message. It transfers a port
+   *  to the new sandbox iframe, in which learner code runs. */
   | { readonly kind: 'frame'; readonly id: number };
 
 /** A display update from the worker. Absent fields are unchanged. */

@@ -13,7 +13,8 @@ import type { Machine, Shop } from './shop-state.ts';
 /** The longest normal gap between heartbeats. Kubelets renew their Leases every
  *  10 s, with up to 4% jitter. */
 const WORD_EVERY_MS = 10_800;
-/** The duration of a heartbeat's animation. */
+/** How long the animation of a heartbeat traveling from a node to the API
+ *  server takes. */
 const TRAVELS_MS = 900;
 
 /** The x coordinate of the first node's card, and the distance between

@@ -21,8 +21,8 @@ export interface DrawOptions {
   readonly inside?: (machine: Machine) => Html;
 }
 
-/** The width of a booth including its awning, and the gap next to it, in
- *  pixels. */
+/** The width of a ticket booth (the drawing of a Pod) including its awning, and
+ *  the gap next to it, in pixels. */
 const BOOTH = 126;
 const BESIDE = 12;
 /** The number of passengers that one porthole of the ferry represents. */
@@ -32,7 +32,8 @@ export interface PlacedBooth {
   readonly booth: Booth;
   readonly x: number;
   readonly scale: number;
-  /** The width available for the booth's queue. */
+  /** The width available for the passengers (user requests) queuing at this
+   *  booth (Pod). */
   readonly room: number;
 }
 
@@ -75,7 +76,8 @@ function roomOf(
     stands.map((stand) => {
       const { letter, state, pod } = stand.booth;
       const { scale } = stand;
-      // Align the bottoms of scaled-down booths with those of full-size ones.
+      // Align the bottoms of scaled-down booths (Pods) with those of full-size
+      // ones.
       const y = top + booths.top + 83 * (booths.scale - scale);
       return html`${booth(stand.x - 58 * scale, y, {
         name: letter, state, scale,
@@ -92,13 +94,15 @@ export function houses(
     .map((machine, index) => roomOf(machine, layout, index, look))}`;
 }
 
-/** Returns how far from its booth to draw the passenger for a failed request.
- *  Offsets alternate sides: 0, -1, 1, -2 and so on. */
+/** Failed requests are drawn as passengers spread around their Pod's booth.
+ *  Returns the offset of the one at index `place`, alternating sides: 0, -1, 1,
+ *  -2 and so on. */
 function besides(place: number): number {
   return Math.ceil(place / 2) * (place % 2 === 0 ? 1 : -1);
 }
 
-/** Returns the spacing in a queue, reduced so that the queue fits in `room`. */
+/** Returns the distance between queuing passengers: `gap`, or less if the
+ *  passenger at index `last` would not fit within the width `room`. */
 function closeUp(gap: number, room: number, last: number): number {
   return Math.min(gap, room / Math.max(1, last));
 }
@@ -107,7 +111,8 @@ function closeUp(gap: number, room: number, last: number): number {
  *  front. */
 const IN_FRONT = 3;
 
-/** Draws all passengers on the quay. */
+/** Draws the user requests as passengers who queue at a Pod's booth, walk to
+ *  the ferry when served, or stay behind if the request failed. */
 export function people(shop: Shop, layout: Layout): Html {
   const { ground, people: scale, quay: { width } } = layout;
   const stands = new Map(shop.machines.slice(0, layout.houses.length)
@@ -115,7 +120,8 @@ export function people(shop: Shop, layout: Layout): Html {
     .map((stand) => [stand.booth.letter, stand]));
   const gap = 16 * scale;
   const gangway = width - gap / 2;
-  /** The position of the last passenger in each queue. */
+  /** The position of the last passenger in the queue at each booth (Pod), keyed
+   *  by the booth's letter. */
   const ends = new Map(shop.passengers
     .filter(({ fate }) => fate === 'waits')
     .map(({ booth, place }) => [booth, place]));

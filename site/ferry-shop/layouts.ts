@@ -6,17 +6,17 @@ export interface Layout {
   readonly width: number;
   readonly height: number;
   readonly houses: readonly { readonly x: number; readonly width: number }[];
-  /** The y coordinates of the tops of the houses (`top`) and of the quay
-   *  (`ground`). */
+  /** The y coordinates of the tops of the houses that represent nodes (`top`)
+   *  and of the ground that they stand on (`ground`). */
   readonly top: number;
   readonly ground: number;
   readonly quay: {
     readonly width: number; readonly piles: readonly number[];
     readonly depth: number;
   };
-  /** Where the ticket booths go inside a house. `scale` is a maximum, because
-   *  booths shrink to fit. `left` is the width reserved for other content, such
-   *  as a kubelet. */
+  /** Where the ticket booths (Pods) go inside a house (node). `scale` is a
+   *  maximum, because booths shrink to fit. `left` is the width reserved for
+   *  other content, such as a kubelet. */
   readonly booths: {
     readonly top: number; readonly scale: number; readonly left: number;
   };
@@ -27,7 +27,8 @@ export interface Layout {
   };
   /** The position and width of each stretch of waves. */
   readonly waves: readonly (readonly [x: number, y: number, width: number])[];
-  /** The position of the "on board" count and its caption. */
+  /** The position of the label that counts successful requests, as passengers
+   *  "on board" the ferry. */
   readonly count: {
     readonly x: number; readonly y: number; readonly isMiddle: boolean;
   };

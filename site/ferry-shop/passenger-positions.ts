@@ -13,8 +13,8 @@ export interface Passenger {
   /** The letter that labels the Pod that received the request, or '' if no Pod
    *  did. */
   readonly booth: string;
-  /** The position in the queue, which is fractional while the queue moves
-   *  up. */
+  /** The passenger's position in the queue at the booth. It is fractional while
+   *  the queue moves up. */
   readonly place: number;
   /** How far a served passenger has walked toward the ferry, from 0 to 1. */
   readonly way: number;
@@ -31,7 +31,8 @@ export interface Crowd {
   readonly inVain: number;
 }
 
-/** The state of a Pod's booth that is needed to position passengers. */
+/** What the illustration needs to know about a Pod, drawn as a ticket booth, to
+ *  position the passengers (requests) sent to it. */
 export interface BoothInfo {
   readonly pod: string;
   readonly letter: string;
@@ -48,16 +49,16 @@ function share(ms: Millis, of: Millis): number {
   return Math.max(0, Math.min(1, ms / of));
 }
 
-/** Returns when a passenger who was served leaves the booth. The passenger
- *  leaves by the time the Pod's node loses power, because the request was
- *  answered before then. */
+/** Returns when the passenger who represents a successful request leaves the
+ *  Pod's booth. That is no later than when the Pod's node loses power, because
+ *  the request was answered before then. */
 function leavesAt(
   [sent]: UserRequest, { darkSince = Infinity }: BoothInfo,
 ): Millis {
   return Math.min(sent + QUEUES_MS, Math.max(sent, darkSince));
 }
 
-/** A placeholder booth for requests that have no Pod to go to. */
+/** A placeholder Pod for requests that have no real Pod to go to. */
 const NOWHERE: BoothInfo = {
   pod: '', letter: '', isSentTo: true, darkSince: -Infinity,
 };
@@ -67,8 +68,8 @@ export function crowdAt(
 ): Crowd {
   const placeOf = new Map(places.map((place) => [place.pod, place]));
   if (!places.some(({ isSentTo }) => isSentTo)) placeOf.set('', NOWHERE);
-  /** The length of each queue. A passenger who is leaving counts as a
-   *  fraction. */
+  /** The number of passengers (requests) queuing at each Pod. A passenger who
+   *  is just leaving counts as a fraction. */
   const standing = new Map<string, number>();
   const passengers: Passenger[] = [];
   let [onBoard, inVain] = [0, 0];

@@ -23,8 +23,9 @@ export function mention(
   ></span></span>`;
 }
 
-/** Renders a sentence of inline Markdown. Terms not yet in `seen` get glossary
- *  cards, and references to `lessons` become links. */
+/** Renders a sentence of inline Markdown. Glossary terms not yet in `seen` get
+ *  a popover with their definition, and references to `lessons` become
+ *  links. */
 export function withTerms(
   sentence: string, seen: Set<string>, lessons: NamedLessons = {},
 ): Html {

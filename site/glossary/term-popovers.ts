@@ -9,9 +9,10 @@ export {};
 const GAP = 6;
 const MARGIN = 16;
 
-/** The term whose card is open. */
+/** The glossary term whose definition popover is open. */
 let current: Element | undefined;
-/** Whether the card stays open when the mouse leaves it. */
+/** Whether the definition popover stays open when the mouse leaves it, as it
+ *  does after a click. */
 let isKept = false;
 
 const linkOf = (term: Element) => term.firstElementChild as HTMLElement;

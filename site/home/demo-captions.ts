@@ -6,14 +6,16 @@ import { oneOf, seconds } from '../ferry-shop/labels.ts';
 import type { Machine, Shop } from '../ferry-shop/shop-state.ts';
 import type { Chapter, Phase } from './demo-phases.ts';
 
-/** Renders a Kubernetes word with the glossary card for `term`. */
+/** Renders `word` with a popover that shows the glossary definition of
+ *  `term`. */
 export type Mention =
   (word: string, term: 'node' | 'pod' | 'api-server') => Html;
 
 export interface CaptionInput {
-  /** The shop's state at the start of the phase. */
+  /** The state of the demo's cluster at the start of the phase being
+   *  captioned. */
   readonly shop: Shop;
-  /** The phases before this one. */
+  /** The earlier phases of the home page demo, in order. */
   readonly before: readonly Chapter[];
   /** Set if the user has chosen to see Kubernetes names instead of everyday
    *  words. */

@@ -15,7 +15,7 @@ export type Chapter =
   | 'seen'
   | 'replaced'
   | 'all-unseen' | 'all-seen'
-  /** The power is back, but the shop has not fully recovered. */
+  /** All nodes have power again, but not all nodes and Pods are ready yet. */
   | 'returns';
 
 export interface Phase {

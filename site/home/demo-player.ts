@@ -11,8 +11,9 @@ import { Screen } from './demo-view.ts';
 import { momentAt, partsOf } from './time-slider.ts';
 import type { TrackSegment } from './time-slider.ts';
 
-/** A long phase is sped up so that it plays in this much real time. Shorter
- *  phases play at normal speed. */
+/** A long phase of the demo, such as the wait before Pods are evicted, is sped
+ *  up so that it plays in this much real time. Shorter phases play at normal
+ *  speed. */
 const STRETCH_MS = 8_000;
 /** Caps the wall time counted per frame, so that a suspended tab does not try
  *  to catch up. */
@@ -22,7 +23,8 @@ const FRAME_MS_MAX = 100;
 const AHEAD_MS = 20_000;
 /** Playback pauses after this long without any interaction. */
 const IDLE_MS = 180_000;
-/** The offset in milliseconds from a phase's end to its last instant. */
+/** Subtracted from the end of a demo phase, in milliseconds, to get a time that
+ *  is still inside the phase. */
 const JUST_BEFORE = 1;
 
 const reduced = matchMedia('(prefers-reduced-motion: reduce)');
@@ -33,7 +35,8 @@ export class Live {
   #run: Run | undefined;
   #presses: readonly Press[] = [];
   #at: Millis = OPENS_MS;
-  /** The furthest time reached before any power switch was used. */
+  /** The furthest simulated time that playback reached before the user first
+   *  switched a node off. */
   #latest: Millis = OPENS_MS;
   #isPlaying = false;
   /** The time at which playback pauses if the user stays idle. */
@@ -42,8 +45,9 @@ export class Live {
   /** True while the worker is simulating the effect of a power switch that the
    *  user pressed. */
   #isWaiting = false;
-  /** The time at which the user stepped forward, while that step waits for the
-   *  worker to simulate more. */
+  /** Set if the user pressed Forward but the next phase has not been simulated
+   *  yet. It holds the simulated time of the press, and the step is taken when
+   *  the worker delivers more. */
   #owesStepAt: Millis | undefined;
 
   constructor(root: HTMLElement) {

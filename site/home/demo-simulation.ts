@@ -9,20 +9,23 @@ import type { Phase } from './demo-phases.ts';
 import type { Press, RunResponse, RunRequest } from './worker-messages.ts';
 import { BEGINS_MS } from './start-times.ts';
 
-/** How much simulated time the first, partial result covers. This is long
- *  enough for Kubernetes to notice a failed node. */
+/** The worker first delivers a partial result that covers this much simulated
+ *  time after a node is switched off or on. That is long enough for Kubernetes
+ *  to notice a failed node. */
 const SOON_MS = 60_000;
 /** How much simulated time the full result covers: 50 s to notice a failed
  *  node, 5 minutes until its Pods are evicted, and a margin. */
 const LATER_MS = 400_000;
-/** How long playback continues after the last change. */
+/** The demo ends this much simulated time after the last change to a cluster
+ *  object. */
 const LAST_MS = 16_000;
 
 /** The part of the demo that has been simulated so far. */
 export interface Run {
   readonly reel: FilmReader;
   readonly presses: readonly Press[];
-  /** The run's phases. Empty until a power switch is pressed. */
+  /** The demo's phases, such as "node down but not yet noticed". Empty until
+   *  the user switches a node off. */
   readonly stretches: readonly Phase[];
   readonly isWhole: boolean;
 }
@@ -58,7 +61,8 @@ export class Runner {
     });
   }
 
-  /** Starts a simulation that applies `presses` and continues past `at`. */
+  /** Starts simulating the demo with the user's power switch `presses` for the
+   *  nodes, continuing past the time `at`. */
   play(presses: readonly Press[], at: number): void {
     this.#presses = presses;
     this.#id += 1;

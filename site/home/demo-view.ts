@@ -26,12 +26,13 @@ export interface Scene {
   readonly hasEnded: boolean;
 }
 
-/** Above this playback speed, moving passengers would flicker, so they are
- *  drawn as still images instead. Those are refreshed every STANDS_MS of real
+/** Above this playback speed, the animated passengers (user requests) would
+ *  flicker, so their positions are updated only every STANDS_MS of real
  *  time. */
 const WALKS_UP_TO = 2;
 const STANDS_MS = 700;
-/** The time that Kubernetes takes to finish the writes that follow a change. */
+/** Each phase's caption describes the cluster this long after the phase begins,
+ *  when Kubernetes has finished the writes that follow the change. */
 const SETTLES_MS = 1_500;
 
 export class Screen {
@@ -52,7 +53,8 @@ export class Screen {
     this.#part('.names').setAttribute('aria-pressed', String(this.#hasNames));
   }
 
-  /** Marks a node's switch as busy until the simulation responds. */
+  /** Marks the node's power switch button as busy until the worker has
+   *  simulated the effect of the press. */
   wait(node: string): void {
     this.#part(`[data-node="${node}"]`).setAttribute('aria-busy', 'true');
   }

@@ -17,7 +17,8 @@ export interface Still {
   readonly shop: Shop;
   /** The seconds until Kubernetes notices that node-2 has lost power. */
   readonly silence: number;
-  /** The number of requests that fail in that time. */
+  /** The number of user requests that fail before Kubernetes notices the node's
+   *  power loss. */
   readonly inVain: number;
 }
 

@@ -9,8 +9,8 @@ import { CHAPTERS } from './demo-captions.ts';
 
 /** The maximum value of the range input. */
 export const TRACK_MAX = 1_000;
-/** How much of the slider's range (TRACK_MAX) is in use until the user presses
- *  a power switch. */
+/** How much of the slider's range (TRACK_MAX) is in use until the user switches
+ *  a node off. The rest stands for what is yet to happen. */
 const SO_FAR = 200;
 /** The most phases shown at once, so that their labels fit. */
 const STRETCHES_MAX = 4;
@@ -21,8 +21,8 @@ export interface TrackSegment extends Phase {
   readonly right: number;
 }
 
-/** Lays out the phases on the slider. `isOpen` is true until a power switch is
- *  pressed. */
+/** Lays out the demo's phases on the time slider. `isOpen` is true until the
+ *  user first switches a node off, and leaves most of the slider empty. */
 export function partsOf(
   stretches: readonly Phase[], isOpen: boolean,
 ): readonly TrackSegment[] {

@@ -2,7 +2,7 @@
 import type { Millis } from '../../engine/index.ts';
 import type { RunHistory } from '../run-history/format.ts';
 
-/** One press of a node's power switch. */
+/** One click on a node's power switch in the home page demo. */
 export interface Press {
   readonly at: Millis;
   /** The scenario command, such as 'crash node-2' or 'start node-2'. */

@@ -47,8 +47,8 @@ export type SentMessage = 'writes' | 'lost' | 'silent';
 export interface Scene {
   readonly machines: readonly Machine[];
   readonly yours?: SentMessage;
-  /** The number of passengers on the ferry. The ferry is drawn only if it
-   *  fits. */
+  /** The number of passengers drawn on the ferry that decorates the
+   *  illustration. The ferry is drawn only if it fits. */
   readonly aboard?: number;
 }
 
@@ -78,7 +78,8 @@ function widthOf(held: ScenePod): number {
     ? COUNTER_WIDTH : held.containers.length * TILE + 14;
 }
 
-/** Draws a Pod as a frame around its containers, as high as a ticket booth. */
+/** Draws a Pod as a frame around its containers. It has the same height as the
+ *  other way to draw a Pod, a ticket booth. */
 function pod(held: Pod): Html {
   return html`${[
     box(0, 0, widthOf(held), HELD_HEIGHT, {
@@ -140,8 +141,8 @@ function people(x: number, width: number, of: Machine): readonly Html[] {
   ];
 }
 
-/** Draws a node's caption inside the node's house if the house is empty, or
- *  else above the roof. */
+/** Draws a node's caption inside the house that represents the node if that
+ *  holds no Pods, or else above the roof. */
 function saying(x: number, width: number, { holds, says = '' }: Machine): Html {
   return holds === undefined
     ? words(x + width / 2, (ROOFS + GROUND) / 2 + 9, says, 't26 mid soft')
@@ -165,8 +166,8 @@ function machine(x: number, width: number, of: Machine): Html {
   })}${people(x, width, of)}`;
 }
 
-/** Draws the learner's component at `x`, and its message traveling to the roof
- *  of the house at `to`. */
+/** Draws the learner's component at `x`, and its message traveling to the node
+ *  drawn at the x coordinate `to`. */
 function worker(x: number, deed: SentMessage, to: number): Html {
   const [beginX, beginY, endY] = [x - 34, 424, 326];
   const way = `M${beginX} ${beginY}Q${beginX - 20} ${endY} ${to + 36} ${endY}`;
