@@ -293,10 +293,11 @@ function whyLate(run: Run, period: Period): string {
 }
 
 const WINDOW_MS: Millis = 30_000;
-/** The limit on attempts for one Pod within 30 s. Upstream makes 6 attempts in
- *  that time. */
+/** The most failed requests that the scheduler may send for one Pod within 30
+ *  s. Upstream makes 6 attempts in that time. */
 const ATTEMPTS_MAX = 9;
-/** Upstream rounds the end of a back-off down to a whole second. */
+/** How much too early the retry of a bind may come. Upstream rounds the end of
+ *  a back-off down to a whole second. */
 const ROUNDING_MS: Millis = 1_000;
 
 const backsOff: Check = {

@@ -30,8 +30,8 @@ const reachesN: Check = {
     const late = overdueIn(run, CONVERGE_MS, (snapshot) => {
       const { length } = activeIn(snapshot);
       const wanted = wantedIn(snapshot);
-      // Other checks cover a shortage that is due to inactive Pods or to Pods
-      // of another controller.
+      // Whether a shortage of Pods may come from miscounting inactive Pods or
+      // another controller's Pods. Other checks report those mistakes.
       const isOther = length < wanted
         && (!snapshot.own.every(isActive) || snapshot.others.length > 0);
       return length === wanted || isOther ? undefined : wanted;
@@ -62,8 +62,8 @@ const neverOvershoots: Check = {
       const before = recentAt(history, at);
       const most = Math.max(...before.map(wantedIn));
       const there = activeIn(snapshotAt(history, at)!);
-      // Ignore Pods whose labels only just started to match again, because the
-      // controller could not have known.
+      // Count the ReplicaSet's Pods, except those whose labels only just
+      // started to match again, which the controller could not have seen yet.
       const { length } = there.filter((pod) => before.every((snapshot) =>
         !isIn(snapshot.own, pod) || isIn(activeIn(snapshot), pod)));
       if (length <= most) continue;
@@ -83,8 +83,9 @@ function isIn(pods: readonly v1.Pod[], { metadata: { uid } }: v1.Pod): boolean {
   return pods.some((pod) => pod.metadata.uid === uid);
 }
 
-/** Finds the oldest Pod that the learner's controller created but does not have
- *  in its cache yet, and describes its age. Returns '' if no Pod is missing. */
+/** For a failure message, describes how stale the controller's cache was: the
+ *  age of the oldest Pod that it created but has not seen yet. Returns '' if
+ *  there is none. */
 function cacheAge(run: Run, history: History, at: Millis): string {
   const unseen = createdIn(run).find((made) => made.history === history
     && made.at < at && !run.of('saw').some((saw) =>

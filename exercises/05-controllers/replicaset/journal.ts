@@ -151,8 +151,8 @@ export const REACTION_MS: Millis = 2_000;
 /** The work queue's backoff after a key's first failure, and its maximum. */
 const [RETRY_MS, RETRY_MS_MAX]: readonly Millis[] = [5, 1_000_000];
 
-/** Returns the deadline `ms` after the next retry, given that the backoff
- *  doubles with each refused create. */
+/** Returns the deadline for a controller that is backing off: `ms` after its
+ *  next retry, given that the delay doubles with each rejected Pod create. */
 function retryOf(run: Run, from: Millis, ms: Millis): Millis {
   const refused = refusalsIn(run).map(({ at }) => at / 1000)
     .filter((at) => at >= from - ms);
@@ -200,8 +200,8 @@ function changesIn(
 /** How far the controller's cache may lag behind the API server. */
 export const CACHE_LAG_MS: Millis = 1_000;
 
-/** The last snapshot before `at`, and the earlier ones that a stale cache could
- *  still have shown. */
+/** Returns the states of a ReplicaSet that the controller may have been seeing
+ *  at `at`: the latest one, and those that a stale cache could still show. */
 export function recentAt(
   { snapshots }: History, at: Millis,
 ): readonly Snapshot[] {

@@ -59,9 +59,9 @@ function describe(output: string): string {
   return `new ${newSet}, old ${old.length === 0 ? 'none' : old.join(' and ')}`;
 }
 
-/** Returns the rules that this correct result is evidence for: those that
- *  actually limited it. A function that never scales, or scales all at once,
- *  gets no credit for respecting a bound. */
+/** Returns the rollout rules that a correct result of `nextSizes` gets credit
+ *  for: those that actually constrained it. A function that never scales, or
+ *  scales all at once, gets no credit for respecting a bound. */
 function rulesProvenBy(now: Rollout, { newSet, oldSets }: Sizes): RuleId[] {
   const { replicas, newSet: before, oldSets: old } = now;
   const { least } = limitsOf(now);

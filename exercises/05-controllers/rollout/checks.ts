@@ -12,8 +12,8 @@ import type { RuleId } from './model.ts';
 
 /** How long a ReplicaSet's status change may take to reach the controller. */
 const CACHE_LAG_MS: Millis = 200;
-/** How long the controller may wait between steps while the bounds allow
- *  one. */
+/** How long the Deployment controller may pause a rollout while maxSurge and
+ *  maxUnavailable allow another resize. */
 const STEP_MS: Millis = 3_000;
 
 const SENTENCES: readonly (readonly [RuleId, string])[] = [
@@ -56,8 +56,8 @@ function wrongStep(run: Run, rule: RuleId): Failure | undefined {
   return undefined;
 }
 
-/** Returns the step's input with the available counts that a stale cache could
- *  have shown. */
+/** Returns the rollout's state before a resize, but with the older counts of
+ *  available Pods that a stale cache could have shown. */
 function earlier(run: Run, { at, deployment, now }: Step): Step['now'] {
   const before = stateAt(run, deployment, at - CACHE_LAG_MS)?.now;
   const { newSet, oldSets } = now;

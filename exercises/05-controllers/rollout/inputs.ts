@@ -5,8 +5,9 @@ import type { Rollout, SetNow, Sizes } from './contract.ts';
 
 type Bounds = Pick<Rollout, 'replicas' | 'maxSurge' | 'maxUnavailable'>;
 
-/** Bounds that expose rounding mistakes. For example, 25% of three is less than
- *  one Pod, and with no surge and 10% of four, both bounds come to 0. */
+/** Rollout settings that expose rounding mistakes. For example, 25% of three is
+ *  less than one Pod, and with no surge and 10% of four, both limits come to
+ *  0. */
 const BOUNDS: readonly Bounds[] = [
   { replicas: 1, maxSurge: '25%', maxUnavailable: '25%' },
   { replicas: 2, maxSurge: '100%', maxUnavailable: '100%' },
@@ -17,7 +18,8 @@ const BOUNDS: readonly Bounds[] = [
   { replicas: 4, maxSurge: 0, maxUnavailable: '10%' },
   { replicas: 4, maxSurge: '5%', maxUnavailable: 2 },
 ];
-/** The bounds that are also tested with two old versions. */
+/** The rollout settings that are also tested with two old ReplicaSets instead
+ *  of one. */
 const WITH_TWO = BOUNDS.slice(2, 6);
 const SIZE_MAX_OF_TWO = 3;
 

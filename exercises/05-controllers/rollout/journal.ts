@@ -20,7 +20,8 @@ export interface Step {
   readonly entry: StoredEntry;
   readonly deployment: Key;
   readonly set: appsv1.ReplicaSet;
-  /** The rollout before this write. `sizes` has the sizes after it. */
+  /** The rollout's state before this resize. `sizes` holds the ReplicaSets'
+   *  sizes after it. */
   readonly now: Rollout;
   readonly sizes: Sizes;
 }
@@ -51,8 +52,8 @@ function stepFrom(run: Run, entry: StoredEntry): Step[] {
   }];
 }
 
-/** Whether the resize came from the harness's proportional scaling, after a
- *  user changed `replicas`. */
+/** Whether a ReplicaSet was resized because a user scaled the Deployment, and
+ *  not because of the learner's `nextSizes`. */
 function isScaled(
   before: appsv1.ReplicaSet | undefined, after: appsv1.ReplicaSet,
 ): boolean {
@@ -127,10 +128,11 @@ export function changeTimesIn(run: Run): ReadonlyMap<Key, readonly Millis[]> {
 type Routed = EntryOf<'routed'>;
 
 export interface Outage {
-  /** The first request that was refused. */
+  /** The first client request that the Service refused for lack of a ready
+   *  Pod. */
   readonly entry: Routed;
   readonly at: Millis;
-  /** The step that removed the last Pod that could serve. */
+  /** The ReplicaSet resize that removed the last ready Pod. */
   readonly step: Step;
 }
 

@@ -16,7 +16,8 @@ export interface Fault {
 }
 
 export interface Limits {
-  /** The maximum number of Pods. */
+  /** The maximum number of Pods during the rollout: `replicas` plus
+   *  `maxSurge`. */
   readonly most: number;
   /** The minimum number of available Pods. */
   readonly least: number;
@@ -62,7 +63,8 @@ function servingIn(sets: readonly SetNow[], sizes: readonly number[]): number {
   return sum(sets.map(({ available }, i) => Math.min(available, sizes[i]!)));
 }
 
-/** Finds the first rule that these sizes break. */
+/** Returns the first rolling update rule that is broken by resizing the
+ *  ReplicaSets in `now` to `sizes`. */
 export function faultIn(now: Rollout, sizes: Sizes): Fault | undefined {
   return invalidIn(now, sizes) ?? grownIn(now, sizes) ?? tooManyIn(now, sizes)
     ?? tooFewIn(now, sizes) ?? wrongOnesIn(now, sizes)
@@ -179,7 +181,8 @@ function standstillIn(now: Rollout, sizes: Sizes): Fault | undefined {
   return move && { rule, ...move, happened: 'nothing changes' };
 }
 
-/** Describes a step that the bounds allow now, if there is one. */
+/** Describes a resize that maxSurge and maxUnavailable allow in this state, or
+ *  returns undefined if the rollout has to wait or is complete. */
 export function moveIn(
   now: Rollout,
 ): Pick<Fault, 'expected' | 'look'> | undefined {

@@ -35,7 +35,8 @@ export const suite = cases<Learner, Case, CaseFault<RuleId>>({
         question.name} (${description})`,
       happened: `your answer is ${spelledOut(output)}`,
       look: lookOf(rule, right, output),
-      // The records are correct, so do not blame the function that built them.
+      // If the mistake is choosing between NXDOMAIN and an empty answer, do not
+      // point the learner at the function that built the records.
       ...rule === 'name-or-record' && { part: '' },
     };
   },
@@ -52,8 +53,8 @@ function zoneOf(cluster: Objects): Zone {
 }
 
 function lookOf(rule: RuleId, right: string, actual: string): string {
-  // Code that returned a different record may still have found the right
-  // Service.
+  // If the learner returned the wrong record instead of none, the Service
+  // lookup may be right, so the hint also mentions the Service's fields.
   const isOtherRecord = rule === 'finds-service' && right.startsWith('A ')
     && /^(?:A|CNAME) /.test(actual);
   return isOtherRecord

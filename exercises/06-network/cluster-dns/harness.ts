@@ -16,7 +16,8 @@ export function harness(learner: Learner): Component {
       try {
         return learner.answer(question, services, slices);
       } catch (error) {
-        // The error names your line but not the query, so log the query.
+        // The error shows the line in your code but not the DNS query that
+        // caused it, so log the query.
         ctx.log(`asked for ${question.type} of ${question.name}`);
         throw error;
       }

@@ -17,19 +17,21 @@ interface SliceDraft {
   readonly namespace?: string;
   readonly addressType?: string;
   readonly endpoints?: readonly Endpoint[] | null;
-  /** Defaults to the ports that the Pods of db listen on. */
+  /** The EndpointSlice's ports. Defaults to the target ports of the test
+   *  Service `db`. */
   readonly ports?: readonly Port[] | null;
 }
 
 interface Draft {
   readonly namespace: string;
-  /** Undefined if the Service db was deleted. */
+  /** The spec of the test Service `db`, or undefined if it was deleted. */
   readonly spec: Partial<v1.Service['spec']> | undefined;
   /** The Service's ports. Each target port is 1000 higher. */
   readonly ports: readonly Port[];
   readonly endpoints: readonly Endpoint[] | null;
   readonly hasSlice: boolean;
-  /** Additional slices and Services, which are listed before those of db. */
+  /** EndpointSlices and Services to add to the test cluster, listed before
+   *  those of the Service under test, `db`. */
   readonly slices: readonly SliceDraft[];
   readonly others: readonly (readonly [name: string, namespace?: string])[];
 }
@@ -88,7 +90,8 @@ function slice(description: string, more: SliceDraft): Change {
   return [description, () => ({ slices: [{ of: 'db', endpoints, ...more }] })];
 }
 
-/** Groups of variations. A cluster uses at most one from each group. */
+/** Variations of the test cluster around the Service `db`, in groups. A test
+ *  case uses at most one from each group. */
 const CHANGES: readonly (readonly Change[])[] = [[
   setEndpoint('db-0 is not ready', endpoint(2, 'db-0', UNREADY)),
   setEndpoint('db-0 is terminating, and serves', endpoint(2, 'db-0', DRAINING)),
@@ -230,23 +233,25 @@ export interface Case extends Arguments {
   readonly offset: number;
 }
 
-/** Prefixes of db's name that are queried in every cluster. */
+/** DNS labels to put before the name of the test Service `db`. The resulting
+ *  names are queried in every test cluster. */
 const USUAL = [
   '', 'db-0.', 'db-1.', 'db-4.', '10-244-1-3.', '_sql._tcp.', '_stats._udp.',
 ];
-/** Prefixes that are queried only in clusters with few variations. */
+/** Less common DNS labels to put before the test Service's name. To limit the
+ *  number of test cases, only the simpler clusters are queried for them. */
 const UNUSUAL = [
   '10-244-1-2.', 'pod-2.', 'db.', '_tcp.', '_sql.', '_sql._udp.', '_._tcp.',
   '_stats._tcp.', '_sql-ro._tcp.', '_undefined._tcp.', '_5432._tcp.',
   'sql.tcp.', 'xsql.xtcp.', '_tcp._sql.', 'x.db-0.', 'db-0.x.',
   'x._sql._tcp.', '_sql._tcp.db-0.', '_sql._sctp.',
-  // In each of these, exactly one label is slightly wrong.
+  // Names that differ from a valid one by a typo in a single DNS label.
   'db-01.', 'xdb-0.', '10-244-1-23.', 'sql._tcp.', 'xsql._tcp.', '_sql.tcp.',
   '_sql.xtcp.', '_sq._tcp.', '_sql._tcpx.',
 ];
 const TYPES = ['A', 'AAAA', 'SRV', 'CNAME', 'TXT'];
-/** How many entries at the start of `KINDS` are tested with two variations at
- *  once. */
+/** The first this many Service types in `KINDS` (ClusterIP and headless) are
+ *  tested with two cluster variations at once, the rest with one. */
 const MAIN_KINDS = 2;
 
 /** Yields the inputs in a fixed order, clusters with fewer variations first. */

@@ -41,8 +41,8 @@ export function evaluateLookups(run: Run): RuleResults<RuleId> {
   return { failures, proven: new Set() };
 }
 
-/** Returns the A queries in this hop that the learner's function handled, each
- *  as its name and formatted answer. */
+/** Extracts the A queries that the learner's code answered from one hop of a
+ *  traced request. Returns each queried name with its formatted answer. */
 function answersIn(hop: Hop): readonly (readonly [string, string])[] {
   if (hop.hop !== 'asks') return [];
   const found = textOf(

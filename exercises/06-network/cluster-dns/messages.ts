@@ -7,8 +7,8 @@ import type { Answer, DnsRecord } from './contract.ts';
 export const SUFFIX = '.svc.cluster.local';
 export const NO_NAME = 'NXDOMAIN';
 export const NO_RECORD = 'an empty list';
-/** Stands for `SUFFIX` in formatted answers, so that a correct answer fits
- *  within the output limit. */
+/** Abbreviates '.svc.cluster.local' in formatted DNS answers, so that a correct
+ *  answer fits within the test output limit. */
 const SHORT = '~';
 const NAME = /^[\w.-]{1,253}$/;
 const ADDRESS = /^[\w.:]{1,45}$/;

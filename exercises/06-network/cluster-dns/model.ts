@@ -39,7 +39,8 @@ export class Zone {
       .filter((record) => [type, 'CNAME'].includes(record.type));
   }
 
-  /** Returns the rule that covers names of this form. */
+  /** Returns the ID of the grading check that covers this kind of DNS name,
+   *  such as a Service name or an SRV name. */
   ruleFor(name: string): RuleId {
     const labels = name.toLowerCase().split('.');
     const spec = this.#specs.get(labels.slice(-5).join('.'));

@@ -1,5 +1,6 @@
-// Test cases for `compile`. The routing of each Service port is compared with
-// model.ts, and a difference is attributed to the rule that it breaks.
+// Test cases for `compile`, which builds a node's Service rules. The routing of
+// each Service port is compared with model.ts, and a difference fails the check
+// that covers it.
 
 import { cases, deepFreeze } from '#kit';
 import type { CaseFault } from '#kit';
@@ -17,7 +18,8 @@ type Routings = Readonly<Record<string, Routing>>;
 const LEFT_OVER = 'where that address comes from: no slice of this call has '
   + 'it, but your compile may have kept it from an earlier one';
 
-/** Outputs are cut to this length, which is ample for any correct one. */
+/** The maximum length of a test case's output (the serialized Service rules). A
+ *  correct output is far shorter. */
 export const OUTPUT_LIMIT = 1_000;
 
 export const suite = cases<Learner, Case, CaseFault<RuleId>>({
@@ -70,9 +72,9 @@ function isLeftOver({ foreign }: Fault, { slices }: Case): boolean {
     endpoints?.some(({ addresses }) => addresses.includes(foreign)));
 }
 
-/** Chooses the rule to blame for a fault. If several rules could explain the
- *  fault, prefers one that a smaller test case already broke, and otherwise
- *  picks the rule that this case tests. */
+/** Chooses the check that a routing mistake fails. If several could explain it,
+ *  prefers one that a smaller test case already failed, and otherwise the one
+ *  that this case targets. */
 function blamed(
   { suspects, isSure }: Fault, { about }: Case,
   failed: ReadonlySet<RuleId>,

@@ -20,9 +20,11 @@ export type Table = ReadonlyMap<string, Rule['to']>;
 export type Shares = Readonly<Record<string, number>>;
 export type Routing = Shares | 'reject' | 'drop';
 
-/** The prefix of the line that kube-proxy logs for an invalid result. */
+/** The prefix of the line that kube-proxy logs when the learner's `compile`
+ *  returns invalid rules and the old ones stay in place. */
 export const KEEPS_RULES = 'keeps its rules, because compile ';
-/** Prefixes of the messages about an invalid chance and an invalid port. */
+/** Prefixes of the error messages for a Service rule with an invalid
+ *  probability (`chance`) or an invalid port. */
 export const BAD_CHANCE = 'gives the chance ';
 export const BAD_PORT = 'gives the port ';
 
@@ -31,8 +33,8 @@ const TEXT_MAX = 45;
 /** How many times a rule may list each endpoint. */
 const REPEATS_MAX = 10;
 
-/** Thrown for an invalid result. The message completes a sentence that starts
- *  with "your compile". */
+/** Thrown when the learner's `compile` returns invalid rules. The message
+ *  completes a sentence that starts with "your compile". */
 class InvalidRules extends Error {}
 
 export function addressOf({ ip, port }: Pick<Target, 'ip' | 'port'>): string {
@@ -66,8 +68,8 @@ function read(answer: unknown, { services, slices }: Arguments): Table {
   const most = REPEATS_MAX * slices.reduce((sum, { endpoints }) =>
     sum + (endpoints?.length ?? 0), 1);
   const table = new Map<string, Rule['to']>();
-  // Even a huge list ends this loop quickly, because a second rule for the same
-  // port throws.
+  // The learner's list needs no length limit: a second rule for the same
+  // Service port throws, so this loop ends quickly.
   for (const rule of answer) {
     const { ip, port, to } = fieldsOf(rule, 'rule');
     const ports = typeof ip === 'string' ? portsAt.get(ip) : undefined;

@@ -12,11 +12,12 @@ type Slice = discoveryv1.EndpointSlice;
 type Conditions = discoveryv1.EndpointConditions;
 
 export interface Case extends Arguments {
-  /** The rule that this case tests. A correct result counts as evidence for the
-   *  rule. A wrong result fails the rule, unless the result points to a
-   *  different mistake. */
+  /** The grading check that this case targets. A correct result counts toward
+   *  it. A wrong result fails it, unless the result points to a different
+   *  mistake. */
   readonly about: RuleId;
-  /** Where to tell the learner to look if the result breaks that rule. */
+  /** A debugging hint to show the learner if this test case fails the check in
+   *  `about`. */
   readonly look?: string;
 }
 
@@ -26,7 +27,8 @@ const LOCAL = service('web', { internalTrafficPolicy: 'Local' });
 const TILL = service('till', { clusterIP: '10.96.0.21' });
 const STATES = [READY, UNREADY, DRAINING, STOPPED];
 const [A, B, C] = [endpoint(0), endpoint(1), endpoint(2)];
-/** All 27 combinations of the conditions, each being true, false or absent. */
+/** All 27 combinations of an endpoint's `ready`, `serving` and `terminating`
+ *  conditions, each being true, false or absent. */
 const CONDITIONS: readonly Conditions[] = tuples([true, false, undefined], 3)
   .map(([ready, serving, terminating]) => ({
     ...ready === undefined ? {} : { ready },
@@ -336,8 +338,9 @@ function* local(): Generator<Case> {
 
 const MIXED = 150;
 
-/** Combines the features above at random, to find mistakes that need two of
- *  them at once. */
+/** Yields random test cases that mix named ports, several slices, endpoint
+ *  conditions and traffic policies, to find mistakes that need two features at
+ *  once. */
 function* mixed(): Generator<Case> {
   let state = 1;
   const pick = <T>(values: readonly T[]): T => {

@@ -12,8 +12,8 @@ import { faultAt, frontendsOf, invalidFault, LOOKS } from './model.ts';
 import type { Fault, Frontend, RuleId } from './model.ts';
 
 const SLICES = 'endpointslices.discovery.k8s.io';
-/** How long a change may take to reach the rules: the watch delay, the interval
- *  between syncs, and one sync. */
+/** How long a Service or EndpointSlice change may take to reach a node's rules:
+ *  the watch delay, kube-proxy's sync interval, and one sync. */
 const LAG_MS: Millis = 1_200;
 
 /** Finds wrongly routed connections. Correctly routed ones never count as
@@ -85,7 +85,8 @@ function frontendAt(
   }).find((frontend) => frontend.address === address);
 }
 
-/** The span from a write until the rules must reflect it. */
+/** The period after a write to a Service or EndpointSlice during which the
+ *  node's rules may still be stale. */
 interface Change {
   readonly from: Millis;
   readonly to: Millis;

@@ -97,10 +97,11 @@ export const LOOKS = {
 export type RuleId = keyof typeof LOOKS;
 
 export interface Fault {
-  /** The checks whose rules could explain this fault, the most likely first. */
+  /** The grading checks that this routing mistake could belong to, the most
+   *  likely first. */
   readonly suspects: readonly [RuleId, ...RuleId[]];
-  /** True if the fault alone identifies the broken rule, regardless of which
-   *  rule the test case is meant to test. */
+  /** True if the routing mistake clearly belongs to the first check in
+   *  `suspects`, whichever check the test case targets. */
   readonly isSure: boolean;
   readonly expected: string;
   readonly happened: string;

@@ -1,6 +1,6 @@
-// Test cases for `lead`. Each case runs the learner's candidate through a
-// script of events and checks the transcript of its calls. A broken rule is
-// reported with the shortest script that shows it.
+// Test cases for `lead`, the learner's leader election. Each case runs it as
+// one candidate through a script of events and checks its calls. A broken rule
+// is reported with the shortest script that shows it.
 
 import type { Millis } from '#engine';
 import { cases } from '#kit';
@@ -14,7 +14,8 @@ import { Monitor } from './model.ts';
 import type { RuleId, Violation } from './model.ts';
 
 interface TimedFault extends CaseFault<RuleId> {
-  /** When the rule was broken, by the script's clock. */
+  /** When the candidate broke an election rule, measured from the start of the
+   *  test script. */
   readonly when: Millis;
 }
 
@@ -22,7 +23,8 @@ type Failed = FailedCase<Script, TimedFault>;
 
 interface Found {
   readonly violation: Violation;
-  /** When the rule was broken, by the script's clock. */
+  /** When the candidate broke an election rule, measured from the start of the
+   *  test script. */
   readonly when: Millis;
   /** The candidate's call that broke the rule. Absent if it failed to act. */
   readonly call?: Call;
@@ -49,7 +51,8 @@ export const suite = cases<Learner, Script, TimedFault>({
       rule, look, when,
       expected: `${expected} (${describeScript(script, when)})`,
       happened: `at ${formatSeconds(when)} of that story you ${happened}`,
-      // If the candidate failed to act, there is no line to blame.
+      // Point the failure at the learner's call that broke the rule. If the
+      // mistake was a missing call, there is no line to point at.
       ...call ? placeOf(call, index) : { asked: undefined },
     };
   },
@@ -79,7 +82,8 @@ function blamingDates(failed: readonly Failed[]): Failed[] {
     : { ...each, fault: { ...each.fault, rule: 'own-clock', look: DATES } }));
 }
 
-/** The number of scripted events up to the failure. */
+/** The number of scripted events before a test case failed, used to report the
+ *  simplest failure first. */
 function sizeOf({ input, fault }: Failed): number {
   return input.events.filter(({ at }) => at <= fault.when).length;
 }

@@ -22,8 +22,9 @@ export type Call = readonly [
   error?: string,
 ];
 
-/** These limits are far above what a correct candidate needs. Even a candidate
- *  that polls its clock every 50 ms reaches the end of every script. */
+/** Limits on the recorded output and the number of timer steps in one test
+ *  script. A correct candidate stays within them, even if it polls its clock
+ *  every 50 ms. */
 export const TRANSCRIPT_MAX = 14_000;
 const STEPS_MAX = 5_000;
 const TEXT_MAX = 100;
@@ -43,7 +44,8 @@ interface Timer {
   readonly turn: () => void;
 }
 
-/** Provides the fake clock, client and work for one script. */
+/** Runs the learner's `lead` in one test script, with a fake clock, a fake
+ *  Lease client and fake `work` callbacks. */
 class Driver implements TimedCase {
   readonly #learner: Learner;
   readonly #script: Script;
@@ -188,8 +190,8 @@ class Driver implements TimedCase {
   }
 }
 
-/** Names the first field that a write changes, other than the five Lease spec
- *  fields listed in `FIELDS`. */
+/** Names the first field that a Lease write changed unexpectedly, meaning any
+ *  field other than the five spec fields in `FIELDS`. */
 function otherChange(basis: Lease, lease: Partial<Lease>): string | undefined {
   for (const part of ['metadata', 'spec'] as const) {
     const [ours, theirs] = [basis[part], Object(lease[part]) as object];

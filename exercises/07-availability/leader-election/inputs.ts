@@ -67,7 +67,8 @@ export interface Script {
   /** How long a response takes. */
   readonly latency: Millis;
   readonly ends: Millis;
-  /** Determines the names, the origin of `now()` and the random numbers. */
+  /** Seeds what varies between test scripts: the candidate's identity, the
+   *  Lease's key, the origin of `now()` and the random numbers. */
   readonly seed: number;
 }
 
@@ -213,8 +214,9 @@ function* toLeader(): Generator<Outline> {
   }
   yield ['free', 0, 40 * S, ...[3, 15, 27].map((s) =>
     each(s * S, (s + 6) * S, 'request', 'InternalError'))];
-  // The leader's deadline counts from when its write was sent. Time spent on a
-  // slow read before the write does not count.
+  // Scripts with one slow request and then an outage. They test that the leader
+  // counts its deadline from when its last successful write was sent, not from
+  // the read before it.
   for (const mishap of ['lost', 'InternalError'] as const) {
     for (const target of ['read', 'write'] as const) {
       yield ['free', 0, 24 * S, once(0, target, 'slow'),
@@ -223,7 +225,8 @@ function* toLeader(): Generator<Outline> {
     yield ['free', 0, 26 * S, once(S, 'write', 'slow'),
       each(4 * S, 26 * S, 'request', mishap)];
   }
-  // Requests sent shortly before the deadline get no response.
+  // Scripts in which the requests that a leader sends shortly before its
+  // renewal deadline get no response.
   for (const target of ['request', 'write'] as const) {
     yield ['free', 0, 24 * S, each(S, 7.5 * S, 'request', 'InternalError'),
       each(7.5 * S, 24 * S, target, 'lost')];

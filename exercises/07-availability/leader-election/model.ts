@@ -75,13 +75,14 @@ function describeValue(value: unknown): string {
 }
 
 const DEADLINE_MS = 10_000;
-/** Extra time before a leader must stop. client-go starts its 10 s deadline
- *  only at the next attempt. */
+/** How long past its 10 s renewal deadline a leader may keep working, because
+ *  client-go starts that deadline only at the next attempt. */
 const GRACE_MS = 2_000;
 const RETRY_MS = 2_000;
 const RETRY_MAX_MS = 4_400;
 const RETURN_MS = 10_000;
-/** Slack for rounding. */
+/** The tolerance for rounding errors when checking the time of a candidate's
+ *  calls. */
 const SLACK_MS = 2;
 
 /** What the candidate has to do next. */
@@ -99,8 +100,8 @@ type Next = { readonly since: Millis } & (
 );
 
 export class Monitor {
-  /** The rules that the candidate followed in a situation where it had to
-   *  act. */
+  /** The election rules that the learner's candidate has demonstrated so far,
+   *  by acting correctly when it had to act. */
   readonly proven = new Set<RuleId>();
   readonly #server: Server;
   readonly #identity: string;
@@ -108,11 +109,12 @@ export class Monitor {
   #next: Next = { is: 'try', since: 0, wait: [0, 0] };
   #seen = { record: '', at: 0 };
   #dates: string[] = [];
-  /** When the last successful write was sent. */
+  /** When the candidate sent its last successful Lease write. Its renewal
+   *  deadline counts from this time. */
   #renewedAt: Millis = 0;
   #stoppedAt: Millis = 0;
-  /** Until this time, the candidate may stop even though its deadline has not
-   *  passed. */
+  /** Until this time, the leader may step down before its renewal deadline, for
+   *  example because it saw another holder in the Lease. */
   #mayStopUntil: Millis = -1;
 
   constructor(script: Script) {
@@ -120,7 +122,8 @@ export class Monitor {
     this.#identity = identityIn(script);
   }
 
-  /** Finds an action that was due before `now`, and returns its deadline with
+  /** Finds something that the candidate should have done before `now` but has
+   *  not, such as renewing or stepping down. Returns the missed deadline and
    *  the violation. */
   overdue(now: Millis): readonly [Millis, Violation] | undefined {
     return [this.#dueNext(), this.#dueStop(), this.#dueReturn()]
@@ -128,8 +131,9 @@ export class Monitor {
       .find(([at]) => now > at + SLACK_MS);
   }
 
-  /** Checks one call. `then` is the following call, which shows what the
-   *  candidate chose where several behaviors are allowed. */
+  /** Checks the candidate's next recorded call against the election rules.
+   *  `then` is the call after it, which shows what the candidate chose where
+   *  several behaviors are allowed. */
   follow(call: Call, then: Call | undefined): Violation | undefined {
     const [, at, what, error] = call;
     if (typeof what === 'object') return this.#sends(at, what);
@@ -223,8 +227,8 @@ export class Monitor {
       return ['steps-down', 'work.stop() once, after work.start()', 'called it',
         'which of your timers and loops can come to it'];
     }
-    // A leader that stops after failed renewals gets credit for these rules,
-    // even if it stops too early.
+    // Give credit for stepping down after failed renewals, even if it is too
+    // early. That is reported separately below.
     if (at > this.#renewedAt + TIMEOUT_MS) {
       this.proven.add(at > this.#timeIsUp + GRACE_MS
         ? 'asks-before-acting' : 'steps-down');
@@ -265,7 +269,8 @@ export class Monitor {
     return undefined;
   }
 
-  /** Checks that this read or write is allowed now. */
+  /** Checks that the candidate may send this Lease read or write at this point
+   *  of its election loop. */
   #turnFault(at: Millis, request: Request, did: string): Violation | undefined {
     const next = this.#next;
     const isRead = request.verb === 'get';
@@ -325,8 +330,8 @@ export class Monitor {
   }
 
   #wrote(at: Millis, sentAt: Millis, stored: Lease, then: Call[2]): void {
-    // If the response arrives after the old deadline, the leader may either
-    // stop or continue.
+    // If a successful renewal is answered only after the previous renewal
+    // deadline, the leader may either step down or continue.
     this.#mayStopUntil = at >= this.#timeIsUp - SLACK_MS ? at : -1;
     this.#renewedAt = sentAt;
     this.#seen = { record: '', at };

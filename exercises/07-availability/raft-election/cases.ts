@@ -1,6 +1,6 @@
-// The test suite for the Raft election. Its single test case searches all
-// message orderings. The sandbox outputs a record of the learner's answers, and
-// the check repeats the search from that record.
+// The test suite for the Raft election. Its single test case explores all
+// message orderings in the sandbox and records what the learner's functions
+// return. The grader then repeats the search from that record.
 
 import type { Process } from '#engine';
 import { cases } from '#kit';
@@ -15,7 +15,8 @@ import { actionsText, inputText, logText, savedText, stateText }
   from './messages.ts';
 import type { RuleId } from './model.ts';
 
-/** The length of the longest record that fits into a ConfigMap. */
+/** The maximum length of the recorded results of the learner's functions, which
+ *  must fit into a ConfigMap. */
 export const RECORD_MAX = 900_000;
 
 const LOOKS: Readonly<Record<RuleId, string>> = {

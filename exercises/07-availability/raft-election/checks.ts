@@ -6,8 +6,8 @@ import { ruleChecks, storedIn } from '#kit';
 import { suiteOf } from './cases.ts';
 import { ORDERINGS, SETUPS, setupsIn } from './inputs.ts';
 
-/** All simulation runs share this suite, so that the same record of answers is
- *  searched only once. */
+/** The test suite for the default Raft clusters. All simulation runs share it,
+ *  so that the costly search is not repeated for the same output. */
 const standardSuite = suiteOf(SETUPS);
 
 export const checks = ruleChecks({

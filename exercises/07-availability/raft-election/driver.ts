@@ -30,10 +30,11 @@ export class Recorder {
   readonly #learner: Learner;
   readonly #states: State[] = [];
   readonly #stateNumbers = new Map<string, number>();
-  /** An ID for each distinct answer, ignoring the answer's `state` field. There
-   *  are only a few such answers. */
+  /** Numbers each distinct result of the learner's functions, ignoring its
+   *  `state` field. There are few of them, which keeps the record small. */
   readonly #rests = new Map<string, number>();
-  /** Two ids per answer: one for its state, and one from `#rests`. */
+  /** The learner's results in call order. Each is stored as two IDs: one for
+   *  its state, and one from `#rests` for everything else. */
   readonly #order: number[] = [];
 
   constructor(learner: Learner) {

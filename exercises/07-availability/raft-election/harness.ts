@@ -22,8 +22,8 @@ export function harness(learner: Learner): Component {
       const { name } = object.metadata;
       if (name === ELECTION) holdElection(new Recorder(learner).ask, ctx);
       if (name !== ORDERINGS) return;
-      // If the search fails, the simulation's event log reports the failure
-      // under the process name given here.
+      // Start the search of message orderings. `ORDERINGS` names its simulated
+      // process, so that an error in the search is logged under that name.
       suiteOf(setupsIn(object)).start(learner, ctx, ORDERINGS);
     });
   };

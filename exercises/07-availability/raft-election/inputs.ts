@@ -16,7 +16,8 @@ export interface MemberSetup {
 
 export type Setup = readonly MemberSetup[];
 
-/** A scenario creates a ConfigMap of this name to start the search. */
+/** A scenario creates a ConfigMap of this name to make the harness explore all
+ *  Raft message orderings. */
 export const ORDERINGS = 'orderings';
 
 export function nameOf(index: number): MemberId {
@@ -53,7 +54,8 @@ const ENDS = [
   log(9, 5_000_000_000), log(10, 3), log(10, 10),
 ];
 
-/** Pairs every candidate log with every voter log, with voters in two terms. */
+/** Raft clusters that test the log comparison in voting: every candidate log
+ *  against every voter log, with voters in two different terms. */
 const LOGS = ENDS.flatMap((theirs) => ENDS.map((ours): Setup => [
   member(10, ours), member(10, { ...theirs, ...ONCE }), member(11, ours),
 ]));

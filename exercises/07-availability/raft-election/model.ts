@@ -179,9 +179,9 @@ function sendRule({ seat, before, input }: CheckedStep, extra?: Send): RuleId {
     ? 'leader-has-the-log' : 'one-vote-a-term';
 }
 
-/** Checks the disk's contents throughout a step. The disk is assumed to start
- *  with the model's term and vote, because otherwise an earlier step would have
- *  failed. */
+/** Checks that a Raft member saves its term and vote before it sends anything,
+ *  and by the end of the step. The disk is assumed to start out correct,
+ *  because otherwise an earlier step would have failed. */
 function diskFault(
   { seat: { id }, before, required: { after }, answer }: CheckedStep,
 ): Fault | undefined {

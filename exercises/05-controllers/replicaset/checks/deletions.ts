@@ -62,8 +62,8 @@ function tooFew({ entry, at, pod, history }: Change): Failure | undefined {
   const now = activeIn(all.at(-1)!).length;
   const wanted = Math.min(...all.map(askedIn));
   const isGoing = isTerminating(all.at(-1)!.set);
-  // The garbage collector may be deleting a terminating ReplicaSet's Pods at
-  // the same time.
+  // Accept the deletion of a surplus Pod. For a terminating ReplicaSet, ignore
+  // the current count, because the garbage collector may be deleting Pods too.
   if (isSurplus && (isGoing || now > wanted)) return undefined;
   return {
     expected: isGoing ? `${keyOf(pod)} left to whoever deletes ${history.key}`
@@ -111,8 +111,8 @@ function whyFirst(
   for (const [why, isSo] of ranks) {
     if (isSo(a) !== isSo(b)) return isSo(a) ? why : undefined;
   }
-  // A controller may or may not recount the Pods per node after each deletion.
-  // The two approaches can pick different Pods, so accept both.
+  // Pods on the more crowded node should be deleted first. A controller may or
+  // may not recount the Pods per node after each deletion, so accept both.
   const left = onNodeOf(a, activeIn(after));
   const there = onNodeOf(b, active);
   if (left > there) return 'has more of the set\'s Pods beside it on its node';

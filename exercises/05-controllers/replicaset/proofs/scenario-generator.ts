@@ -7,8 +7,8 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'replicaset-controller';
-/** Seconds to settle. Two requests may be lost in a row, and each takes 30 s to
- *  time out. */
+/** Seconds that each scenario keeps running after its last step. Two requests
+ *  may be lost in a row, and each takes 30 s to time out. */
 const REST = 85;
 
 const at = fc.integer({ min: 2, max: 50 });

@@ -7,7 +7,8 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'deployment-controller';
-/** Seconds to settle. A lost write takes 30 s to time out. */
+/** Seconds that each scenario keeps running after its last step. A lost write
+ *  takes 30 s to time out. */
 const REST = 45;
 
 const at = fc.integer({ min: 8, max: 50 });
@@ -35,7 +36,8 @@ const pause = fc.record({ at, time: fc.integer({ min: 1, max: 20 }) })
 function manifest(
   replicas: number, maxSurge: number | string, maxUnavailable: number | string,
 ): string {
-  // The API server rejects a Deployment whose bounds are both 0.
+  // The API server rejects a Deployment whose maxSurge and maxUnavailable are
+  // both 0.
   const isStuck = maxSurge === 0 && maxUnavailable === 0;
   return JSON.stringify({
     apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' },

@@ -7,7 +7,8 @@ import fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
 
 const SLOT = 'kube-proxy/node-1';
-/** Seconds to settle. A deleted Pod keeps serving for four seconds. */
+/** Seconds that each scenario keeps running after its last step. A deleted Pod
+ *  keeps serving for four seconds. */
 const REST = 8;
 
 const at = fc.integer({ min: 6, max: 20 });

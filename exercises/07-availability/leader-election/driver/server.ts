@@ -12,7 +12,8 @@ import type { Edit, RequestFault, Script, ScriptEvent, Target }
 
 export type Spec = coordinationv1.LeaseSpec;
 
-/** The spec fields in which any change counts as a heartbeat. */
+/** The Lease spec fields that leader election writes. A change to any of them
+ *  shows that the holder is alive. */
 export const FIELDS = [
   'holderIdentity', 'leaseDurationSeconds', 'acquireTime', 'renewTime',
   'leaseTransitions',
@@ -22,11 +23,12 @@ export const FIELDS = [
  *  that the write is based on. */
 export interface Request {
   readonly verb: 'get' | 'create' | 'update';
-  /** The timeout. Absent if it is 5 s. */
+  /** The request's timeout, omitted if it is the expected 5 s. */
   readonly ms?: Millis;
   /** The resourceVersion that a write carries. */
   readonly on?: string;
-  /** The changed values, by their index in FIELDS. Null removes a field. */
+  /** The Lease spec values that the write changed, keyed by their index in
+   *  `FIELDS`. Null removes a field. */
   readonly set?: Readonly<Record<number, unknown>>;
   /** Describes anything unexpected in the request: a change to a field outside
    *  `FIELDS`, or a wrong key. */
@@ -34,7 +36,8 @@ export interface Request {
 }
 
 export interface Answer {
-  /** When the response arrives. A frozen candidate receives it later. */
+  /** When the response arrives. If the candidate's process is paused then, it
+   *  receives the response on resuming. */
   readonly at: Millis;
   readonly lease?: Lease;
   readonly reason?: string;
@@ -43,7 +46,8 @@ export interface Answer {
 export const TIMEOUT_MS = 5_000;
 const SLOW_MS = 3_000;
 const RENEWS_MS = 2_000;
-/** How long the rival keeps renewing after it takes the Lease. */
+/** How long the scripted rival candidate keeps renewing after it takes the
+ *  Lease. */
 const RIVAL_LEADS_MS = 6_000;
 /** The wall-clock time at which every script starts: 2026-12-01T08:00:00Z. */
 const EPOCH_MS = 1_796_112_000_000;
@@ -74,7 +78,8 @@ export class Server {
     });
   }
 
-  /** The empty Lease that a create is based on. */
+  /** An empty Lease. Writes are recorded as diffs, and a create is recorded as
+   *  a diff against this one. */
   get blank(): Lease {
     return {
       apiVersion: 'coordination.k8s.io/v1', kind: 'Lease',
@@ -82,7 +87,8 @@ export class Server {
     } as Lease;
   }
 
-  /** Returns the Lease that a write is based on. */
+  /** Returns the Lease that a write modifies: the version with the request's
+   *  resourceVersion, or an empty Lease for a create. */
   basisOf({ verb, on = '' }: Request): Lease | undefined {
     return verb === 'create' ? this.blank : this.#versions.get(on);
   }
@@ -100,7 +106,8 @@ export class Server {
       String(ms).padStart(3, '0')}000Z`;
   }
 
-  /** Returns `at`, or the end of the freeze if the candidate is frozen then. */
+  /** Returns the first time from `at` on at which the candidate's process is
+   *  running. Test scripts can pause (freeze) it. */
   thawed(at: Millis): Millis {
     const span = this.#freezes.find(([from, to]) => from < at && at < to);
     return span === undefined ? at : this.thawed(span[1]);

@@ -8,15 +8,16 @@ import type { Arbitrary } from 'fast-check';
 
 const YOURS = 'kube-controller-manager/cp-1';
 const OTHER = 'kube-controller-manager/cp-2';
-/** Seconds to settle, enough for a leader to give up and another to take
- *  over. */
+/** Seconds that each scenario keeps running after its last step, enough for a
+ *  leader to give up and another to take over. */
 const REST = 30;
 
 const at = fc.integer({ min: 1, max: 30 });
 const time = fc.integer({ min: 1, max: 30 });
 
-// The other manager is never frozen, because it would keep working after it
-// resumes.
+// Crashes or pauses a controller manager. Only the learner's is ever paused,
+// because the built-in one would keep working on resuming, even if it had lost
+// the Lease.
 const outage = fc.tuple(fc.constantFrom(
   [YOURS, 'crash'] as const, [YOURS, 'pause'] as const,
   [OTHER, 'crash'] as const,

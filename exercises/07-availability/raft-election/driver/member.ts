@@ -37,18 +37,19 @@ interface Facts {
 
 export interface MemberState extends Facts {
   readonly number: number;
-  /** An ID for this state. States that differ only in `sent` share the same
-   *  ID. */
+  /** An ID for this member's state that ignores the packets it has sent
+   *  (`sent`). */
   readonly core: number;
-  /** The cached moves for receiving each packet, indexed by packet number. The
-   *  field `own` caches the moves that need no packet. */
+  /** Caches this state's transitions for receiving each packet, indexed by
+   *  packet number. `own` caches those for a timeout or a crash. */
   readonly heard: (readonly Move[] | undefined)[];
   own?: readonly Move[];
 }
 
 export interface Move {
   readonly id: MemberId;
-  /** Undefined if the member only starts or restarts. */
+  /** The timeout or message that caused this transition. Undefined if the
+   *  member only starts or restarts. */
   readonly input: Input | undefined;
   readonly done: readonly Action[];
   readonly hasCrashed: boolean;
@@ -124,14 +125,16 @@ export class Member {
       { input: undefined, done: [], hasCrashed: false }, []);
   }
 
-  /** The moves that receiving this packet can cause. */
+  /** Returns the state transitions that this Raft member can make on receiving
+   *  the packet. */
   hears(local: MemberState, { number, input }: Packet): readonly Move[] {
     return local.heard[number] ??= this.#own.isDown ? []
       : this.#steps(local, input);
   }
 
-  /** The moves that a timeout or a crash can cause. While a member is the
-   *  leader, its timeouts do not count against its limit on timeouts. */
+  /** Returns the state transitions that a timeout or a crash can cause in this
+   *  Raft member. A leader's timeouts do not count against the member's limit
+   *  on timeouts. */
   acts(local: MemberState): readonly Move[] {
     const { answer, timeouts, crashes } = local;
     return local.own ??= [
@@ -143,9 +146,10 @@ export class Member {
     ];
   }
 
-  /** Returns one move for the complete step, and one for each way that a crash
-   *  can interrupt the step before a save. A crash before a send needs no move
-   *  of its own, because that message may be lost anyway. */
+  /** Returns the member's possible transitions for one input: the complete
+   *  step, and one for each point before a save at which a crash can interrupt
+   *  it. A crash before a send needs none, because that message may be lost
+   *  anyway. */
   #steps(local: MemberState, input: Input): readonly Move[] {
     const known = this.#evaluated[local.core] ??= new Map<Input, Evaluation>();
     if (!known.has(input)) known.set(input, this.#evaluate(local, input));
@@ -193,7 +197,8 @@ export class Member {
     return this.#move({ ...facts, answer, model }, cause, faults);
   }
 
-  /** Performs the actions, and adds any safety violations to `faults`. */
+  /** Applies a Raft member's save and send actions to its state, and adds a
+   *  fault to `faults` if it votes twice in a term. */
   #after(facts: Facts, actions: readonly Action[], faults: Fault[]): Facts {
     let { disk, sent } = facts;
     for (const action of actions) {

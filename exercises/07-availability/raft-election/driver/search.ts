@@ -16,15 +16,16 @@ import type { MemberState, Move } from './member.ts';
 export interface Found {
   readonly fault: Fault;
   readonly setup: Setup;
-  /** The move with which each member first starts. `moves` is the trace that
-   *  follows. */
+  /** The transition with which each Raft member starts up. `moves` holds the
+   *  transitions from there to the fault. */
   readonly starts: readonly Move[];
   readonly moves: readonly Move[];
 }
 
 export interface Explored {
   readonly found: ReadonlyMap<RuleId, Found>;
-  /** Whether some member became the leader without deviating from the model. */
+  /** Whether the learner's code correctly elected a leader in at least one
+   *  message ordering. */
   readonly hasElected: boolean;
   /** For each cluster, the number of states and whether the search was
    *  exhaustive. */
@@ -36,13 +37,14 @@ interface Size {
   readonly isWhole: boolean;
 }
 
-/** Search limits per cluster. Only code that breaks rules, or whose state keeps
- *  growing, reaches these limits. The search then skips the longest
- *  orderings. */
+/** Limits on the states explored and the calls to the learner's code per Raft
+ *  cluster. Only code that breaks rules, or whose state keeps growing, reaches
+ *  them. The search then skips the longest orderings. */
 const STATES_MAX = 12_000;
 const CALLS_MAX = 2_000;
-/** After this many calls in total, each remaining cluster gets only `CALLS_FEW`
- *  calls, so that the record of answers fits into a ConfigMap. */
+/** After this many calls to the learner's code in total, each remaining Raft
+ *  cluster gets only `CALLS_FEW`, so that the recorded results fit into a
+ *  ConfigMap. */
 const TOTAL_CALLS = 30_000;
 const CALLS_FEW = 150;
 /** The number of states to search between pauses. The sandbox limits how long
@@ -55,7 +57,9 @@ interface SearchNode {
   readonly move?: Move;
 }
 
-/** Searches all clusters, and yields wherever the caller may pause. */
+/** Explores the message orderings of each Raft cluster in `setups`, and returns
+ *  the rule violations found. Yields periodically so that the caller can
+ *  pause. */
 export function* explore(
   setups: readonly Setup[], respond: Responder,
 ): Generator<undefined, Explored> {
@@ -94,8 +98,8 @@ export function exploreAtOnce(
   }
 }
 
-/** Prefers an ordering that violates a safety property, and then the shorter
- *  one. */
+/** Whether the counterexample `one` is better to report than `known`: a safety
+ *  violation wins, and then the shorter trace. */
 function isBetter(one: Found, known: Found | undefined): boolean {
   if (known === undefined) return true;
   return one.fault.isUnsafe === known.fault.isUnsafe
@@ -128,8 +132,8 @@ class Search {
   readonly #nodes: SearchNode[] = [];
   readonly #seen = new Set<number | string>();
 
-  /** If `sought` is given, the search takes no shortcut and stops at the first
-   *  fault of that kind. */
+  /** Pass `sought` to find the shortest trace for a known fault. The search
+   *  then skips no orderings, and stops at the first fault of that kind. */
   constructor(cluster: Cluster, sought?: Fault) {
     this.#cluster = cluster;
     this.#sought = sought;
@@ -212,8 +216,8 @@ class Search {
   }
 }
 
-/** Five state numbers below this limit can be packed into one number, which is
- *  the fastest kind of key for a Set. */
+/** The base in which `keyOf` packs up to five members' state IDs into one
+ *  number, the fastest kind of key for a Set. */
 const DIGIT = 1_024;
 
 function keyOf(locals: readonly MemberState[]): number | string {

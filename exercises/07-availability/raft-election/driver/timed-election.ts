@@ -12,7 +12,8 @@ const MEMBERS = [0, 1, 2].map(nameOf);
  *  and two times this value. */
 const ELECTION_MS: Millis = 1_000;
 const NETWORK_MS: Millis = 5;
-/** Stops an election that has no winner or in which members reply forever. */
+/** The maximum number of calls to the learner's code, which ends an election
+ *  that has no winner or in which members reply forever. */
 const STEPS_MAX = 200;
 
 const LEADER_POD: New<v1.Pod> = {

@@ -25,8 +25,8 @@ export function choose(
 const RULES: readonly ((one: Emptied) => number)[] = [
   ({ kept, victims }) => victims.filter((each) => kept.has(each)).length,
   ({ victims }) => Math.max(...victims.map(priority)),
-  // Upstream computes the same sum. No priority is below -2^31, so each victim
-  // adds to the cost.
+  // Sums the victims' priorities, adding 2^31 to each so that an extra victim
+  // never lowers the cost. Upstream computes the same sum.
   ({ victims }) => victims.reduce((sum, each) => sum + priority(each) + 2 ** 31,
     0),
   ({ victims }) => {

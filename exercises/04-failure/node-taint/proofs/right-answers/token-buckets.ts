@@ -34,7 +34,8 @@ export function createLimiter(rateOf: (zone: ZoneKey) => PerSecond): Limiter {
       const rate = rateOf(zone);
       const { tokens, at } = buckets.get(zone) ?? { tokens: 1, at: now };
       const filled = Math.min(1, tokens + (now - at) / 1_000 * rate);
-      // Floating-point sums may fall just short of 1.
+      // Allow a small margin when testing for a whole token, because
+      // floating-point sums may fall just short of 1.
       const isFull = rate > 0 && filled > 0.999_999;
       buckets.set(zone, { tokens: isFull ? 0 : filled, at: now });
       return isFull;

@@ -11,8 +11,8 @@ import {
 import { FAILURE } from '../../contract.ts';
 
 const LOOK_MS = 50;
-/** After this many polls, assume that the Pod was created and then deleted
- *  before the informer showed it. */
+/** How often to poll the informer for a write before giving up. A Pod may have
+ *  been created and deleted without ever appearing there. */
 const LOOKS_MAX = 200;
 
 export function keepReplicas(ctx: ComponentContext): Reconcile {

@@ -10,7 +10,8 @@ import {
 } from '#engine';
 import { FAILURE } from '../../contract.ts';
 
-/** Reasons to keep a Pod, the most important first. */
+/** Criteria for which Pods to keep when scaling down, the most important first.
+ *  A higher value means keep. */
 const MERITS: readonly ((pod: v1.Pod, crowd: number) => number)[] = [
   ({ spec }) => Number(Boolean(spec.nodeName)),
   ({ status }) => Number(status.phase === 'Running'),

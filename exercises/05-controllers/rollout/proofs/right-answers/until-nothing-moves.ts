@@ -29,7 +29,8 @@ export class Plan {
     return this.old.reduce((sum, { size }) => sum + size, 0);
   }
 
-  /** Adds or removes one Pod. Returns false if the bounds allow neither. */
+  /** Adds one new Pod or removes one old Pod. Returns false if maxSurge and
+   *  maxUnavailable allow neither. */
   move(): boolean {
     const { replicas, newSet } = this.#now;
     if (this.newSize < replicas
