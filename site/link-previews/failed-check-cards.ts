@@ -7,8 +7,8 @@ import { dark, idle, lit, open, opening, pod, shut } from './scene-builders.ts';
 import type { Scene } from './draw-scene.ts';
 
 export interface Failure {
-  /** The headline, which describes the failure from the learner's point of
-   *  view. */
+  /** The link preview card's title, which describes the failed check from the
+   *  learner's point of view. */
   readonly says: string;
   readonly scene: Scene;
 }

@@ -92,7 +92,8 @@ export const LESSON_SCENES: Readonly<Record<string, Scene>> = {
   'node-death': { machines: [lit(open('A'), 5), dark('B', 8)], aboard: 3 },
 };
 
-/** Scenes for exercises, each showing the learner's component at work. */
+/** Link preview illustrations for exercises, keyed by slug. Each shows the
+ *  learner's component at work. */
 export const EXERCISE_SCENES: Readonly<Record<string, Scene>> = {
   'first-loop': { machines: [lit(open('A'), 5)], yours: 'writes', aboard: 7 },
   'mvcc-store': {
@@ -165,7 +166,8 @@ export const EXERCISE_SCENES: Readonly<Record<string, Scene>> = {
   },
 };
 
-/** The default scene for exercises that are not listed above. */
+/** The link preview illustration for exercises that are not listed in
+ *  EXERCISE_SCENES. */
 export const AT_WORK: Scene = {
   machines: [lit(open('AB'), 7)], yours: 'writes', aboard: 6,
 };

@@ -39,8 +39,9 @@ function machineOf(
  *  those nodes. */
 const PLANE = 'node-role.kubernetes.io/control-plane';
 
-/** Runs the script and returns the resulting scene. `opensAt` is the simulated
- *  time, in milliseconds, at which the question's link opens. */
+/** Runs a what-if question's script and returns the resulting cluster as a link
+ *  preview illustration. `opensAt` is the simulated time, in milliseconds, at
+ *  which the question's link opens. */
 export async function questionScene(
   story: Script, opensAt: number,
 ): Promise<Scene> {

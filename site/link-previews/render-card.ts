@@ -28,7 +28,8 @@ export interface Card {
 
 const LEFT = 56;
 const WIDTH = CARD.width - 2 * LEFT;
-/** The top and bottom y coordinates of the text area. */
+/** The top and bottom y coordinates of the area for a link preview card's title
+ *  and subtitle. */
 const TOP = 100;
 const BOTTOM = 300;
 

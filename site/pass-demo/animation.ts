@@ -7,8 +7,9 @@ import { picture } from './draw-frame.ts';
 import type { ShopRun } from './run-result.ts';
 
 const LASTS_MS = 8_000;
-/** The fraction of the animation that shows the learner's component doing its
- *  work. */
+/** The fraction of the animation's duration that shows the learner's component
+ *  doing its work. The rest shows the application serving requests
+ *  afterward. */
 const WORK = 0.55;
 const SAILS_FROM = 0.84;
 /** The minimum time between frames. A higher rate would look no different. */

@@ -1,5 +1,6 @@
-// Builds the caption that says what the learner's component did in the demo, by
-// filling the exercise's template with facts from the run.
+// After a learner passes an exercise, a demo runs their component in the
+// example application. This file builds the caption that says what the
+// component did, by filling the exercise's template with facts from the run.
 import type { Blank } from '../../grader/shop/index.ts';
 import type { Millis } from '../../engine/index.ts';
 import type { FilmReader } from '../run-history/reader.ts';
@@ -15,8 +16,9 @@ interface Place {
   readonly machine: Machine;
 }
 
-/** Finds the Pod that an action affected, and the Pod's node. If the action
- *  deleted the Pod, uses the state just before the action. */
+/** Finds the Pod that a component's action in the demo affected, and the Pod's
+ *  node. If the action deleted the Pod, uses the state just before the
+ *  action. */
 function placeOf(
   reel: FilmReader, { object, at }: DemoAction,
 ): Place | undefined {
@@ -33,8 +35,9 @@ function listed(words: readonly string[]): string {
     : `${words.slice(0, -1).join(', ')} and ${last}`;
 }
 
-/** Describes Pod placements, such as 'counters A and B to machine 1, and
- *  counter C to machine 2'. */
+/** Describes which node each Pod went to, in the demo's everyday words, where a
+ *  Pod is a ticket counter: 'counters A and B to machine 1, and counter C to
+ *  machine 2'. */
 function placesOf(places: readonly Place[]): string {
   const machines = [...new Set(places.map(({ machine }) => machine.number))];
   const groups = machines.sort().map((number) => {
@@ -67,7 +70,8 @@ function secondsText(ms: Millis): string {
   return seconds === 1 ? 'a second' : `${seconds} seconds`;
 }
 
-/** Lists the actions' delays, such as '0.5 and 11.5 seconds'. */
+/** Lists how long after its trigger each of a component's actions came, such as
+ *  '0.5 and 11.5 seconds'. */
 function waitsOf(done: readonly DemoAction[]): string {
   return `${listed(done.map(({ after }) => (
     String(Math.round(after / 100) / 10))))} seconds`;

@@ -25,7 +25,8 @@ import type { ContainerShown, DemoAction, ShopRun } from './run-result.ts';
 export interface Moment {
   /** The simulated time. */
   readonly at: Millis;
-  /** How far the ferry has sailed, from 0 to 1. */
+  /** The progress, from 0 to 1, of the animation in which the ferry departs at
+   *  the end of the demo. */
   readonly sailed: number;
   readonly isNarrow: boolean;
 }
@@ -54,8 +55,8 @@ function desk(x: number, y: number, half: number, isYours: boolean): Html {
   });
 }
 
-/** Draws the kubelet of a running node at its desk. Draws kube-proxy instead if
- *  that is the component that the learner wrote. */
+/** Draws the kubelet of a running node as a person at a desk. Draws kube-proxy
+ *  instead if that is the component that the learner wrote. */
 function kubeletIn(
   { node, number, darkFor }: Machine, run: ShopRun, places: DemoLayout,
   dutyFor: string,
@@ -72,8 +73,8 @@ function kubeletIn(
     ? [`your ${role}`, dutyFor] : [role, 'ours'], { isYours, isSmall })}`;
 }
 
-/** Draws a Pod's containers in the window of its booth until the Pod is
- *  ready. */
+/** For each Pod that is not ready yet, draws its containers' states inside the
+ *  ticket booth that represents the Pod. */
 function opening(
   shop: Shop, { containers }: ShopRun, places: DemoLayout,
 ): Html {
@@ -102,8 +103,8 @@ function stateAt({ changes }: ContainerShown, t: Millis): ContainerState {
   return changes.findLast(([at]) => at <= t)?.[1] ?? 'todo';
 }
 
-/** The wall time for which a write is shown traveling from the control
- *  plane. */
+/** How long the animation of a write traveling from the control plane to a node
+ *  takes, in real time. */
 export const SHEET_MS = 700;
 
 /** Draws the recent writes of the learner's component as sheets of paper that
@@ -148,8 +149,7 @@ function officeOf(
   ])}`;
 }
 
-/** The x positions of passengers on the upper deck, on both sides of the
- *  funnel. */
+/** The x positions of the passengers drawn on the ferry's upper deck. */
 const DECK = [148, 60, 166, 130, 76];
 
 function ship(shop: Shop, places: DemoLayout, sailed: number): Html {
@@ -157,7 +157,7 @@ function ship(shop: Shop, places: DemoLayout, sailed: number): Html {
   const aboard = Math.min(ABOARD_MAX, Math.ceil(shop.onBoard / 4));
   const left = x + sails * sailed;
   const says = sailed > 0 ? 'The ferry leaves' : 'The ferry waits';
-  // Each figure on deck represents six passengers.
+  // Draw one person on the ferry's deck for every six successful requests.
   const deck = DECK.slice(0, Math.floor(shop.onBoard / 6));
   return html`${deck.map((place, who) => passenger(left + place * scale,
     y - 86 * scale, { who: who * 3, scale: 0.92 * scale }))}${

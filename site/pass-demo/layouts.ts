@@ -3,8 +3,8 @@
 import type { Layout } from '../ferry-shop/layouts.ts';
 
 export interface DemoLayout extends Layout {
-  /** The position of the kubelet's desk inside the house that represents its
-   *  node. `x` defaults to the center. */
+  /** Where the kubelet is drawn inside the house that represents its node. `x`
+   *  defaults to the center. */
   readonly desk: { readonly x?: number; readonly y: number };
   readonly kubelet: number;
   /** The house that represents the control plane. It is drawn only if the
@@ -13,7 +13,8 @@ export interface DemoLayout extends Layout {
     readonly x: number; readonly y: number;
     readonly width: number; readonly height: number;
     readonly desk: readonly [x: number, y: number];
-    /** Puts the name tag beside the desk instead of below it. */
+    /** Puts the name of the learner's component beside its icon instead of
+     *  below it. */
     readonly isFlat: boolean;
   };
   /** How far the ferry travels when it departs, in pixels. */

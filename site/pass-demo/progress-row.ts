@@ -1,5 +1,6 @@
-// Shows course progress as a row of people, one per exercise. A person wears a
-// cap once that exercise is passed.
+// Shows course progress as a row of person icons, each standing for the
+// component built in one exercise. An icon gets a cap once its exercise is
+// passed.
 import { html } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
 import { person } from '../art/component-icons.ts';

@@ -1,5 +1,6 @@
-// The result of the ferry shop demo, as plain data that a web worker sends to
-// the page.
+// The result of the demo that runs the learner's component in the example
+// application after an exercise is passed. It is plain data that a web worker
+// sends to the page.
 import type { Millis } from '../../engine/index.ts';
 import type { ShopAction } from '../../grader/shop/index.ts';
 import type { ContainerKind, ContainerState } from '../art/container-tiles.ts';
@@ -17,7 +18,8 @@ export interface ContainerShown {
 export interface DemoAction {
   readonly deed: ShopAction;
   readonly at: Millis;
-  /** The time between the triggering event and this action. */
+  /** How long the component took to perform this action after the event that
+   *  triggered it. */
   readonly after: Millis;
   /** The affected object, such as 'pod/tickets-c' or 'node/node-2'. */
   readonly object: string;
@@ -25,10 +27,11 @@ export interface DemoAction {
 }
 
 export interface ShopRun {
-  /** The component's display name, such as 'kubelet'. */
+  /** The display name of the learner's component, such as 'kubelet'. */
   readonly name: string;
-  /** A caption about what the component did, with placeholders filled from the
-   *  run. */
+  /** The template for the demo's caption, which tells the learner what their
+   *  component did. Placeholders such as {machine} are filled in from the
+   *  simulation. */
   readonly says: string;
   /** The name of the component that the learner's code replaces, such as
    *  'kubelet/node-2'. */
@@ -37,7 +40,8 @@ export interface ShopRun {
   readonly from: Millis;
   readonly film: RunHistory;
   readonly done: readonly DemoAction[];
-  /** Empty unless the learner's component is a kubelet. */
+  /** The state changes of the containers that the learner's kubelet ran. Empty
+   *  if the learner's component is not a kubelet. */
   readonly containers: readonly ContainerShown[];
   /** The URL fragment that opens the end of the run on /cluster/. */
   readonly hash: string;

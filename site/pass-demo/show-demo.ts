@@ -51,7 +51,7 @@ async function lettered(): Promise<void> {
   await Promise.all(['', 'italic '].map((style) => (
     document.fonts.load(`${style}1em Literata`))))
     .catch(() => {
-      // A fallback serif font is acceptable.
+      // Ignore a font that fails to load. A fallback serif font is acceptable.
     });
 }
 
@@ -98,7 +98,8 @@ export async function goOnDuty(triumph: PassDemo): Promise<void> {
     ]);
     if (isCurrent() && !isBusy) open(triumph, run, crew);
   } catch (error) {
-    // Load failures already have their own banner.
+    // If one of the site's files failed to load, the page already shows an
+    // error banner.
     if (isLoadFailure(error)) return;
     const words = error instanceof Error ? error.message : String(error);
     bench.notice(`Your file passes, and is not on duty in the ferry shop: ${

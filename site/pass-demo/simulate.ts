@@ -10,7 +10,9 @@ import { momentHash } from '../cluster/share-link.ts';
 import { readStory } from '../cluster/session-script.ts';
 import type { ContainerShown, ShopRun } from './run-result.ts';
 
-/** Runs the demo. Throws a ShopError if the component does not do its job. */
+/** Simulates the example application with the learner's component (`slot`), for
+ *  the demo shown after passing an exercise. Throws a ShopError if the
+ *  component does not do its job. */
 export async function shopRun(
   { spec, ...rest }: Exercise, slot: SlotFill, hop: Hop,
 ): Promise<ShopRun> {

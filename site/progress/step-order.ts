@@ -17,7 +17,8 @@ interface OrderedExercise {
   readonly needs: readonly string[];
 }
 
-/** The lessons and exercises of one part, in the order to take them in. */
+/** Returns the lessons and exercises of one part of the course, in the order in
+ *  which a learner should take them. */
 export function inOrder<L extends OrderedLesson, E extends OrderedExercise>(
   lessons: readonly L[], exercises: readonly E[],
 ): (L | E)[] {

@@ -80,7 +80,8 @@ function isLookedUp(entry: Entry): boolean {
     || HELD_AS[declaredAs] !== undefined;
 }
 
-/** The names that are worth a link, in the reference's order. */
+/** Returns the API reference names that an exercise page may link to, in the
+ *  reference's order. */
 function orderedNames(): string[] {
   return doorEntries().filter(isLookedUp).flatMap((entry) => {
     const { name, declaredAs, members } = entry;

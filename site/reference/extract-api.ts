@@ -126,8 +126,8 @@ function isKind(extended: readonly Piece[]): boolean {
   ));
 }
 
-/** The sort rank: objects such as `ctx` first, then functions and values, then
- *  other types. */
+/** Returns an entry's sort rank in the API reference: objects such as `ctx`
+ *  first, then functions and values, then other types. */
 function rankOf({ declaredAs, kind }: Entry): number {
   const held = Object.keys(HELD_AS).indexOf(declaredAs);
   if (held >= 0) return held;

@@ -7,7 +7,8 @@ import type { Fill, Millis } from '../../engine/index.ts';
 export interface NodeThing {
   readonly kind: 'node';
   readonly zone?: string;
-  /** Allocatable resources: CPUs, GiB, and number of Pods. */
+  /** The node's allocatable resources: CPUs, GiB of memory, and number of
+   *  Pods. */
   readonly cpu: number;
   readonly memory: number;
   readonly pods: number;
@@ -19,13 +20,13 @@ export interface NodeThing {
 
 export interface PodThing {
   readonly kind: 'pod';
-  /** Absent until the Pod is bound. */
+  /** The Pod's node. Absent until the Pod is scheduled. */
   readonly node?: string;
   readonly fill: Fill;
   /** The Pod's status label, such as 'Ready' or 'CrashLoopBackOff'. */
   readonly word: string;
   readonly restarts: number;
-  /** Requested CPUs and GiB. */
+  /** The Pod's resource requests, in CPUs and GiB of memory. */
   readonly cpu: number;
   readonly memory: number;
   /** The scheduler's message about why the Pod is unschedulable. */

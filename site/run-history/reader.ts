@@ -4,7 +4,8 @@
 import type { Millis } from '../../engine/index.ts';
 import type { RunHistory, FilmItem, Users } from './format.ts';
 
-/** All objects at a moment, by name, oldest first. */
+/** The state of all objects at one point in a recorded run, keyed by name,
+ *  oldest first. */
 export type FilmItems = ReadonlyMap<string, FilmItem>;
 
 /** The minimum number of changes between checkpoints. A checkpoint copies every
@@ -27,7 +28,8 @@ export function countUntil(
 }
 
 interface Checkpoint {
-  /** Number of changes that the checkpoint includes. */
+  /** How many of the run's object changes have been applied to produce
+   *  `things`. */
   readonly count: number;
   readonly things: FilmItems;
 }
@@ -97,18 +99,21 @@ export class FilmReader {
 /** A request in flight, drawn as a moving dot. */
 export interface Dot {
   readonly pod: string;
-  /** The dot's position, from 0 at the users to 1 at the Pod. */
+  /** How far the dot that represents the request has traveled, from 0 at the
+   *  users to 1 at the Pod. */
   readonly way: number;
   /** The request got no answer. */
   readonly isLost: boolean;
-  /** The request's index, which lets the renderer reuse its element. */
+  /** The request's index, which lets the renderer reuse the dot's DOM
+   *  element. */
   readonly index: number;
 }
 
-/** A failed request stays visible for at least this multiple of its travel
- *  time. */
+/** The dot for a failed request stays visible for at least this multiple of the
+ *  time that a dot takes to reach its Pod. */
 const LOST_LASTS = 2.6;
-/** The most dots shown at once. More would blur together. */
+/** The most in-flight requests to draw at once, as dots. More would blur
+ *  together. */
 const DOTS_MAX = 120;
 
 /** Returns the requests to draw in flight at time t, newest first. Requests

@@ -5,7 +5,8 @@
 import type { ModuleTemplates, UnlinkedGround }
   from '../../grader/sandbox/link-modules.ts';
 
-/** Modules that every exercise needs. */
+/** The name of the JSON file that holds the compiled modules that every
+ *  exercise needs. */
 export const BASE_FILE = 'shared/base';
 /** The file of modules that only some exercises need, such as the kubelet's
  *  modules. It is twice the size of the base file and is kept separate so that

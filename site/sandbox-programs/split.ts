@@ -1,4 +1,5 @@
-// Divides the compiled modules of all exercises among the files in grounds/.
+// Divides the compiled modules of all exercises among the JSON files that the
+// browser downloads from grounds/ to run an exercise.
 import type { ModuleTemplate } from '../../grader/sandbox/link-modules.ts';
 import type { CompiledGround } from '../../grader/sandbox/index.ts';
 import { BASE_FILE, EXTRA_FILE } from './files.ts';

@@ -33,7 +33,8 @@ export function readingTold(look: KeyRead): Caption {
   };
 }
 
-/** Describes a compaction. `refusal` is etcd's error message if it failed. */
+/** Returns the etcd browser widget's caption after the reader has requested a
+ *  compaction. `refusal` is etcd's error message if it failed. */
 export function compactionTold(look: KeyRead, refusal?: string): Caption {
   const { history, at, forgotten } = look;
   if (refusal !== undefined) {
