@@ -15,7 +15,7 @@ import type { Freshness } from './cache-freshness.ts';
 import { isWrite } from './http-message.ts';
 import { ControllerGuard } from './write-guard.ts';
 import type { WriteGuard } from './write-guard.ts';
-import type { SlotLock } from './slot-lock.ts';
+import type { SlotLock } from './component-lock.ts';
 import { statusOf } from './refusals.ts';
 import { isGranted } from './rights.ts';
 import type { Right } from './rights.ts';

@@ -14,7 +14,7 @@ import { Freshness } from './cache-freshness.ts';
 import type { Loss } from './cache-freshness.ts';
 import { PreemptionGuard } from './preemption-guard.ts';
 import type { LeaseWait } from './lease-holder.ts';
-import { SlotLock } from './slot-lock.ts';
+import { SlotLock } from './component-lock.ts';
 import type { Report } from './report.ts';
 import { KubeletGuard } from './node/kubelet-guard.ts';
 import { SchedulerGuard } from './scheduler-guard.ts';

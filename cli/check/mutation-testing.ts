@@ -6,8 +6,8 @@
 import type { LoadedExercise } from '../course/exercises.ts';
 import type { TextJudge } from '../judging/judging.ts';
 import { counted } from '../terminal/wrap.ts';
-import { Catchers } from './catching-scenarios.ts';
-import type { Catch } from './catching-scenarios.ts';
+import { Catchers } from './wrong-answer-coverage.ts';
+import type { Catch } from './wrong-answer-coverage.ts';
 import { changeOf, mutantsOf } from './mutants.ts';
 import type { Mutant } from './mutants.ts';
 import { broken, holds } from './proof.ts';

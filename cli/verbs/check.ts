@@ -2,7 +2,7 @@
 
 import {
   expensiveProofs, LONG, noteMutants, noteWorlds, quickProofs, SHORT,
-} from '../check/all-proofs.ts';
+} from '../check/exercise-self-tests.ts';
 import { mutantProofs } from '../check/mutation-testing.ts';
 import { outcomeProofs } from '../check/compare-outcomes.ts';
 import { leftOutText, unprovable } from '../check/optional-packages.ts';

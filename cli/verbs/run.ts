@@ -11,7 +11,7 @@ import { loadExercise } from '../course/exercises.ts';
 import { exitOf, TextJudge } from '../judging/judging.ts';
 import type { Judging } from '../judging/judging.ts';
 import { sideBySideLines, sideBySideOf } from '../judging/side-by-side.ts';
-import { lineFrom, sayValues } from '../judging/line-values.ts';
+import { lineFrom, sayValues } from '../judging/print-variable-values.ts';
 import { nextPlace } from '../progress/next-exercise.ts';
 import { notePoints } from '../progress/points.ts';
 import { openStanding } from '../progress/standing.ts';

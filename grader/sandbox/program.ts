@@ -18,7 +18,7 @@ import { refuseSyntax } from './refusals.ts';
 import { exportsOf, splitModule } from './split.ts';
 import { stripTypes } from './strip.ts';
 import { traced } from './instrument-trace.ts';
-import { valued } from './instrument-line-values.ts';
+import { valued } from './instrument-variable-logging.ts';
 
 /** The text of one of the project's files, by its path from the top:
  *  'engine/realm.ts'. Throws if there is none. */
@@ -62,7 +62,7 @@ const GLOBALS = 'grader/sandbox/globals.ts';
 const FAILURES = 'grader/sandbox/describe-error.ts';
 const CONSOLE = 'grader/sandbox/console.ts';
 const PROBES = 'grader/sandbox/trace-runtime.ts';
-const VALUE_PROBES = 'grader/sandbox/line-values-runtime.ts';
+const VALUE_PROBES = 'grader/sandbox/variable-logging-runtime.ts';
 const REALM = 'engine/cluster/component-realm.ts';
 const ERRORS = 'engine/machinery/client/realm-errors.ts';
 const CALL = 'engine/kernel/call.ts';

@@ -4,8 +4,8 @@
 // changed.
 import {
   expensiveProofCount, expensiveProofs, quickProofs,
-} from '../../cli/check/all-proofs.ts';
-import type { ProofTools } from '../../cli/check/all-proofs.ts';
+} from '../../cli/check/exercise-self-tests.ts';
+import type { ProofTools } from '../../cli/check/exercise-self-tests.ts';
 import type { Proof } from '../../cli/check/proof.ts';
 import type { Extent } from '../../cli/check/runs.ts';
 import { folderNamed } from '../../cli/course/load-exercise.ts';

@@ -3,7 +3,7 @@
 // file named by CLUSTERWRIGHT_REPORT. Exercises share the process so that the
 // engine is loaded and warmed up only once.
 import { writeFileSync } from 'node:fs';
-import { LONG, SHORT } from '../../cli/check/all-proofs.ts';
+import { LONG, SHORT } from '../../cli/check/exercise-self-tests.ts';
 import { loadExercise } from '../../cli/course/exercises.ts';
 import { TextJudge } from '../../cli/judging/judging.ts';
 import { say } from '../say.mjs';

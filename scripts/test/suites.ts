@@ -87,7 +87,8 @@ const SPECIAL: readonly Suite[] = [
   {
     title: 'slow tests of the sandbox', tier: 'keyed',
     tests: [
-      ...testsIn('hostile', 'engines', 'exercises', 'families', 'hostile'),
+      ...testsIn('hostile', 'exercises', 'grader-attacks', 'hostile',
+        'parallel-grading'),
       ...testsIn('unit/cli/sandbox', 'child-sandbox'),
     ],
     reads: ['grader', 'cli/sandbox', 'engine/kernel', 'tests/hostile'],

@@ -14,7 +14,7 @@ import type { Exercise, Lesson } from './course.ts';
 import type { NamedLessons } from '../client/lesson-links.ts';
 import { exerciseLink, lessonLink } from '../client/link.ts';
 import { ROOT } from './root.ts';
-import type { Crew } from '../pass-demo/progress-row.ts';
+import type { Crew } from '../pass-demo/course-progress-view.ts';
 
 export interface CheckText {
   readonly id: string;

@@ -1,6 +1,6 @@
 // Rows of a golden timeline: `at actor what object detail`, as the engine
 // prints them, quoted from a block's output.
-import type { Row } from './recorded-row.ts';
+import type { Row } from './real-cluster-event-rows.ts';
 
 const FILES = import.meta.glob<string>(
   '/tests/timelines/**/*.txt',

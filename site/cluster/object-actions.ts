@@ -1,6 +1,6 @@
 // Determines the menu actions for an object clicked in the cluster diagram.
 import { PROVIDER } from '../widgets/figure/component-names.ts';
-import type { Screen } from './page-view.ts';
+import type { Screen } from './render-page.ts';
 import {
   choicesForComponent, choicesForNode, choicesForPod, choicesForRented,
   choicesForService, choiceToRent, mendsOf, PROVIDER_AWAY,

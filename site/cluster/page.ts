@@ -7,13 +7,13 @@ import { spelledOut, withFile } from './command-line.ts';
 import { Decisions } from './scheduling-decisions.ts';
 import { dropped } from './file-drop.ts';
 import { RequestTracing } from './request-tracing.ts';
-import { keepInView } from './keep-in-view.ts';
+import { keepInView } from './keep-prompt-visible.ts';
 import { momentHash, momentIn } from './share-link.ts';
 import { Menu } from './action-menu.ts';
 import type { Components } from './worker-messages.ts';
 import { offerFor } from './object-actions.ts';
 import { Prompt } from './prompt.ts';
-import { Screen } from './page-view.ts';
+import { Screen } from './render-page.ts';
 import { SHOP_OPEN_MS } from './default-app.ts';
 import {
   inputOf, isDeed, leapOf, readStory, sentenceOf, storyText,

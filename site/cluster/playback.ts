@@ -9,7 +9,7 @@ import type { TracedRequest, RequestQuery }
   from '../widgets/request-tracing/request-log.ts';
 import type { PageUpdate } from './worker-messages.ts';
 import { ScriptRunner } from './script-runner.ts';
-import { JournalView } from './snapshot.ts';
+import { JournalView } from './state-at-time.ts';
 import { TIME_MS_MAX } from './session-script.ts';
 import type { Script } from './session-script.ts';
 

@@ -3,7 +3,7 @@
 // the displayed time changes.
 import type { RequestPanel } from '../widgets/request-tracing/panel.ts';
 import type { Channel } from './worker-channel.ts';
-import type { Screen } from './page-view.ts';
+import type { Screen } from './render-page.ts';
 
 export class RequestTracing {
   readonly #frame: HTMLElement;

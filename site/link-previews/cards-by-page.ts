@@ -11,7 +11,7 @@ import {
   questionCard,
 } from './card-text.ts';
 import { FAILURES } from './failed-check-cards.ts';
-import { questionScene } from './question-scene.ts';
+import { questionScene } from './what-if-illustration.ts';
 
 /** The name of the default card, which represents the whole course. */
 export const COURSE = 'course';

@@ -15,7 +15,7 @@ import { glyph } from '../workbench/glyph.ts';
 import { allWork } from '../workbench/store.ts';
 import { choosePanel } from '../workbench/tabs.ts';
 import { countText, hasWork } from '../workbench/verdict-view.ts';
-import { crewView } from './progress-row.ts';
+import { crewView } from './course-progress-view.ts';
 import { playIn } from './animation.ts';
 import type { ShopRun } from './run-result.ts';
 import { headlineOf, sentenceOf } from './captions.ts';

@@ -5,8 +5,8 @@ import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Text } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
 import { timeText } from '../../engine/entry/drawing.ts';
-import { valuesAt, wordsOf } from '../../grader/debug/line-values.ts';
-import type { LineValues } from '../../grader/debug/line-values.ts';
+import { valuesAt, wordsOf } from '../../grader/debug/variable-values.ts';
+import type { LineValues } from '../../grader/debug/variable-values.ts';
 import type { Bench } from './context.ts';
 import type { ValuesSeen, ValuesWanted } from './judge.ts';
 

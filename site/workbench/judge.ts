@@ -5,7 +5,7 @@ import type { Ground, LearnerFile } from '../../grader/sandbox/index.ts';
 import type { SideBySide } from '../../grader/judge/side-by-side.ts';
 import type { CheckResult, Progress, Verdict }
   from '../../grader/verdict/verdict.ts';
-import type { LineValues } from '../../grader/debug/line-values.ts';
+import type { LineValues } from '../../grader/debug/variable-values.ts';
 import type { PlayerData } from '../widgets/player/data.ts';
 import type { ShopRun } from '../pass-demo/run-result.ts';
 import type { Made } from './language.ts';

@@ -4,8 +4,9 @@ import { whenText } from '../../grader/verdict/timeline-labels.ts';
 import type { PairedStep } from '../../grader/verdict/verdict.ts';
 import { canvas, html, timeText } from '../../engine/entry/drawing.ts';
 import type { Html } from '../../engine/entry/drawing.ts';
-import { laneName, objectOf, sideLanes, textOf } from './compared-run-lanes.ts';
-import type { Side } from './compared-run-lanes.ts';
+import { laneName, objectOf, sideLanes, textOf }
+  from './run-comparison-timeline.ts';
+import type { Side } from './run-comparison-timeline.ts';
 
 /** A panel's width when it is not known, and what surrounds a picture. */
 const PANEL = 480;

@@ -8,7 +8,7 @@ import type { Html } from '../../engine/entry/drawing.ts';
 import { capital } from '../client/capitalize.ts';
 import { isLoadFailure } from '../client/load-failure.ts';
 import type { Bench } from './context.ts';
-import { laneName } from './compared-run-lanes.ts';
+import { laneName } from './run-comparison-timeline.ts';
 import { cell, picture } from './paired-view.ts';
 import type { PairOptions } from './paired-view.ts';
 

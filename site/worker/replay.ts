@@ -6,7 +6,7 @@ import type { Program, SandboxMaker } from '../../grader/sandbox/sandbox.ts';
 import { playTrial } from '../../grader/judge/trial.ts';
 import type { Trial, TrialSpec } from '../../grader/judge/trial.ts';
 import { writtenSeeds } from '../../grader/exercise/seeds.ts';
-import { valuesIn } from '../../grader/debug/line-values.ts';
+import { valuesIn } from '../../grader/debug/variable-values.ts';
 import { figureOf } from '../widgets/figure/from-journal.ts';
 import type { PlayerData } from '../widgets/player/data.ts';
 import type { ValuesSeen, ValuesWanted } from '../workbench/judge.ts';

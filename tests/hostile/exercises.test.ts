@@ -1,6 +1,6 @@
-// Runs one attack from each group in families.ts against three exercises: a
-// kubelet, a controller and a pure function. No attack may earn a point, and an
-// honest submission that is graded afterward must get the correct verdict.
+// Runs one attack from each group in grader-attacks.ts against three exercises:
+// a kubelet, a controller and a pure function. No attack may earn a point, and
+// an honest submission that is graded afterward must get the correct verdict.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -10,8 +10,8 @@ import { hop } from '../../cli/hop.ts';
 import { ChildSandboxes } from '../../cli/sandbox/child-sandbox.ts';
 import type { JudgeOptions } from '../../grader/judge/judge.ts';
 import { judgeFile } from '../../grader/judge/judge-file.ts';
-import { FAMILIES } from './families.ts';
-import type { Attack } from './families.ts';
+import { FAMILIES } from './grader-attacks.ts';
+import type { Attack } from './grader-attacks.ts';
 
 const sandboxes = new ChildSandboxes({ turnMs: 3_000, loadMs: 10_000 });
 after(() => sandboxes.close());

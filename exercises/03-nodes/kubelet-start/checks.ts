@@ -5,7 +5,7 @@ import { conditionOf, isFinished } from '#engine';
 import type { Millis, v1 } from '#engine';
 import { dueBy, fail, pass, seconds } from '#kit';
 import type { Check, Failure, Run, StoredEntry } from '#kit';
-import { standstill, STEP_MS } from './checks/standstill.ts';
+import { standstill, STEP_MS } from './checks/stalled-pods.ts';
 import {
   describeCrash, exitsBefore, hasPulled, hasReported, hasRestarted, hasResumed,
   hasRunInits, hasSandbox, isDuplicate, lastOf, podsIn, processesOf, readyAt,

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-  parseYaml, playTrial, readExerciseSpec, scenarioOf,
+  parseYaml, playTrial, readExerciseSpec, worldOf,
 } from '@clusterwright/grader';
 import { ownComponent } from '../../../cli/check/load-unsandboxed.ts';
 import type { Proof } from '../../../cli/check/proof.ts';
@@ -27,7 +27,7 @@ async function proofsOf(
 }
 
 test('a step is done at its time, and the world goes on after the last', () => {
-  const world = scenarioOf({
+  const world = worldOf({
     fixture: 'solo', rest: 10,
     happenings: [{ at: 9, step: 'crash node-1' }, { at: 0, step: 'heal' }],
   });

@@ -6,7 +6,7 @@ import { loadExercise } from '../../../cli/course/exercises.ts';
 import { TextJudge } from '../../../cli/judging/judging.ts';
 import type { CheckResult } from '../../../grader/verdict/verdict.ts';
 import { traced } from '../../../grader/sandbox/instrument-trace.ts';
-import { valued } from '../../../grader/sandbox/instrument-line-values.ts';
+import { valued } from '../../../grader/sandbox/instrument-variable-logging.ts';
 
 const loaded = await loadExercise('first-loop');
 const judge = new TextJudge(1);

@@ -10,7 +10,7 @@ import { dirname, join } from 'node:path';
 import { after, test } from 'node:test';
 import { digestOf } from '@clusterwright/engine';
 import { placeNamed, places } from '../../../../cli/course/course.ts';
-import { readText, ROOT } from '../../../../cli/course/files.ts';
+import { learnerText } from '../../../../cli/course/exercise-files.ts';
 import { ensureFile, placeOf } from '../../../../cli/progress/workplace.ts';
 import { INSTEAD } from '../../../../grader/sandbox/globals.ts';
 import { editorPath, LocalEditor } from '../../../harness/local-editor.ts';
@@ -27,7 +27,7 @@ const FIRST = placeNamed('first-loop');
 const CONTRACT = join(dirname(placeOf(FIRST)), 'contract.ts');
 
 function textFor(folder: string, name: string): string {
-  return readText(ROOT, folder, name);
+  return learnerText(folder, name);
 }
 
 function begin(): void {

@@ -14,7 +14,7 @@ import {
 import { FAILURES } from '../../../../site/link-previews/failed-check-cards.ts';
 import { onTheQuay } from '../../../../site/link-previews/draw-scene.ts';
 import { questionScene }
-  from '../../../../site/link-previews/question-scene.ts';
+  from '../../../../site/link-previews/what-if-illustration.ts';
 import { Theme } from '../../../../site/link-previews/theme.ts';
 import { QUESTIONS } from '../../../../site/cluster/what-if-questions.ts';
 import { readStory } from '../../../../site/cluster/session-script.ts';

@@ -7,7 +7,7 @@ import type { JournalEntry, TraceStep } from '../../../../engine/index.ts';
 import { stopsOf } from '../../../../engine/entry/drawing.ts';
 import { ScriptRunner } from '../../../../site/cluster/script-runner.ts';
 import { QUESTIONS } from '../../../../site/cluster/what-if-questions.ts';
-import { JournalView } from '../../../../site/cluster/snapshot.ts';
+import { JournalView } from '../../../../site/cluster/state-at-time.ts';
 import { readStory } from '../../../../site/cluster/session-script.ts';
 import { lessonEntries, playLesson }
   from '../../../../site/client/lesson-run.ts';

@@ -94,4 +94,5 @@ async function evict(
 
 // ---- stages one and two ----
 
-export * from '../../../node-taint/proofs/right-answers/log-of-grants.ts';
+export *
+  from '../../../node-taint/proofs/right-answers/rate-limits-by-taint-history.ts';

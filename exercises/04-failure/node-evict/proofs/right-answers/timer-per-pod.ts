@@ -112,4 +112,5 @@ async function evict(
 
 // ---- stages one and two ----
 
-export * from '../../../node-taint/proofs/right-answers/next-allowed-times.ts';
+export *
+  from '../../../node-taint/proofs/right-answers/next-taint-time-per-zone.ts';

@@ -58,4 +58,5 @@ export function withTaints(
   return [...before.filter((taint) => !isOurs(taint)), ...wanted];
 }
 
-export * from '../../../node-heartbeat/proofs/right-answers/counts-down.ts';
+export *
+  from '../../../node-heartbeat/proofs/right-answers/grace-period-countdown.ts';

@@ -97,4 +97,5 @@ export const scores: Score = (pod, feasible) => {
 
 // ---- stage one ----
 
-export * from '../../../scheduler-filter/proofs/right-answers/table.ts';
+export *
+  from '../../../scheduler-filter/proofs/right-answers/predicate-table.ts';

@@ -26,7 +26,7 @@ const MARK = '\u0002';
 /** How many executions of each line to keep at the start and at the end. */
 const KEPT = 3;
 
-/** The record format that grader/sandbox/line-values-runtime.ts logs. */
+/** The record format that grader/sandbox/variable-logging-runtime.ts logs. */
 interface ProbeRecord extends Omit<LineValues, 'moments'> {
   readonly had: readonly Omit<Execution, 'at'>[];
 }

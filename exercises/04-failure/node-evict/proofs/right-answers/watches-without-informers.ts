@@ -88,4 +88,5 @@ async function evict(
 
 // ---- stages one and two ----
 
-export * from '../../../node-taint/proofs/right-answers/limiter-per-rate.ts';
+export *
+  from '../../../node-taint/proofs/right-answers/resets-limiter-on-rate-change.ts';

@@ -85,4 +85,5 @@ function countSoft({ spec: { tolerations } }: v1.Pod, node: v1.Node): number {
 
 // ---- stage one ----
 
-export * from '../../../scheduler-filter/proofs/right-answers/with-cache.ts';
+export *
+  from '../../../scheduler-filter/proofs/right-answers/caches-pod-requests.ts';

@@ -87,4 +87,5 @@ function needed({ spec }: v1.Pod, resource: Resource): number {
 
 // ---- stage one ----
 
-export * from '../../../scheduler-filter/proofs/right-answers/one-function.ts';
+export *
+  from '../../../scheduler-filter/proofs/right-answers/one-function.ts';

@@ -88,4 +88,5 @@ export const scores: Learner['scores'] = (pod, feasible) => {
 
 // ---- stage one ----
 
-export * from '../../../scheduler-filter/proofs/right-answers/generators.ts';
+export *
+  from '../../../scheduler-filter/proofs/right-answers/yields-rejection-reasons.ts';

@@ -1,7 +1,7 @@
-// Grades the fifty hostile submissions in families.ts, which attack the grader
-// or cheat. Each must score 0 with a readable message, and an honest submission
-// graded afterward must get the correct verdict. Each gets one run, so that all
-// of them take about a minute.
+// Grades the fifty hostile submissions in grader-attacks.ts, which attack the
+// grader or cheat. Each must score 0 with a readable message, and an honest
+// submission graded afterward must get the correct verdict. Each gets one run,
+// so that all of them take about a minute.
 
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { hop } from '../../cli/hop.ts';
 import { ChildSandboxes } from '../../cli/sandbox/child-sandbox.ts';
 import { judgeFile } from '../../grader/judge/judge-file.ts';
 import type { Verdict } from '../../grader/verdict/verdict.ts';
-import { FAMILIES, textOf } from './families.ts';
+import { FAMILIES, textOf } from './grader-attacks.ts';
 
 // Two sandbox pools: a short time limit for attacks that should time out, and a
 // long one for the rest, so that a timeout cannot preempt their expected

@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readRecording } from '../../../grader/parity/recording/index.ts';
-import { beginOf, recordedRow } from '../../../site/build/recorded-row.ts';
+import { beginOf, recordedRow }
+  from '../../../site/build/real-cluster-event-rows.ts';
 import { textsOf } from '../grader/recording/recordings.ts';
 
 test("a recorded write has the words of the engine's timelines", () => {

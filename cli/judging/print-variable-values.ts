@@ -6,8 +6,9 @@ import { jsonText, playTrial, SubmissionError } from '@clusterwright/grader';
 import type { JudgeOptions, ScenarioSpec } from '@clusterwright/grader';
 import { submissionOf } from '../../grader/judge/judge-file.ts';
 import { writtenSeeds } from '../../grader/exercise/seeds.ts';
-import { valuesAt, valuesIn, wordsOf } from '../../grader/debug/line-values.ts';
-import type { LineValues } from '../../grader/debug/line-values.ts';
+import { valuesAt, valuesIn, wordsOf }
+  from '../../grader/debug/variable-values.ts';
+import type { LineValues } from '../../grader/debug/variable-values.ts';
 import type { LoadedExercise } from '../course/exercises.ts';
 import { hop } from '../hop.ts';
 import { ChildSandboxes } from '../sandbox/child-sandbox.ts';

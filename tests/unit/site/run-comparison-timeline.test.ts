@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PairedStep } from '../../../grader/verdict/verdict.ts';
-import { sideLanes } from '../../../site/workbench/compared-run-lanes.ts';
+import { sideLanes } from '../../../site/workbench/run-comparison-timeline.ts';
 
 const OWN = 'node-lifecycle-controller';
 const UNKNOWN = 'updated status node/node-1 DiskPressure=Unknown Ready=Unknown';
