@@ -20,7 +20,8 @@ export type Loss =
   | { readonly kind: 'replaced' };
 
 const SECOND: Micros = 1_000_000;
-/** How long a cache may be stale. Upstream's --leader-elect-renew-deadline. */
+/** How long a cache may be stale. A real controller exits after the same time
+ *  without the API server (Upstream: --leader-elect-renew-deadline). */
 export const BEARABLE: Micros = 10 * SECOND;
 /** The time allowed for a reopened watch to deliver the events it missed. */
 const CATCH_UP: Micros = SECOND;

@@ -1,5 +1,7 @@
-// Loads the answers used to select scenarios. The wrong ones come from
-// near-misses.txt, an optional folder, and a sample of the solution's mutants.
+// Loads correct and wrong answers to an exercise, so that `clusterwright check
+// --outcomes` can find the scenarios that tell them apart. The wrong ones come
+// from near-misses.txt, the folder passed to --wrong, and a sample of mutations
+// of the solution.
 
 import fc from 'fast-check';
 import type { Component } from '@clusterwright/engine';

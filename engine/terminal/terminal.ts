@@ -12,7 +12,7 @@ import type {
   LineRunner, TypedKubectl, TypedLine,
 } from '../kubectl/shell-line.ts';
 import type { TaskSpec } from '../node/container-runtime/shim.ts';
-import { reachFromTerminal } from './network.ts';
+import { reachFromTerminal } from './outbound-connections.ts';
 import { Container } from '../world/programs/container.ts';
 import { FileSystem } from '../world/programs/file-system.ts';
 import type { FileTree } from '../world/programs/files.ts';

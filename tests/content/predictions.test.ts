@@ -6,27 +6,27 @@ import type { v1 } from '@clusterwright/engine';
 import { firstMentions, termOrThrow } from '../../site/glossary/terms.ts';
 import {
   afterTheThaw, managerGone, oneMemberLeft, twoOfFour,
-} from './availability-outcomes.ts';
+} from './availability-prediction-answers.ts';
 import {
   bornInTheGap, lineDeleted, passesAfterTheStorm, secondWriter,
-} from './write-and-watch-outcomes.ts';
-import { crashedOrSold, providerAway } from './cloud-outcomes.ts';
+} from './write-and-watch-prediction-answers.ts';
+import { crashedOrSold, providerAway } from './cloud-prediction-answers.ts';
 import {
   afterTenMinutes, afterTheLabel, askedForThree, ledgerReturns, oldOnesLeft,
   stayAfterTheRush, toldToLeave, whichOfFour,
-} from './controller-outcomes.ts';
+} from './controller-prediction-answers.ts';
 import { GIVE_AWAY } from './prediction-spoilers.ts';
 import { LESSONS, all, strings } from './lessons.ts';
 import type { Lesson } from './lessons.ts';
 import {
   firstOneLost, questionsForOneName, whoLosesNone, withoutKubeProxy,
   withoutNames, wrongRange,
-} from './network-outcomes.ts';
+} from './network-prediction-answers.ts';
 import { crashOf, lessonRun, secondsOf, writes } from './runs.ts';
 import {
   emptiest, latePod, onePlace, roomElsewhere, whoLeaves, wholeMachine,
-} from './scheduler-outcomes.ts';
-import { STATE_OUTCOMES } from './state-outcomes.ts';
+} from './scheduler-prediction-answers.ts';
+import { STATE_OUTCOMES } from './state-prediction-answers.ts';
 
 /** Matches the beginning of a component that may answer a prediction. */
 const RUN = '<(?:Cluster|SameDay|Store|Door|Experiment) ';

@@ -2,7 +2,7 @@
 // by running its scenarios.
 import type { v1 } from '@clusterwright/engine';
 import { playLoss } from '../../site/widgets/experiments/vm-loss/run.ts';
-import { requestsOf } from './network-outcomes.ts';
+import { requestsOf } from './network-prediction-answers.ts';
 import { lessonRun, secondsOf, writes } from './runs.ts';
 
 export async function crashedOrSold(): Promise<string> {

@@ -17,7 +17,7 @@ import { yamlLines } from '../../site/widgets/player/yaml.ts';
 import { historyOf } from '../../site/widgets/etcd-store/history.ts';
 import { lookInto, storeOf } from '../../site/widgets/etcd-store/read-key.ts';
 import { SCENARIOS } from './runs.ts';
-import { TIMETABLE } from './state-outcomes.ts';
+import { TIMETABLE } from './state-prediction-answers.ts';
 
 interface Answer {
   readonly ok?: RangeResult;

@@ -1,7 +1,7 @@
 // Computes the correct answers to the prediction questions in the lessons on
 // quorum and leader election, by running their scenarios.
 import type { EntryOf } from '@clusterwright/engine';
-import { lostOf, requestsOf } from './network-outcomes.ts';
+import { lostOf, requestsOf } from './network-prediction-answers.ts';
 import { crashOf, lessonRun, writes } from './runs.ts';
 import type { Run } from './runs.ts';
 

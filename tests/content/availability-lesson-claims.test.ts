@@ -16,7 +16,7 @@ import { figureView } from '../../site/widgets/figure/view.ts';
 import { playLesson } from '../../site/client/lesson-run.ts';
 import type { RecordedRun } from '../../site/client/lesson-run.ts';
 import { load, milestonesText } from '../unit/grader/recording/recordings.ts';
-import { createdAfter, failed } from './availability-outcomes.ts';
+import { createdAfter, failed } from './availability-prediction-answers.ts';
 import { LESSONS } from './lessons.ts';
 import { crashOf, lessonRun, SCENARIOS, secondsOf, writes } from './runs.ts';
 
