@@ -79,7 +79,8 @@ test('check stops when the solution fails', () => {
 });
 
 test('a wrong import is reported with its file and line', () => {
-  edit('fresh/harness.ts', '{ pods }', '{ Pods }');
+  writeFileSync(join(folder, 'mine/exercises/90-own/fresh/harness.ts'),
+    "\n\nimport { Pods } from '#engine';\nexport const KEY = Pods;\n");
   assert.match(runner('check', 'fresh').said, /fresh\/harness\.ts:3:/);
 });
 
