@@ -26,7 +26,10 @@ export async function loadGround(
   ]);
   const templates = { ...base.templates, ...own.templates };
   if (modulePaths(own.unlinked).some((path) => !(path in templates))) {
-    Object.assign(templates, (await fetchFile(EXTRA_FILE)).templates);
+    // The extra file may have this exercise's contract as a later stage imports
+    // it. Its own copy, which includes the earlier stages, must win.
+    const extra = await fetchFile(EXTRA_FILE);
+    Object.assign(templates, extra.templates, own.templates);
   }
   return { ground: linkGround(own.unlinked, templates), entry: own.entry };
 }

@@ -3,6 +3,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { readSource } from '../../../cli/course/exercise-files.ts';
+import { ROOT } from '../../../cli/course/files.ts';
+import { exerciseFolders } from '../../../cli/course/load-exercise.ts';
 import { compileGround, groundOf } from '../../../grader/sandbox/index.ts';
 import { BASE_FILE, EXTRA_FILE } from '../../../site/sandbox-programs/files.ts';
 import { loadGround } from '../../../site/sandbox-programs/load.ts';
@@ -28,12 +31,12 @@ const files = splitGrounds(SLUGS.map((slug) => {
   return { ...compileGround(folder, read), slug, folder, entry: 'run' };
 }));
 
-async function load(slug: string) {
+async function load(slug: string, served = files) {
   const fetched: string[] = [];
   const prepared = await loadGround(slug, (path) => {
     const name = path.slice('/grounds/'.length, -'.json'.length);
     fetched.push(name);
-    return Promise.resolve(JSON.parse(JSON.stringify(files.get(name))));
+    return Promise.resolve(JSON.parse(JSON.stringify(served.get(name))));
   });
   return { prepared, fetched };
 }
@@ -42,6 +45,20 @@ test('the page links the same program as the command line', async () => {
   for (const slug of SLUGS) {
     assert.deepEqual((await load(slug)).prepared,
       { ground: groundOf(`exercises/p/${slug}`, read), entry: 'run' });
+  }
+});
+
+test('it does so for every exercise of the course', async () => {
+  const readReal = (path: string) => readSource(ROOT, path);
+  const all = exerciseFolders(ROOT).map((folder) => ({
+    ...compileGround(folder, readReal),
+    folder, slug: folder.split('/').at(-1)!, entry: 'run',
+  }));
+  const served = splitGrounds(all);
+  for (const { slug, folder } of all) {
+    const { ground } = (await load(slug, served)).prepared;
+    assert.ok(JSON.stringify(ground)
+      === JSON.stringify(groundOf(folder, readReal)), slug);
   }
 });
 
