@@ -5,8 +5,8 @@ import type { PendingEdit } from './saved-text.ts';
 
 const PREFIX = 'clusterwright-draft';
 
-/** Saves a draft. `tab` is the browser tab's ID, which keeps tabs that are
- *  closed together from overwriting each other's drafts. */
+/** Saves a draft under the ID of its browser tab. Otherwise, tabs that are
+ *  closed at the same time would overwrite each other's drafts. */
 export function keepDraft(slug: string, tab: string, typed: PendingEdit): void {
   try {
     localStorage.setItem(`${PREFIX}/${slug}/${tab}`, JSON.stringify(typed));

@@ -27,7 +27,7 @@ const HASH_LENGTH = 8;
 export const MARK = 'meta mark set meta mark | 0x00004000';
 
 export class NftablesPort {
-  /** The rules, in the order in which a connection can traverse them. */
+  /** The nftables rules, in the order in which they are evaluated. */
   readonly lines: NftLine[] = [];
   /** The chains that belong only to this Service port. */
   readonly chains = new Set<string>();

@@ -93,7 +93,8 @@ export class Log {
   }
 
   /** After a rejected append, returns the highest index at which this log may
-   *  match the leader's. Entries with a term above `term` cannot match. */
+   *  match the leader's. Terms never decrease along a log, so an entry with a
+   *  term above `term` cannot match. */
   mayAgreeAt({ index, term }: Position): Index {
     let at = Math.min(index - 1, this.last.index);
     while ((this.termAt(at) ?? 0) > term) at -= 1;
