@@ -98,7 +98,7 @@ test('preemption-and-profiles: the tours take all of their 30 seconds',
     assert.ok(Math.abs(bound - asked - 30) < 0.5, String(bound - asked));
   });
 
-test('preemption-and-profiles: budgets are a wish', async () => {
+test('preemption-and-profiles: budgets are best effort', async () => {
   const kept = `apply
 apiVersion: policy/v1
 kind: PodDisruptionBudget

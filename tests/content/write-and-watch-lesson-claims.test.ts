@@ -50,7 +50,7 @@ test('four of six orders lose a passenger, and none with versions', () => {
     [...row('42 of 43'), ...row('43 of 43'), ...row('42 of 42')]);
 });
 
-test('an old copy is refused, and only wishes raise the generation',
+test('a stale update is rejected, and only spec raises the generation',
   async () => {
     const run = await lessonRun('old-copy');
     assert.match(run.said.join(), /Conflict/);

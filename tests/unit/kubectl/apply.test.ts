@@ -167,7 +167,7 @@ test('a dry run of the client shows the object as it would be', () => {
   assert.equal(containers(shell).length, 2);
 });
 
-test('what cannot be changed is made anew by force', () => {
+test('--force recreates an object that cannot be patched', () => {
   const shell = new Shell();
   shell.run('apply -f -', WEB);
   const { uid } = deployment(shell).metadata;

@@ -160,7 +160,7 @@ const FURTHER: readonly (readonly [string, readonly string[]])[] = [
     .replace('a.b', 'db'), []],
 ];
 
-test('what a manifest says in vain, or says twice, is warned of', () => {
+test('ineffective or repeated fields of a manifest get a warning', () => {
   for (const [manifest, texts] of FURTHER) {
     const { stderr } = new Shell().run('create -f -', manifest);
     assert.equal(stderr, texts.map((text) => `Warning: ${text}\n`).join(''));

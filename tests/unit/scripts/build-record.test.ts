@@ -43,7 +43,7 @@ test('a build is served again while its sources are the same', () => {
   assert.equal(isCurrent(), true);
 });
 
-test('a file that changed, came, went or was renamed is built anew', () => {
+test('a changed, added, removed or renamed file forces a rebuild', () => {
   const two = 'content/01-state/two.mdx';
   write(two, 'three');
   assert.equal(isCurrent(), false, 'changed');

@@ -89,7 +89,7 @@ test('a login is made once, and said', async () => {
   });
 });
 
-test('a login that has expired is made anew', async () => {
+test('an expired login is renewed', async () => {
   const expirationTimestamp = '2020-01-01T00:00:00Z';
   await withLogin([
     { token: 'a', expirationTimestamp },

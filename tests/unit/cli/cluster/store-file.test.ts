@@ -79,7 +79,7 @@ test('a hole in what was not synced yet ends the file there', () => {
   assert.equal(valuesIn(readFileSync(path).fill(0, synced, synced + 20)), '1');
 });
 
-test('a file is written anew before its past outweighs it', () => {
+test('the log is rewritten before old records dominate it', () => {
   const { path, file, commit, present } = kept('anew', 2_000);
   for (let i = 0; i < 300; i += 1) {
     commit(`k${i % 5}`, String(i));

@@ -302,7 +302,7 @@ test('a definition goes when the last of its objects has gone', () => {
   assert.deepEqual(plane.troubles, []);
 });
 
-test('a server that begins anew serves the same', () => {
+test('a restarted API server serves the same resources', () => {
   const plane = defined();
   plane.send('POST', CRONTABS, cronTab(EVERY_FIVE));
   const paths = [CRONTABS, OWN, '/apis/stable.example.com/v1'];

@@ -179,7 +179,7 @@ test('a Service with a class is left to somebody else', () => {
   assert.equal(shop.service()!.metadata.finalizers, undefined);
 });
 
-test('a wish that the provider cannot grant is told in an Event', () => {
+test('a request that the provider rejects is reported in an Event', () => {
   const granted = new CloudCluster({
     service: { loadBalancerIP: '198.51.100.77' },
   });

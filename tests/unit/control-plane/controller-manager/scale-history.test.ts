@@ -89,7 +89,7 @@ test('the smallest change counts with Min, and none with Disabled', () => {
     '5 ScaleDownLimit');
 });
 
-test('a window for scaling up waits for the lowest wish to pass', () => {
+test('scaling up uses the lowest recommendation in its window', () => {
   const patient = { ...UP, stabilizationWindowSeconds: 30 };
   assert.equal(play(2, [4, 4, 4], { scaleUp: patient, scaleDown: DOWN }),
     '2 ScaleUpStabilized, 4, 4');

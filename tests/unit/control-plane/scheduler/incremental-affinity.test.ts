@@ -64,7 +64,7 @@ function verdicts(kind: number, snapshot: Snapshot): readonly unknown[] {
     [filter?.(node)?.reasons, scorer?.scoreOf(node)]);
 }
 
-test('what is kept of a cluster is as if it were counted anew', () => {
+test('incremental counts equal those computed from scratch', () => {
   const change = fc.record({
     what: fc.constantFrom('pod', 'pod', 'pod', 'gone', 'node', 'node gone'),
     which: fc.nat(5), kind: fc.nat(30),

@@ -220,7 +220,7 @@ test('two that come at once have different Pods leave', () => {
   assert.match(places(cluster), /^high-1@(a high-2@b|b high-2@a)$/);
 });
 
-test('a scheduler that starts anew knows for whom room is being made', () => {
+test('a restarted scheduler still knows the nominated Pods', () => {
   const cluster = clusterOf({ name: 'a' }, { name: 'b' });
   create(cluster, pod('one', 'low', { node: 'a' }),
     pod('two', 'middle', { node: 'b' }));

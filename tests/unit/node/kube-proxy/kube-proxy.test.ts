@@ -39,7 +39,7 @@ test('after a crash the rules work on, and grow old', () => {
 });
 
 for (const mode of MODES) {
-  test(`${mode}: a flush is mended within the sync period`, () => {
+  test(`${mode}: flushed rules are restored within the sync period`, () => {
     const web = new WebCluster({ mode });
     const before = rulesOf(web.cluster, 'node-1').table.get('default/web');
     web.cluster.tell('shim/node-1', { flushRules: true });

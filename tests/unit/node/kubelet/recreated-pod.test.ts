@@ -20,7 +20,7 @@ spec:
   containers: [{name: web, image: "nginx:1.27"}]
 `;
 
-test('a kubelet that lists anew ends the old one and starts the new', () => {
+test('after a relist, the old Pod stops and the new one starts', () => {
   const cluster = createCluster({ nodes: 1, seed: 1 });
   const containerOf = (): v1.ContainerStatus | undefined => cluster
     .object<v1.Pod>('pods', 'default/web')?.status?.containerStatuses?.[0];

@@ -47,7 +47,7 @@ test('a Pod gets more of its node without a restart', () => {
   assert.deepEqual(trouble(cluster), []);
 });
 
-test('a container starts anew where its policy wants that', () => {
+test('a container restarts if its resize policy requires it', () => {
   const cluster = oneNode();
   const resizePolicy = [
     { resourceName: 'memory', restartPolicy: 'RestartContainer' },

@@ -48,7 +48,7 @@ test('a Pod is over when none of its containers may run again', () => {
   assert.equal(podOf(cluster, 'p')!.status!.phase, 'Failed');
 });
 
-test('a rule lets all containers begin anew, init containers first', () => {
+test('a rule can restart all containers, init containers first', () => {
   const cluster = oneNode();
   const rule = {
     action: 'RestartAllContainers',

@@ -8,7 +8,7 @@ const TOLD = ['cordoned', 'asks for a', 'asks for b', 'asks for a',
   'asks for b', 'asks for a', 'deleted', 'born', 'ready', 'bound', 'cordoned',
 ].map((text, at) => ({ at, text }));
 
-test('what two ask in vain stands there once each', () => {
+test('failed requests of two components are listed once each', () => {
   const lines = lastTold(TOLD, 5);
   assert.deepEqual(lines, [
     { at: 5, text: 'asks for a', times: 3, first: 1 },

@@ -27,7 +27,7 @@ async function running(): Promise<ScriptRunner> {
   return playing;
 }
 
-test('every choice of a menu can be done, and its trouble mended', async () => {
+test('every fault in a menu can be injected and then undone', async () => {
   const first = await running();
   const [pod] = censusOf({ list: (name) => first.cluster.objects(name) })
     .nodes.flatMap(({ pods }) => pods);
@@ -54,7 +54,7 @@ test('every choice of a menu can be done, and its trouble mended', async () => {
   }
 });
 
-test('troubles are those that nothing has mended', () => {
+test('a fault is listed until it is undone', () => {
   const lines = [
     'crash node-1', 'crash node-2', 'start node-1', 'skew node-3 by 5m',
     'partition node-1 | etcd', 'kubectl get pods', 'heal',
@@ -68,7 +68,7 @@ test('troubles are those that nothing has mended', () => {
   ]);
 });
 
-test('the menu of a thing has what mends it', () => {
+test('the menu of a failed item offers the fix', () => {
   const lines = ['crash node-1', 'partition node-1, node-2 | etcd',
     'skew node-10 by 5m'];
   const mends = (name: string): readonly string[] =>
@@ -78,7 +78,7 @@ test('the menu of a thing has what mends it', () => {
   assert.deepEqual(mends('node-3'), []);
 });
 
-test('a stopped machine can be mended, and a sold one cannot', () => {
+test('a stopped node can be started, but a deleted VM cannot', () => {
   const lines = ['crash cloud', 'shut down node-2', 'pause kubelet/node-2'];
   assert.deepEqual(troublesIn(lines).map(({ mend }) => mend),
     ['start cloud', 'start node-2', 'start kubelet/node-2']);

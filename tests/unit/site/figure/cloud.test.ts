@@ -77,7 +77,7 @@ test('a Service is pending while the provider is away', async () => {
   assert.doesNotMatch(gone.words, /balancer|address/);
 });
 
-test('questions in vain are one step, however long it lasts', async () => {
+test('repeated unanswered cloud calls are shown as one step', async () => {
   const { said } = await shown(
     'cluster cloud', 'crash cloud', 'sell node-2', 'run for 3m');
   assert.deepEqual(said.filter((says) => /in vain|notes/.test(says)),

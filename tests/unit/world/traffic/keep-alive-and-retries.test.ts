@@ -25,7 +25,7 @@ test('a standing connection stays until its Pod ends', () => {
   assert.notEqual(after.at(-1)?.endpoint, first);
 });
 
-test('a connection is opened anew after a long silence, too', () => {
+test('a connection is also reopened after a long idle time', () => {
   const web = new WebCluster({ replicas: 2 });
   web.send({ keepAliveMs: 600_000, rate: 0.05 });
   web.cluster.runUntil(() => web.routed().length > 0);

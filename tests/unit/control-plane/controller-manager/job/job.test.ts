@@ -227,7 +227,7 @@ function everMadeIn(cluster: Cluster): number {
     && entry.resource === 'pods' && entry.before === undefined).length;
 }
 
-test('no Pod is made anew while the Job that counted it is not seen', () => {
+test('no Pod is recreated while the cached Job status is stale', () => {
   const cluster = createCluster({ nodes: 2 });
   const spec = { completionMode: 'Indexed', parallelism: 3, completions: 3 };
   apply(cluster, jobOf(spec, 'sleep 4'));

@@ -40,7 +40,7 @@ test('it stays for five seconds, and then goes with what is in it', () => {
   assert.equal(cluster.object('configmaps', 'team/one'), undefined);
 });
 
-test('a set whose namespace goes tries in vain only once', () => {
+test('a set in a terminating namespace fails to create only once', () => {
   const cluster = started();
   inTeam(cluster, 'create', 'deployment', 'web', '--image=busybox:1.36',
     '--', 'sleep', '3600');
