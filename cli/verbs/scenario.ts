@@ -8,9 +8,9 @@ import {
   harmless, parseYaml, readScenario, ScenarioError, Session,
 } from '@clusterwright/grader';
 import type { SessionHost } from '@clusterwright/grader';
-import { duration, lateRemark, nameRemarks }
+import { duration, KUBECTL_COMMANDS, lateRemark, nameRemarks }
   from '../../grader/scenario/index.ts';
-import type { Remark } from '../../grader/scenario/index.ts';
+import type { Directive, Remark } from '../../grader/scenario/index.ts';
 import { namesBelow } from '../course/files.ts';
 import { hop } from '../hop.ts';
 import { readSavedSource, readSavedText } from '../progress/text-encoding.ts';
@@ -34,10 +34,12 @@ export async function runScenario(
   const parts = new LearnerComponents();
   const session = await playFile(file, read.text('seed'), {
     terminal, load: parts.load,
-    tell(text, output) {
+    tell(directive, output) {
       if (read.isOn('json')) return;
-      terminal.say(terminal.ink('head', text));
-      if (output !== 'ok') terminal.say(harmless(output));
+      terminal.say(terminal.ink('head', directive.text));
+      if (output !== 'ok' || printsOwnOutput(directive)) {
+        terminal.say(harmless(output));
+      }
     },
   }).finally(() => parts.close());
   if (read.isOn('json')) {
@@ -48,6 +50,12 @@ export async function runScenario(
   const picture = read.text('svg');
   if (picture !== undefined) draw(session, file, picture);
   return 0;
+}
+
+/** Whether a command's result is what a program printed. Other commands return
+ *  `ok` only to say that they have nothing to show. */
+function printsOwnOutput({ command, words }: Directive): boolean {
+  return KUBECTL_COMMANDS.has(command) && words.at(-1) !== '&';
 }
 
 /** The largest file that a scenario may name. */
@@ -80,7 +88,7 @@ interface Hearing {
   /** What `use` puts into slots. */
   readonly load: SessionHost['load'] & {};
   /** Told each command, and what it printed. */
-  readonly tell?: (text: string, output: string) => void;
+  readonly tell?: (directive: Directive, output: string) => void;
 }
 
 /** Plays a file whose slots may hold the learner's own parts, which run until
@@ -137,7 +145,7 @@ export async function playFile(
       const late = session.hasCluster
         && lateRemark(directive, session.cluster.now, directives[i - 1]);
       const output = await session.execute(directive);
-      tell?.(directive.text, output);
+      tell?.(directive, output);
       if (late) say(late);
     }
     if (session.hasCluster) {

@@ -15,7 +15,8 @@ export function unknownImageWarnings(
     .filter(({ command }) => command === 'image')
     .map(({ words }) => referenceOf(words[0]!).repository));
   const images = cluster.objects<v1.Pod>('pods')
-    .flatMap(({ spec }) => spec.containers.flatMap(({ image }) => image ?? []));
+    .flatMap(({ spec }) => [...spec.initContainers ?? [], ...spec.containers])
+    .flatMap(({ image }) => image ?? []);
   const registry = new Catalogue();
   return [...new Set(images)]
     .filter((image) => resolveImage(image).kind !== 'known'

@@ -18,6 +18,8 @@ export interface CommandResult extends Command {
   /** True while a kubectl command is still running. */
   readonly isWaiting: boolean;
   readonly hasFailed: boolean;
+  /** Set if the output only confirms that a scenario command has run. */
+  readonly isSilent?: true;
   /** Set if the command opened a shell in a container or was typed into one. */
   readonly shell?: ShellState;
 }
@@ -223,6 +225,7 @@ export class ScriptRunner {
       await this.#runTo(Math.ceil(this.now));
       this.#note(index, {
         ...deed, output, isWaiting: false, hasFailed: false,
+        ...output === 'ok' && { isSilent: true },
       });
       return;
     }

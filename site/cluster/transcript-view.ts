@@ -67,7 +67,7 @@ const LINE: ItemRenderer<Line> = {
     line.append(part('pre', 'deed-output said'));
     return line;
   },
-  update(line, { output, isWaiting, hasFailed, isLater, shell }) {
+  update(line, { output, isWaiting, hasFailed, isLater, isSilent, shell }) {
     line.querySelector('.shell-prompt')
       ?.replaceChildren(`${shell?.typedAt ?? '#'} `);
     line.classList.toggle('later', isLater);
@@ -81,8 +81,7 @@ const LINE: ItemRenderer<Line> = {
     // A wide table scrolls, which has to work with the keyboard too.
     if (isTable) said.tabIndex = 0;
     said.classList.toggle('running', isRunning);
-    said.hidden = isLater || (output === 'ok' && shell === undefined)
-      || (output === '' && !isRunning);
+    said.hidden = isLater || isSilent === true || (output === '' && !isRunning);
   },
 };
 
