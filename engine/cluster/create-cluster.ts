@@ -251,6 +251,13 @@ export class Builder {
     return controllers === undefined || isChosen(part.slot, controllers);
   }
 
+  /** Whether a user's component replaces the built-in one of that name. */
+  isCustom(name: string): boolean {
+    const { slots = {} } = this.options;
+    const fill = slots[name] ?? slots[name.split('/')[0]!];
+    return typeof fill === 'object' || typeof fill === 'function';
+  }
+
   #fill({ name, slot }: Part): SlotFill {
     const { slots = {} } = this.options;
     return slots[name] ?? slots[slot] ?? 'reference';

@@ -84,7 +84,7 @@ export class RunningCluster implements Cluster {
     const late: string[] = [];
     for (const part of this.#builder.parts.values()) {
       if (!this.#builder.isFilled(part)) continue;
-      if (this.#isGiven(part.name)) late.push(part.name);
+      if (this.#builder.isCustom(part.name)) late.push(part.name);
       else this.#begin(part.name);
       if (part.hasTwin && isWarm) void this.kernel.start(part.name);
     }
@@ -149,7 +149,7 @@ export class RunningCluster implements Cluster {
     if (!this.#builder.parts.has(component)) {
       throw unknownName(this.#builder, component);
     }
-    if (!this.#isGiven(component)) checkRequest(component, request);
+    if (!this.#builder.isCustom(component)) checkRequest(component, request);
     const [slot, node = ''] = component.split('/');
     const fault = slot === 'container-runtime' && pluginFaultIn(request);
     if (fault) this.#fault(fault, node);
@@ -347,17 +347,10 @@ export class RunningCluster implements Cluster {
   // ---- inside ----
 
   #begin(name: string): void {
-    if (this.#isGiven(name)) {
+    if (this.#builder.isCustom(name)) {
       // It may be asynchronous, so it starts when virtual time advances.
       this.kernel.agenda.add(this.kernel.now, () => this.#builder.start(name));
     } else void this.#builder.start(name);
-  }
-
-  /** Whether somebody else's component stands there. */
-  #isGiven(name: string): boolean {
-    const { slots = {} } = this.#builder.options;
-    const fill = slots[name] ?? slots[name.split('/')[0]!];
-    return typeof fill === 'object' || typeof fill === 'function';
   }
 
   /** Under the one name that lanes and checks know it by. */

@@ -69,6 +69,8 @@ export class ElectedProcesses {
         || (thaws && kernel.instance(name).state === 'paused'));
       return inOrder(due, (name) => {
         started.add(name);
+        // A user's controller may be asynchronous, so it starts after the boot.
+        if (kernel.now < 0 && this.#builder.isCustom(name)) return undefined;
         kernel.cause = cause;
         return kernel.start(name);
       });

@@ -84,6 +84,15 @@ test('a manager leads by the election that a seam gives it', () => {
   assert.deepEqual(running(cluster, 'job-controller'), []);
 });
 
+test('a custom controller starts once, after the boot', () => {
+  let starts = 0;
+  const cluster = ha({ slots: { 'job-controller': () => void (starts += 1) } });
+  assert.equal(starts, 0);
+  cluster.run('1m');
+  assert.equal(starts, 1);
+  assert.equal(running(cluster, 'job-controller').length, 1);
+});
+
 test('--controllers leaves out what it names, with one manager too', () => {
   const flags = { [MANAGER]: { controllers: '*,-replicaset-controller' } };
   for (const cluster of [ha({ flags }), createCluster({ flags })]) {
