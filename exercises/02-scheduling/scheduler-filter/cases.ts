@@ -69,7 +69,9 @@ function firstFailures(
       || (overlooked.has(reason) && !outputs.includes(reason));
     if (fault.rule === 'says-why' && isConsequence) continue;
     const like = similarCaseIn(outputs, right);
-    first.set(fault.rule, { input, index, fault: { ...fault, like } });
+    // A special case names its own rule, unless a simpler case failed too.
+    const look = (first.size === 0 ? input.look : undefined) ?? fault.look;
+    first.set(fault.rule, { input, index, fault: { ...fault, like, look } });
   }
   return [...first.values()];
 }

@@ -6,6 +6,8 @@
 import type { v1 } from '#engine';
 import { combinations, deepFreeze } from '#kit';
 import type { NodeInfo } from './contract.ts';
+import { SPECIAL_CASES } from './inputs/special-cases.ts';
+import type { SpecialCase } from './inputs/special-cases.ts';
 import { labelsText } from './messages.ts';
 
 export interface Difference {
@@ -26,6 +28,10 @@ export interface Difference {
     readonly deletionTimestamp?: string;
     readonly isChosen?: true;
   };
+  /** The Pod on the node has the same name as the Pod being scheduled. */
+  readonly isNamesake?: true;
+  /** All cases that set this get versions of the same node, with one UID. */
+  readonly isResized?: true;
 }
 type Amounts = Readonly<Record<string, string>>;
 
@@ -288,10 +294,9 @@ const FIELDS: readonly (readonly Difference[])[] = deepFreeze([
   EXISTING_PODS, STATES,
 ]);
 
-export interface Input {
+export interface Input extends SpecialCase {
   readonly pod: v1.Pod;
   readonly on: NodeInfo;
-  readonly differences: readonly Difference[];
 }
 
 /** How many fields a test case changes from the baseline Pod and node. Pairs
@@ -305,15 +310,16 @@ const MAX_DIFFERENCES = 2;
 export function* inputs(): Generator<Input> {
   let number = 0;
   const [, ...others] = FIELDS;
-  for (const differences of [
+  const generated: readonly SpecialCase[] = [
     ...combinations(FIELDS, MAX_DIFFERENCES),
     ...[...combinations(others, MAX_DIFFERENCES)]
       .map((each) => [TOO_BIG, ...each]),
-  ]) {
+  ].map((differences) => ({ differences }));
+  for (const { differences, look } of [...generated, ...SPECIAL_CASES]) {
     number += 1;
     yield {
       pod: podOf(differences, number), on: nodeOf(differences, number),
-      differences,
+      differences, look,
     };
   }
 }
@@ -335,14 +341,19 @@ function podOf(differences: readonly Difference[], number: number): v1.Pod {
 const CAPACITY: Amounts = { cpu: '5', memory: '10Gi' };
 
 function nodeOf(differences: readonly Difference[], number: number): NodeInfo {
-  const name = `node-${number}`;
+  const isResized = differences.some((each) => each.isResized);
+  const name = isResized ? 'resized-node' : `node-${number}`;
+  const namesake = differences.some((each) => each.isNamesake)
+    ? { name: `pod-${number}` } : {};
   const allocatable = Object.assign(
     { cpu: '4', memory: '8Gi', pods: '110', 'example.com/gpu': '1' },
     ...differences.map(({ has }) => has),
   );
   const node = {
     apiVersion: 'v1', kind: 'Node',
-    metadata: { ...metadataOf(name), labels: { ...LABELS } },
+    metadata: {
+      ...metadataOf(name), labels: { ...LABELS }, resourceVersion: `${number}`,
+    },
     spec: Object.assign({}, ...differences.map((each) => each.node)),
     status: { allocatable, capacity: { ...allocatable, ...CAPACITY } },
   };
@@ -351,15 +362,17 @@ function nodeOf(differences: readonly Difference[], number: number): NodeInfo {
   const there = differences.find((each) => each.there)?.there ?? BASELINE_PODS;
   const pods = there.map((spec, i) => ({
     apiVersion: 'v1', kind: 'Pod',
-    metadata: { ...metadataOf(`there-${number}-${i}`), ...metadata },
+    metadata: {
+      ...metadataOf(`there-${number}-${i}`), ...metadata, ...namesake,
+    },
     spec: isChosen ? spec : { ...spec, nodeName: name },
     status: { phase: isChosen ? 'Pending' : phase },
   } as const));
   return { node, pods };
 }
 
-/** Every object has a unique name and UID, so a filter that caches results does
- *  not mix up test cases. */
+/** The UID follows the name, which differs between test cases, so a filter that
+ *  caches results does not mix them up. */
 function metadataOf(name: string): v1.Pod['metadata'] {
   return {
     name, namespace: 'default', uid: name, resourceVersion: '1', generation: 1,
