@@ -106,8 +106,8 @@ function nodeOf(
       status: { allocatable: { ...ALLOCATABLE, ...has }, capacity: CAPACITY },
     },
     pods: there.map((variant, i) => {
-      const pod =
-        podOf(`there-${name}-${i}`, { phase: 'Running', ...variant }, number);
+      const pod = podOf(`there-${number}-${name}-${i}`,
+        { phase: 'Running', ...variant }, number);
       return variant.isChosen ? pod
         : { ...pod, spec: { ...pod.spec, nodeName: name } };
     }),

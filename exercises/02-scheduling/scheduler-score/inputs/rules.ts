@@ -13,4 +13,6 @@ export const LOOK = {
   owner: 'how you recognize a sibling, which is by the uid of its controller',
   bare: 'how you treat Pods without a controller, which have no siblings',
   active: 'which siblings you count: all but finished and terminating ones',
+  small: 'when you apply the defaults, which never replace a smaller request',
+  recreated: 'what you keep between calls, because a new Pod can reuse a name',
 } as const;

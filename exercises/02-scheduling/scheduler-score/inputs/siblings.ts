@@ -34,6 +34,16 @@ const SHARED: PodVariant = {
   },
 };
 
+/** A Pod of a ReplicaSet that was deleted and recreated with the same name. */
+const PREDECESSOR: PodVariant = {
+  metadata: {
+    ...SIBLING.metadata,
+    ownerReferences: [
+      { ...SIBLING.metadata!.ownerReferences![0]!, uid: 'deleted' },
+    ],
+  },
+};
+
 const OWNERS: readonly PodVariant[] = [
   { words: 'a Pod of ReplicaSet web', ...SIBLING },
   { words: 'a Pod without a controller', look: LOOK.bare, ...BARE },
@@ -65,6 +75,10 @@ const SIBLINGS: readonly NodeVariant[] = [
     words: 'runs 1 web Pod and 1 Pod of a ReplicaSet web in another namespace',
     look: LOOK.owner,
     there: [SIBLING, ownedBy('web', { namespace: 'other' })],
+  },
+  {
+    words: 'runs 1 web Pod and 1 Pod of a deleted ReplicaSet also named web',
+    look: LOOK.owner, there: [SIBLING, PREDECESSOR],
   },
   {
     words: 'runs 2 Pods without a controller', look: LOOK.bare,

@@ -182,6 +182,11 @@ const RARE_SIZES: readonly PodVariant[] = [
       initContainers: [requesting(undefined)],
     },
   },
+  {
+    words: 'a Pod requesting 10m of CPU and 16Mi',
+    look: LOOK.small,
+    spec: { containers: [requesting({ cpu: '10m', memory: '16Mi' })] },
+  },
 ];
 
 const RARE_LOADS: readonly NodeVariant[] = [
@@ -196,6 +201,16 @@ const RARE_LOADS: readonly NodeVariant[] = [
     there: [{
       spec: { initContainers: [requesting({ cpu: '2', memory: '4Gi' })] },
     }],
+  },
+  {
+    words: 'holds a Pod db-0 requesting 1 CPU and 1Gi',
+    there: booked('1', '1Gi', { metadata: { name: 'db-0' } }),
+  },
+  {
+    words: 'holds a Pod db-0 that was recreated since the previous call, and '
+      + 'now requests 2 CPUs and 3Gi',
+    look: LOOK.recreated,
+    there: booked('2', '3Gi', { metadata: { name: 'db-0' } }),
   },
 ];
 
