@@ -1,10 +1,10 @@
 // The wording of failures: what a request was, and why a bind was late.
 
-import { isFinished } from '#engine';
-import type { v1 } from '#engine';
+import { isFinished, keyOf } from '#engine';
+import type { Millis, v1 } from '#engine';
 import { seconds, storedIn } from '#kit';
 import type { RequestEntry, Run } from '#kit';
-import { bindsIn, createdAt, podWritesIn } from './journal.ts';
+import { bindsIn, createdAt, isSame, podWritesIn } from './journal.ts';
 import type { Bind, Period } from './journal.ts';
 
 export function writeText(
@@ -44,8 +44,7 @@ function missedChange(run: Run, { pod, from }: Period): string {
   const change = storedIn(run, 'pods', 'nodes').findLast(({ at, by }) =>
     at / 1000 <= from && by !== run.actor);
   if (change === undefined || createdAt(run, pod) === from) {
-    return 'whether you try each new Pod, and whether a deleted Pod that you '
-      + 'still assume is taking its place on the node';
+    return missedNewPod(run, pod, from);
   }
   const { resource, key, before, after } = change;
   if (after?.metadata.uid === pod.metadata.uid) {
@@ -57,4 +56,25 @@ function missedChange(run: Run, { pod, from }: Period): string {
       : isPod && isFinished(after as v1.Pod) ? 'finishes' : 'is updated';
   return `whether you retry waiting Pods when a ${isPod ? 'Pod' : 'node'} ${
     what} (here, ${key})`;
+}
+
+/** Names the likely reason why a Pod that fit from the start got no bind. */
+function missedNewPod(run: Run, pod: v1.Pod, from: Millis): string {
+  const others = run.objectsAt<v1.Pod>('pods', from)
+    .filter((each) => !isSame(each, pod));
+  const namesake = others.find(({ metadata }) =>
+    metadata.name === pod.metadata.name);
+  if (namesake !== undefined) {
+    return 'whether you try each new Pod, and whether you confuse this one '
+      + `with ${keyOf(namesake)}, which has the same name`;
+  }
+  const failed = others.find((each) => each.spec.nodeName === undefined
+    && bindsIn(run).some((sent) =>
+      sent.isRefused && sent.to <= from && isSame(sent.pod, each)));
+  if (failed !== undefined) {
+    return 'whether you try each new Pod, even while another Pod is backing '
+      + `off (here, ${keyOf(failed)})`;
+  }
+  return 'whether you try each new Pod, and whether a deleted Pod that you '
+    + 'still assume is taking its place on the node';
 }

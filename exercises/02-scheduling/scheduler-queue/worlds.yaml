@@ -296,3 +296,103 @@
       spec:
         containers: [{name: app, image: nginx:1.27, resources: {requests: {cpu: 1}}}]
   atEnd: true
+
+# One node that fits one large Pod at a time, so each step shows whether the
+# scheduler knows when that capacity is free.
+- fixture: solo epoch=2026-12-01T08:00:00Z
+  run: 118s
+  steps:
+    # A Pod waits for a Pod of another scheduler.
+    - at 0s kubectl apply -f classes.yaml
+    - at 0s kubectl apply -f theirs.yaml
+    - at 3s kubectl apply -f rival.yaml
+    - at 7s kubectl delete pod theirs --grace-period=0 --force
+    # Two Pods with negative priorities compete.
+    - at 14s kubectl delete pod rival --grace-period=0 --force
+    - at 14s kubectl taint node node-1 closed=yes:NoSchedule
+    - at 15s kubectl apply -f lowest.yaml
+    - at 17s kubectl apply -f low.yaml
+    - at 24s kubectl taint node node-1 closed-
+    # The node changes while a Pod is still terminating.
+    - at 28s kubectl delete pod low --wait=false
+    - at 29s kubectl label node node-1 deck=upper
+    - at 40s kubectl delete pod lowest --grace-period=0 --force
+    # A deleted Pod's bind fails while its replacement's bind is in flight.
+    - at 41s slow pods.bind of kube-scheduler by 4s before the write
+    - at 42s kubectl apply -f web.yaml
+    - at 43s kubectl delete pod web --grace-period=0 --force
+    - at 44s kubectl apply -f web.yaml
+    - at 45s kubectl apply -f rival.yaml
+    - at 54s mend pods.bind
+    # A short backoff starts and ends during a long one.
+    - at 55s refuse pods.bind of kube-scheduler with 500
+    - at 56s kubectl apply -f first.yaml
+    - at 65s kubectl apply -f second.yaml
+    - at 65500ms mend pods.bind
+    # A Pod is bound and deleted before the scheduler sees the binding, while
+    # another Pod waits for its capacity.
+    - at 94s slow pods.bind of kube-scheduler by 2s before the write once
+    - at 95s kubectl delete pod web --grace-period=0 --force
+    - at 95500ms kubectl apply -f web.yaml
+    - at 96s pause kube-scheduler for 4s
+    - at 96s cut watch of kube-scheduler
+    - at 98s kubectl delete pod rival --grace-period=0 --force
+    - at 99s expire watches
+  files:
+    classes.yaml: |
+      {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass,
+       metadata: {name: low}, value: -10, preemptionPolicy: Never}
+      ---
+      {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass,
+       metadata: {name: lowest}, value: -20, preemptionPolicy: Never}
+    theirs.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: theirs}
+      spec:
+        schedulerName: ferry-scheduler
+        nodeName: node-1
+        containers: [{name: app, image: nginx:1.27, resources: {requests: {cpu: 3}}}]
+    lowest.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: lowest}
+      spec:
+        priorityClassName: lowest
+        containers: [{name: app, image: nginx:1.27, resources: {requests: {cpu: 3}}}]
+    low.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: low}
+      spec:
+        priorityClassName: low
+        containers:
+          - name: app
+            image: nginx:1.27
+            resources: {requests: {cpu: 3}}
+            lifecycle: {preStop: {sleep: {seconds: 5}}}
+    web.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web}
+      spec:
+        containers: [{name: app, image: nginx:1.27, resources: {requests: {cpu: 3}}}]
+    rival.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: rival}
+      spec:
+        containers: [{name: app, image: nginx:1.27, resources: {requests: {cpu: 3}}}]
+    first.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: first}
+      spec:
+        containers: [{name: app, image: nginx:1.27, resources: {requests: {cpu: 100m}}}]
+    second.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: second}
+      spec:
+        containers: [{name: app, image: nginx:1.27, resources: {requests: {cpu: 100m}}}]
+  atEnd: true
