@@ -23,8 +23,11 @@ export const suite = cases<Learner, Input, CaseFault<RuleId>>({
       for (const rule of provenBy(input, chosen)) proven.add(rule);
       return undefined;
     }
+    // A special case names its own rule, unless a simpler case failed too.
+    const look = broken.size === 0 ? input.waits.look : undefined;
     return broken.has(fault.rule) ? undefined : {
       ...fault, expected: `${fault.expected} for ${describeInput(input)}`,
+      look: look ?? fault.look,
       // For a Pod with `preemptionPolicy: Never`, examining nodes at all is the
       // mistake, so the failure points at the learner's line that did so.
       isOrder: fault.rule === 'never-means-never',
@@ -43,12 +46,18 @@ function formatOutput(chosen: Preemption | undefined): string {
   if (chosen === undefined) return 'nobody';
   const { nodeName, victims } = chosen ?? {};
   if (!Array.isArray(victims)) return 'a value without a victims array';
-  const names = victims.map((victim: v1.Pod) => victim?.metadata?.name ?? '');
+  const names = victims.map(labelOf);
   if (!names.every((name) => name.startsWith(`${nodeName}-`))) {
     return `a victim that is not a Pod on ${nodeName}`;
   }
   const letters = names.map((name) => name.slice(-1));
   return `${nodeName}: ${[...new Set(letters)].sort().join(' ')}`;
+}
+
+/** Identifies a Pod within its test case, as in 'node-2-a'. This comes from the
+ *  UID, because two Pods on a node can have the same name. */
+function labelOf(pod: v1.Pod | undefined): string {
+  return pod?.metadata?.uid?.replace(/-\d+$/, '') ?? '';
 }
 
 /** Decodes an output such as 'node-2: a b'. Returns 'odd' if it is
@@ -61,7 +70,7 @@ function parseOutput(
   const info = on.find(({ node }) => node.metadata.name === nodeName);
   if (info === undefined || letters === undefined) return 'odd';
   const victims = info.pods
-    .filter(({ metadata: { name } }) => letters.includes(name.slice(-1)));
+    .filter((pod) => letters.includes(labelOf(pod).slice(-1)));
   return { nodeName, victims };
 }
 

@@ -118,6 +118,9 @@ choices: |
   these criteria and has no Pod that could stay. You may assume that every Pod
   has a `spec.priority`, because the API server fills it in.
 
+  When you compare nodes, you may instead count a node's violations by calling
+  `overBudget` with only its victims.
+
   The real scheduler compares the sum of the priorities before the number of
   victims. But it first adds 2^31 to each priority, so the node with fewer
   victims still wins unless the priorities are extreme.

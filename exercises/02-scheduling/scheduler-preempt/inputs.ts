@@ -4,6 +4,7 @@
 import type { policyv1, v1 } from '#engine';
 import { deepFreeze } from '#kit';
 import type { NodeInfo } from './contract.ts';
+import { SPECIAL_CASES } from './inputs/special-cases.ts';
 
 /** A Pod that is already on a node. */
 export interface ExistingPod {
@@ -18,6 +19,13 @@ export interface ExistingPod {
   readonly hostPort?: number;
   readonly isTerminating?: true;
   readonly namespace?: string;
+  readonly neverPreempts?: true;
+  /** Its bind is in flight, so it has no `spec.nodeName` yet. */
+  readonly isAssumed?: true;
+  /** The kind of its controller. */
+  readonly owner?: string;
+  /** It has the same name as the node's first Pod. */
+  readonly isNamesake?: true;
 }
 
 export interface FullNode {
@@ -25,6 +33,7 @@ export interface FullNode {
   /** Restrictions that no eviction can lift, such as a cordon or a taint. */
   readonly spec?: v1.NodeSpec;
   readonly words?: string;
+  readonly maxPods?: number;
 }
 
 function full(...there: readonly ExistingPod[]): FullNode {
@@ -138,6 +147,9 @@ interface PendingPod {
   /** The `disruptionsAllowed` of the test case's PodDisruptionBudget. If this
    *  field is absent, there is no budget. */
   readonly allowed?: number;
+  readonly priority?: number;
+  /** Where to look if this is the first case that the learner's code fails. */
+  readonly look?: string;
 }
 
 const PRIORITY = 100;
@@ -154,7 +166,7 @@ export function* inputs(): Generator<Input> {
   }
 }
 
-type Setup = readonly [waits: PendingPod, nodes: readonly FullNode[]];
+export type Setup = readonly [waits: PendingPod, nodes: readonly FullNode[]];
 
 function* setups(): Generator<Setup> {
   const all = [...PLAIN, ...OTHERS];
@@ -188,6 +200,7 @@ function* setups(): Generator<Setup> {
     yield [{ cpu: 2 }, [best!, worst!, other]];
     yield [{ cpu: 2 }, [other, worst!, best!]];
   }
+  yield* SPECIAL_CASES;
 }
 
 function* pairsOf(nodes: readonly FullNode[]): Generator<readonly FullNode[]> {
@@ -197,23 +210,26 @@ function* pairsOf(nodes: readonly FullNode[]): Generator<readonly FullNode[]> {
 function inputOf(
   waits: PendingPod, nodes: readonly FullNode[], number: number,
 ): Input {
-  const { cpu, neverPreempts, hostPort, allowed } = waits;
+  const { cpu, neverPreempts, hostPort, allowed, priority = PRIORITY } = waits;
+  const { namespace = 'default' } = nodes.flatMap(({ there }) => there)
+    .find(({ isCovered }) => isCovered) ?? {};
   const pod = podOf('waits', number, {
-    priority: PRIORITY, containers: [containerOf(cpu, hostPort)],
+    priority, containers: [containerOf(cpu, hostPort)],
     ...neverPreempts ? { preemptionPolicy: 'Never' } : {},
   }, { phase: 'Pending' });
   return {
     waits, nodes, pod: deepFreeze(pod),
     on: nodes.map((each, i) => nodeOf(each, i + 1, number)),
-    budgets: allowed === undefined ? [] : [deepFreeze(budgetOf(allowed))],
+    budgets: allowed === undefined ? []
+      : [deepFreeze(budgetOf(allowed, namespace))],
   };
 }
 
 function nodeOf(
-  { there, spec = {} }: FullNode, place: number, number: number,
+  { there, spec = {}, maxPods = 110 }: FullNode, place: number, number: number,
 ): NodeInfo {
   const name = `node-${place}`;
-  const allocatable = { cpu: '4', memory: '8Gi', pods: '110' };
+  const allocatable = { cpu: '4', memory: '8Gi', pods: String(maxPods) };
   const node = {
     apiVersion: 'v1', kind: 'Node',
     metadata: metadataOf(name, `${name}-${number}`), spec,
@@ -233,13 +249,25 @@ function existingPodOf(
   const { isTerminating, namespace = 'default' } = existing;
   const isStarted = hours > 0;
   const built = podOf(nameOf(nodeName, i), number, {
-    nodeName, priority, containers: [containerOf(cpu, hostPort)],
+    priority, containers: [containerOf(cpu, hostPort)],
+    ...existing.isAssumed ? {} : { nodeName },
+    ...existing.neverPreempts ? { preemptionPolicy: 'Never' } : {},
   }, {
     phase: phase ?? (isStarted ? 'Running' : 'Pending'),
     ...isStarted ? { startTime: timeOf(12 - hours) } : {},
   }, isCovered ? { app: 'web' } : {});
   const deleted = isTerminating ? { deletionTimestamp: timeOf(12) } : {};
-  return { ...built, metadata: { ...built.metadata, namespace, ...deleted } };
+  const name = nameOf(nodeName, existing.isNamesake ? 0 : i);
+  const owned = existing.owner === undefined ? {} : {
+    ownerReferences: [{
+      apiVersion: 'apps/v1', kind: existing.owner, name: 'owner', uid: 'owner',
+      controller: true,
+    }],
+  };
+  return {
+    ...built,
+    metadata: { ...built.metadata, name, namespace, ...deleted, ...owned },
+  };
 }
 
 function nameOf(nodeName: string, i: number): string {
@@ -258,16 +286,19 @@ function podOf(
 
 function containerOf(cpu: number, hostPort?: number): v1.Container {
   return {
-    name: 'main', resources: { requests: { cpu: String(cpu) } },
+    name: 'main',
+    ...cpu === 0 ? {} : { resources: { requests: { cpu: String(cpu) } } },
     ...hostPort === undefined ? {}
       : { ports: [{ containerPort: 80, hostPort, protocol: 'TCP' }] },
   };
 }
 
-function budgetOf(disruptionsAllowed: number): policyv1.PodDisruptionBudget {
+function budgetOf(
+  disruptionsAllowed: number, namespace: string,
+): policyv1.PodDisruptionBudget {
   return {
     apiVersion: 'policy/v1', kind: 'PodDisruptionBudget',
-    metadata: metadataOf('web', 'web'),
+    metadata: { ...metadataOf('web', 'web'), namespace },
     spec: { selector: { matchLabels: { app: 'web' } } },
     status: { disruptionsAllowed },
   };
@@ -287,7 +318,7 @@ function timeOf(hour: number): string {
 /** Describes an input, such as 'a Pod of priority 100 that requests 2 CPUs.
  *  node-1 has 4 CPUs and holds node-1-a (priority 10, 4 CPUs)'. */
 export function describeInput({ waits, nodes }: Input): string {
-  const { cpu, neverPreempts, hostPort, allowed } = waits;
+  const { cpu, neverPreempts, hostPort, allowed, priority = PRIORITY } = waits;
   const port = hostPort === undefined ? '' : ` and host port ${hostPort}`;
   const policy = neverPreempts ? ' and has the preemptionPolicy Never' : '';
   // Mention ages only if some Pod does not have the default age.
@@ -295,7 +326,8 @@ export function describeInput({ waits, nodes }: Input): string {
     there.some(({ hours }) => hours !== undefined));
   const all = nodes.map(({ there, words }, i) => {
     const name = `node-${i + 1}`;
-    const pods = there.map((each, at) => `${nameOf(name, at)} (${
+    const pods = there.map((each, at) => `${
+      nameOf(name, each.isNamesake ? 0 : at)} (${
       describePod(isAboutAge ? { hours: HOURS, ...each } : each)})`);
     return `${name} has 4 CPUs${words === undefined ? '' : `, ${words},`
     } and holds ${pods.join(' and ')}`;
@@ -304,7 +336,7 @@ export function describeInput({ waits, nodes }: Input): string {
     all.push(`The budget for app=web allows ${
       allowed === 0 ? 'no disruptions' : 'one disruption'}`);
   }
-  return `a Pod of priority ${PRIORITY} that requests ${cpuText(cpu)}${port}${
+  return `a Pod of priority ${priority} that requests ${cpuText(cpu)}${port}${
     policy}. ${all.join('. ')}`;
 }
 
@@ -315,12 +347,15 @@ function cpuText(cpu: number): string {
 function describePod(existing: ExistingPod): string {
   const { priority, cpu, hours, phase, hostPort, namespace } = existing;
   return [
-    `priority ${priority}`, cpuText(cpu),
+    `priority ${priority}`, cpu === 0 ? 'no requests' : cpuText(cpu),
     ...hours === undefined ? []
       : [hours === 0 ? 'not started' : `running for ${hours}h`],
     ...phase === undefined ? [] : [phase],
     ...existing.isTerminating ? ['terminating'] : [],
     ...namespace === undefined ? [] : ['in another namespace'],
+    ...existing.neverPreempts ? ['preemptionPolicy Never'] : [],
+    ...existing.isAssumed ? ['bind in flight'] : [],
+    ...existing.owner === undefined ? [] : [`owned by a ${existing.owner}`],
     ...existing.isCovered ? ['app=web'] : [],
     ...hostPort === undefined ? [] : [`host port ${hostPort}`],
   ].join(', ');
