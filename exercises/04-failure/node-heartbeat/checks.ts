@@ -4,15 +4,13 @@ import { keyOf, readyStatus } from '#engine';
 import type { Key, Millis, v1 } from '#engine';
 import { dueBy, fail, pass, postponed, seconds } from '#kit';
 import type { Check, Failure, Run } from '#kit';
+import { causeOf, GRACE_MS } from './checks/causes.ts';
 import {
   deletedAt, lastRenewal, marksIn, quietsIn, readyAt, renewalsIn,
-  statusRequests, unreadiesIn, writesBetween,
+  statusRequests, unreadiesIn,
 } from './journal.ts';
 import type { Mark, Quiet, Renewal, Unready } from './journal.ts';
 
-const GRACE_MS: Millis = 50_000;
-/** From one look of the harness to the next. */
-const LOOK_MS: Millis = 5_000;
 /** Until the next look is over, and has written. A renewal is seen up to 5 s
  *  after it, and counted from there. The look that finds the grace to be over
  *  comes at once, for each comes a moment later than 5 s after the last. */
@@ -101,63 +99,6 @@ function lookedBy(run: Run, since: Millis, graceMs: Millis): Millis {
     { since, ms: NEXT_LOOK_MS, requests: statusRequests(run) }).latest;
 }
 
-const SINCE_WHEN = 'when you start counting a silence, and whether you '
-  + 'measure it with now alone';
-
-interface Cause {
-  /** What else happened, as the end of a sentence. */
-  readonly clue: string;
-  readonly look: string;
-}
-
-/** What may have misled the learner's code about a silent node. */
-function causeOf(
-  run: Run, { nodeName: name, begunAt, until }: Quiet, latest: Millis,
-): Cause {
-  const marks = marksIn(run);
-  // Of a node that never renewed a Lease the clock says nothing.
-  if (!marks.some(({ entry }) => readyStatus(entry.before as v1.Node))) {
-    return { clue: '', look: SINCE_WHEN };
-  }
-  const other = marks.find(({ nodeName, at }) =>
-    nodeName !== name && at > latest - LOOK_MS && at <= latest);
-  const late = marks.find(({ nodeName, at }) =>
-    nodeName === name && at > latest && at <= until);
-  const clue = late === undefined ? '' : ` (you reported it at ${
-    seconds(late.at)})`;
-  if (readyAt(run, name, latest) === 'False') {
-    const look = 'whether a node with Ready=False also times out after graceMs';
-    return { clue, look };
-  }
-  if (other !== undefined) {
-    return {
-      clue: `, although you reported ${other.nodeName} at ${seconds(other.at)}`,
-      look: 'whether each call to pass tests every node',
-    };
-  }
-  const write = writesBetween(run, name, begunAt, latest)
-    .find(({ by, subresource }) =>
-      by !== run.actor && subresource === undefined);
-  if (write !== undefined && (late === undefined
-    || late.at - write.at / 1000 > GRACE_MS)) {
-    return {
-      clue: ` (${write.by} changed the Node at ${seconds(write.at / 1000)})`,
-      look: 'what you count as a heartbeat: only a Lease renewal is one',
-    };
-  }
-  if (late !== undefined) {
-    return { clue, look: 'how you compare the silence with the grace period' };
-  }
-  const old = marks.findLast(({ nodeName, at }) =>
-    nodeName === name && at < begunAt);
-  return old === undefined
-    ? { clue, look: SINCE_WHEN }
-    : {
-      clue: ` (it had recovered from an earlier timeout at ${seconds(old.at)})`,
-      look: 'whether you can report the same node a second time',
-    };
-}
-
 const WHICH_GRACE =
   'whether a Node without a Ready condition gets startupGraceMs';
 
@@ -170,8 +111,9 @@ function neverStarted(
     each.nodeName === nodeName && each.at > begunAt);
   // Who was paused may remember what it had seen before; who is new may not.
   const begins = run.begins.filter((begin) => begin < (mark?.at ?? Infinity));
-  const from = Math.max(begunAt, ...begins) + STARTUP_MS;
-  const to = lookedBy(run, since, STARTUP_MS);
+  const graceMs = graceAt(run, nodeName, begunAt + 2 * ROUND_MS);
+  const from = Math.max(begunAt, ...begins) + graceMs;
+  const to = lookedBy(run, since, graceMs);
   if (until < to) return undefined;
   if (mark !== undefined && mark.at >= from && mark.at <= to) return undefined;
   const isEarly = mark !== undefined && mark.at < from;
@@ -190,9 +132,12 @@ function neverStarted(
     look: isInherited
       ? `what you remember about the previous ${nodeName}, which was deleted `
         + `at ${seconds(deleted)}`
-      : isEarly ? WHICH_GRACE
-        : 'when you start counting for a Node without a Lease, and whether '
-          + 'you report it as soon as startupGraceMs is over',
+      : graceMs === GRACE_MS
+        ? 'whether a Node with a Ready condition times out after graceMs, even '
+          + 'if it has no Lease and no Pods'
+        : isEarly ? WHICH_GRACE
+          : 'when you start counting for a Node without a Lease, and whether '
+            + 'you report it as soon as startupGraceMs is over',
     ...(isEarly ? { entries: [mark.entry] } : {}),
   };
 }
@@ -292,7 +237,8 @@ const podsUnreadyToo: Check = {
     const missed = marks.flatMap((mark) => missedPods(run, mark));
     const foreign = unreadies.flatMap((unready) =>
       needlessly(run, unready, marks));
-    const [first] = [...missed, ...foreign].sort((a, b) => a.at - b.at);
+    const [first] = [...missed, ...foreign, ...neverReady(run)]
+      .sort((a, b) => a.at - b.at);
     return first === undefined ? pass(unreadies.length > 0) : fail(first);
   },
 };
@@ -323,6 +269,23 @@ function needlessly(
       : 'whether you filter the Pods by spec.nodeName',
     entries: [entry],
   }];
+}
+
+/** Finds listed Pods that have no Ready condition. The harness's write changes
+ *  nothing in them, so only the request shows the mistake. */
+function neverReady(run: Run): Failure[] {
+  return statusRequests(run).flatMap((entry): Failure[] => {
+    if (entry.request.resource !== 'pods') return [];
+    const at = entry.at / 1000;
+    const pod = run.objectAt<v1.Pod>('pods', entry.key, at);
+    if (pod === undefined || readyStatus(pod) !== undefined) return [];
+    return [{
+      expected: `Pod ${entry.key} not to be in unreadyPods`,
+      happened: 'you listed it, although it has no Ready condition',
+      at, look: 'whether you list only Pods whose Ready condition is True',
+      entries: [entry],
+    }];
+  });
 }
 
 function missedPods(run: Run, mark: Mark): Failure[] {

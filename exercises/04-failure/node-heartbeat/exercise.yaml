@@ -66,7 +66,8 @@ steps:
         label, is not.
       grace-of-55-seconds: >-
         Report a node in the first call in which its silence is longer than
-        `graceMs`.
+        `graceMs`. The harness's write can fail, so keep reporting the node
+        until it is `Unknown`.
       one-node-a-pass: >-
         If several nodes have timed out, report all of them in the same call.
       no-startup-grace: >-
@@ -158,6 +159,7 @@ scenarios:
     steps:
       - at 0s skew node-1 by -10m
       - at 0s skew node-3 by +10m
+      - at 0s kubectl apply -f web-per-node.yaml
       - at 0s register node-4
       - at 20s crash container-runtime/node-2
       - at 90s crash node-2
@@ -188,6 +190,26 @@ scenarios:
       - at 8s kubectl apply -f lease-of-node-5.yaml
       - at 15s kubectl delete node node-4
       - at 30s register node-4
+  # node-6 is ready without a Lease, and the status of node-7 changes after its
+  # last heartbeat. node-1 crashes with Pods that are easy to confuse. Scenarios
+  # run shortest first, and this one is the longest so that the simpler ones
+  # report common mistakes.
+  - name: corner-cases
+    own: true
+    fixture: solo epoch=2026-12-01T00:00:00Z
+    run: 245s
+    seeds: [1]
+    steps:
+      - at 0s register node-6
+      - at 0s register node-7
+      - at 0s join node-10
+      - at 1s kubectl patch node node-6 --subresource=status -p '{"status":{"conditions":[{"type":"Ready","status":"True"}]}}'
+      - at 1s kubectl patch node node-7 --subresource=status -p '{"status":{"conditions":[{"type":"Ready","status":"True"}]}}'
+      - at 3s kubectl apply -f similar-pods.yaml
+      - at 8s kubectl apply -f lease-of-node-7.yaml
+      - at 20s crash node-1
+      - at 22s kubectl apply -f never-started.yaml
+      - at 30s kubectl patch node node-7 --subresource=status -p '{"status":{"conditions":[{"type":"Ready","status":"False"}]}}'
 checks:
   - { id: unknown-after-silence, points: 4, on: all }
   - { id: never-early, points: 3, on: all }
