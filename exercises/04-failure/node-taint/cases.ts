@@ -6,7 +6,7 @@ import { cases, seconds } from '#kit';
 import type { CaseFault } from '#kit';
 import { isOurs } from './contract.ts';
 import type { Learner, PerSecond, ZoneCount } from './contract.ts';
-import { DATE, inputs, LONG_MS, taintsOf } from './inputs.ts';
+import { DATE, inputs, LONG_MS, STOP_MS, taintsOf } from './inputs.ts';
 import type { Input, LimiterInput, TaintsInput, ZoneInput } from './inputs.ts';
 import {
   expectationFor, MANY, RATE, RATE_TOLERANCE, WAIT_TOLERANCE_MS, waitFor,
@@ -88,7 +88,7 @@ const ASK_MS: Millis = 500;
 function measureWait(learner: Learner, input: LimiterInput): Millis {
   const { after, earlierRate = input.rate } = input;
   let rate: PerSecond = earlierRate;
-  let now = FIRST_MS;
+  let now = input.startsAtZero ? 0 : FIRST_MS;
   const limiter = learner.createLimiter(() => rate);
   const wait = (zone: string): Millis => {
     const start = now;
@@ -101,6 +101,11 @@ function measureWait(learner: Learner, input: LimiterInput): Millis {
   if (after === 'quiet') {
     now += LONG_MS;
     wait('a');
+  }
+  if (after === 'stop') {
+    rate = 0;
+    const end = now + STOP_MS;
+    for (; now < end; now += ASK_MS) limiter.mayTaint('a', now);
   }
   rate = input.rate;
   return wait('a');
@@ -130,7 +135,7 @@ function afterText(ms: Millis): string {
 }
 
 function describeLimiterCase(
-  { rate, after, earlierRate }: LimiterInput,
+  { rate, after, earlierRate, startsAtZero }: LimiterInput,
 ): readonly [when: string, look: string] {
   const texts: Record<LimiterInput['after'], readonly [string, string]> = {
     'nothing': [`for a zone's first node, at a rate of ${rate}`,
@@ -144,8 +149,16 @@ function describeLimiterCase(
     'rate-change': [
       `when the rate changes from ${earlierRate} to ${rate} just after a taint`,
       'whether you compute the interval from the current rate in every call'],
+    'stop': [
+      `when the rate returns to ${rate} after a taint and ${
+        seconds(STOP_MS)} at a rate of 0`,
+      "whether you still remember the zone's last true after its rate was 0"],
   };
-  return texts[after];
+  const [when, look] = texts[after];
+  return startsAtZero
+    ? [`${when}, if now starts at 0`,
+      'how you tell a zone that has had no taint from one tainted at time 0']
+    : [when, look];
 }
 
 // ---- withTaints ----

@@ -16,8 +16,12 @@ export interface ZoneInput {
 export interface LimiterInput {
   readonly rate: PerSecond;
   /** What came before: nothing, a taint in the same zone or in another one, a
-   *  taint that followed a long quiet period, or a taint at `earlierRate`. */
-  readonly after: 'nothing' | 'taint' | 'other-zone' | 'quiet' | 'rate-change';
+   *  taint that followed a long quiet period, a taint at `earlierRate`, or a
+   *  taint and then a short stop at a rate of 0. */
+  readonly after: 'nothing' | 'taint' | 'other-zone' | 'quiet' | 'rate-change'
+    | 'stop';
+  /** Whether the controller's clock starts at 0, not at a large value. */
+  readonly startsAtZero?: boolean;
   readonly earlierRate?: PerSecond;
 }
 
@@ -30,11 +34,14 @@ export type Input = ZoneInput | LimiterInput | TaintsInput;
 
 /** The length of the quiet period, and the longest wait that is measured. */
 export const LONG_MS: Millis = 250_000;
+/** How long the rate stays at 0 in a short stop. */
+export const STOP_MS: Millis = 5_000;
 export const DATE = '2026-12-01T09:00:00Z';
 const EARLIER = '2026-12-01T08:00:00Z';
 
 const FOREIGN: readonly v1.Taint[] = [
   { key: 'dedicated', value: 'db', effect: 'NoSchedule' },
+  { key: 'dedicated', value: 'db', effect: 'NoExecute' },
   { key: 'maintenance', effect: 'NoExecute', timeAdded: EARLIER },
   { key: 'node.kubernetes.io/out-of-service', effect: 'NoExecute' },
   { key: 'slow', effect: 'PreferNoSchedule' },
@@ -74,6 +81,9 @@ export function* inputs(): Generator<Input> {
   for (const [earlierRate, rate] of [[0.01, 0.1], [0.1, 0.01], [0.1, 0]]) {
     yield { rate: rate!, after: 'rate-change', earlierRate: earlierRate! };
   }
+  yield { rate: 0.1, after: 'stop' };
+  yield { rate: 0.1, after: 'nothing', startsAtZero: true };
+  yield { rate: 0.1, after: 'taint', startsAtZero: true };
   for (const foreign of [[], FOREIGN]) {
     for (const old of KEYS) {
       const before = [...foreign, ...taintsOf(old, EARLIER)];

@@ -2,6 +2,7 @@
 
 import type { Millis } from '#engine';
 import type { PerSecond, ZoneCount } from './contract.ts';
+import { STOP_MS } from './inputs.ts';
 import type { LimiterInput, ZoneInput } from './inputs.ts';
 
 /** How fast a zone's nodes get NoExecute taints: one every 10 s ('usual'), one
@@ -48,6 +49,10 @@ export function waitFor(
   if (rate === 0) return [Infinity, Infinity];
   if (after === 'nothing' || after === 'other-zone') return [0, 0];
   const interval = 1_000 / rate;
+  // The time at a rate of 0 may count toward the interval, but doesn't have to.
+  if (after === 'stop') {
+    return [interval - STOP_MS, interval + WAIT_TOLERANCE_MS];
+  }
   // After a change of rate, a new interval starts with the next call.
   const slack = after === 'rate-change' ? WAIT_TOLERANCE_MS : 0;
   return [interval, interval + slack];
