@@ -10,7 +10,7 @@ import { earliest, requestText, untoleratedAtOnce, waitsItsTime }
 import { WHY } from './contract.ts';
 import {
   deleteRequests, deletionsIn, falseAlarmIn, isTimed, isTold, noExecuteOf,
-  statusRequests, statusWrites, staysIn, taintedBetween, uidsOf,
+  statusRequests, statusWrites, stayBefore, staysIn, taintedBetween, uidsOf,
 } from './journal.ts';
 import type { Deletion, Stay } from './journal.ts';
 
@@ -25,8 +25,10 @@ const foreverStays: Check = {
     + 'deleted.',
   run(run) {
     const stays = staysIn(run).filter((stay) => stay.seconds === Infinity);
-    for (const { key, from, deletion } of stays) {
-      if (deletion === undefined) continue;
+    for (const stay of stays) {
+      const { key, from, deletion } = stay;
+      // cancels-on-return reports a timer that outlived its taint.
+      if (deletion === undefined || wasTimed(run, stay)) continue;
       return fail({
         expected: `Pod ${key} to stay, because it tolerates its node's taints `
           + 'indefinitely',
@@ -39,6 +41,26 @@ const foreverStays: Check = {
     return pass(stays.some((stay) => isSpared(run, stay)));
   },
 };
+
+function wasTimed(run: Run, stay: Stay): boolean {
+  const before = stayBefore(run, stay);
+  return before !== undefined && isTimed(before);
+}
+
+/** Finds a Pod that was deleted after the taint that limited its time was
+ *  removed, while it tolerated the remaining ones indefinitely. */
+function staleTimer(run: Run): Failure | undefined {
+  const stay = staysIn(run).find((each) => each.seconds === Infinity
+    && each.deletion !== undefined && wasTimed(run, each));
+  return stay?.deletion && {
+    expected: `Pod ${stay.key} to stay, because it has had no time limit `
+      + `since ${seconds(stay.from)}`,
+    happened: 'you deleted it',
+    at: stay.deletion.at,
+    look: "whether you cancel its timer when its deadline becomes 'never'",
+    entries: [stay.deletion.entry],
+  };
+}
 
 /** Whether the learner's controller deleted others from its node meanwhile. */
 function isSpared(run: Run, { nodeName, from, to }: Stay): boolean {
@@ -62,16 +84,26 @@ const cancelsOnReturn: Check = {
         expected: `Pod ${key} to stay, because ${name} has had no NoExecute `
           + `taint since ${seconds(gone)}`,
         happened: 'you deleted it',
-        at, look: "whether you test the node's current taints before evicting",
+        at, look: whyUntainted(run, name, at),
         entries: [entry],
       });
     }
+    const stale = staleTimer(run);
+    if (stale !== undefined) return fail(stale);
     // A controller under which no Pod's time runs out has not spared this one.
     const timed = staysIn(run).filter(isTimed);
     return pass(timed.some(({ deletion }) => deletion !== undefined)
       && timed.some((stay) => isCancelled(run, stay)));
   },
 };
+
+function whyUntainted(run: Run, name: string, at: Millis): string {
+  const [other] = run.objectAt<v1.Node>('nodes', name, at)?.spec?.taints ?? [];
+  return other === undefined
+    ? "whether you test the node's current taints before evicting"
+    : `whether you ignore taints with other effects, such as ${other.key}:${
+      other.effect}`;
+}
 
 /** Whether the Pod's taints went in time, and it outlived its deadline. */
 function isCancelled(run: Run, stay: Stay): boolean {
@@ -189,6 +221,7 @@ const rightPod: Check = {
         .map(byName),
       ...deletes.filter(({ request }) =>
         request.options?.gracePeriodSeconds === 0).map(byForce),
+      ...deletes.flatMap((entry) => otherGrace(run, entry)),
     ]);
     return first === undefined
       ? pass(deletionsIn(run).length > 0) : fail(first);
@@ -229,6 +262,20 @@ function byForce(entry: RequestEntry): Failure {
     look: 'the gracePeriodSeconds option of your delete',
     entries: [entry],
   };
+}
+
+/** Fails a delete that replaces the Pod's grace period without forcing it. */
+function otherGrace(run: Run, entry: RequestEntry): Failure[] {
+  const at = entry.sentAt / 1000;
+  const given = entry.request.options?.gracePeriodSeconds;
+  const own = run.objectAt<v1.Pod>('pods', entry.key, at)
+    ?.spec.terminationGracePeriodSeconds;
+  if (!given || own === undefined || given === own) return [];
+  return [{
+    expected: `Pod ${entry.key} to get its own grace period of ${own}s`,
+    happened: `your delete gave it ${given}s`,
+    at, look: 'the gracePeriodSeconds option of your delete', entries: [entry],
+  }];
 }
 
 export const checks: readonly Check[] = [

@@ -49,7 +49,7 @@ steps:
     rules:
       no-match-no-matter: >-
         If any taint has no matching toleration, `deadline` returns `'now'`, and
-        the controller deletes the Pod within 2 s.
+        the controller deletes the Pod within 2 s, whatever its phase.
       no-time-is-no-limit: >-
         A `tolerationSeconds` of 0 or less also means `'now'`.
       no-seconds-no-time: >-
@@ -89,8 +89,9 @@ steps:
       restarts-on-second-taint: >-
         Neither another taint nor an update to the Pod restarts a running timer.
       for-ever-takes-time: >-
-        No timer runs while the deadline is `'never'`. If another taint then
-        sets a time limit, count from that moment.
+        No timer runs while the deadline is `'never'`. If another taint or a
+        change to the Pod's tolerations then sets a time limit, count from that
+        moment.
       never-cancels: >-
         If the taints are removed before the deadline, don't delete the Pod.
       never-forgets-the-start: >-
@@ -182,7 +183,15 @@ scenarios:
       - at 22s kubectl apply -f bare.yaml
       - at 25s kubectl patch node node-3 -p '{"spec":{"taints":[{"key":"maintenance","effect":"NoExecute"},{"key":"flood","effect":"NoExecute"}]}}'
       - at 45s kubectl patch node node-2 -p '{"spec":{"taints":null}}'
+      - at 53s kubectl patch node node-2 -p '{"spec":{"taints":[{"key":"slow","effect":"PreferNoSchedule"}]}}'
       - at 55s kubectl patch node node-2 -p '{"spec":{"taints":[{"key":"maintenance","effect":"NoExecute"}]}}'
+      - at 63s kubectl patch node node-1 -p '{"spec":{"taints":[{"key":"maintenance","value":"planned","effect":"NoExecute"}]}}'
+      - at 64s kubectl apply -f changes.yaml
+      - at 67s kubectl patch node node-1 -p '{"spec":{"taints":[{"key":"maintenance","value":"planned","effect":"NoExecute"},{"key":"flood","effect":"NoExecute"}]}}'
+      - at 71s kubectl patch node node-1 -p '{"spec":{"taints":[{"key":"maintenance","value":"planned","effect":"NoExecute"}]}}'
+      - at 77s kubectl patch node node-1 -p '{"spec":{"taints":[{"key":"maintenance","value":"planned","effect":"NoExecute"},{"key":"flood","effect":"NoExecute"}]}}'
+      - at 80s kubectl patch pod limited-later --type=json -p '[{"op":"add","path":"/spec/tolerations/0/tolerationSeconds","value":5}]'
+      - at 91s kubectl patch node node-1 -p '{"spec":{"taints":[{"key":"maintenance","value":"urgent","effect":"NoExecute"},{"key":"flood","effect":"NoExecute"}]}}'
   # Nobody is deleted. The controller sees a first taint go in time, and is
   # paused while a second one goes and a Pod's time runs out. That it went is the
   # first news when it goes on: whatever wakes it then, it can know.

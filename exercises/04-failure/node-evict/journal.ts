@@ -71,6 +71,13 @@ export function staysIn(run: Run): readonly Stay[] {
   });
 }
 
+/** The same Pod's stay that ended when this one began, because the taints or
+ *  the tolerations changed. */
+export function stayBefore(run: Run, stay: Stay): Stay | undefined {
+  return staysIn(run).find(({ pod, to }) =>
+    pod.metadata.uid === stay.pod.metadata.uid && to === stay.from);
+}
+
 export function isTimed({ seconds }: Stay): boolean {
   return seconds > 0 && seconds < Infinity;
 }

@@ -1,12 +1,12 @@
 // The checks on when a Pod is deleted.
 
 import { toleratedSeconds } from '#engine';
-import type { Millis } from '#engine';
+import type { Millis, v1 } from '#engine';
 import { dueBy, fail, pass, postponed, seconds } from '#kit';
 import type { Check, Failure, Postponed, RequestEntry, Run } from '#kit';
 import {
   blockingPod, changeBefore, deletionsIn, evictionRequests, isSetback, isTimed,
-  requestsAbout, staysIn,
+  requestsAbout, stayBefore, staysIn,
 } from '../journal.ts';
 import type { Stay } from '../journal.ts';
 
@@ -132,19 +132,46 @@ function dueOf(run: Run, { key, from, to, secondsMost }: Stay): Due {
 
 function whyLate(run: Run, stay: Stay, latest: Millis): string {
   const change = changeBefore(run, stay);
-  if (change !== undefined) {
+  const hasNewTolerations = stay.isNewcomer
+    && stayBefore(run, stay) !== undefined;
+  if (change !== undefined && !hasNewTolerations) {
     return `whether its timer restarted when ${change.by} updated the ${
       change.resource === 'pods' ? 'Pod' : 'Node'} at ${
       seconds(change.at / 1000)}`;
   }
   const polled = blockingPod(run, stay, latest);
   if (polled !== undefined) return waitText(polled);
+  const missed = whyMissed(run, stay, latest);
+  if (missed !== undefined) return missed;
   if (stay.isNewcomer && stay.deletion === undefined) {
     return 'how you notice a Pod that is bound to an already tainted node';
   }
   return stay.deletion === undefined
     ? 'whether you remember when its timer started, using ctx.clock.now()'
     : tolerationsText(stay);
+}
+
+/** Says what sets this Pod apart from those that were evicted on time. */
+function whyMissed(run: Run, stay: Stay, latest: Millis): string | undefined {
+  const { key, pod: { metadata: { name } }, from, isNewcomer } = stay;
+  const stays = staysIn(run);
+  const isWorking = stays.some((each) => isTimed(each) === isTimed(stay)
+    && each.deletion !== undefined && each.deletion.at <= latest);
+  if (!isWorking) return undefined;
+  if (stayBefore(run, stay) !== undefined) {
+    const what = isNewcomer ? "the Pod's tolerations" : "its node's taints";
+    return `whether you compute its deadline again after ${what} changed at ${
+      seconds(from)}`;
+  }
+  const namesake = stays.find((each) =>
+    each.pod.metadata.name === name && each.key !== key);
+  if (namesake !== undefined) {
+    return `whether you confuse it with Pod ${namesake.key}, which has the `
+      + 'same name in another namespace';
+  }
+  const phase = run.objectAt<v1.Pod>('pods', key, from)?.status.phase;
+  return isNewcomer || phase === undefined || phase === 'Running' ? undefined
+    : `whether you evict Pods in every phase (this one is ${phase})`;
 }
 
 function tolerationsText({ taints, pod }: Stay): string {
@@ -193,7 +220,8 @@ function whyNotAtOnce(run: Run, stay: Stay, latest: Millis): string {
   if (hadItsName) return 'what you remember about the last Pod with that name';
   const polled = blockingPod(run, stay, latest);
   return polled === undefined
-    ? "whether you delete a Pod as soon as its deadline is 'now'"
+    ? whyMissed(run, stay, latest)
+      ?? "whether you delete a Pod as soon as its deadline is 'now'"
     : waitText(polled);
 }
 

@@ -83,3 +83,28 @@ spec:
   - name: main
     image: busybox:1.36
     command: ["sh", "-c", 'trap "exit 0" TERM; while :; do sleep 1 & wait $!; done']
+---
+# A Pod is evicted whatever its phase. This one has finished.
+apiVersion: v1
+kind: Pod
+metadata: {name: finished}
+spec:
+  nodeName: node-2
+  restartPolicy: Never
+  containers:
+  - name: main
+    image: busybox:1.36
+    command: ["true"]
+---
+# This one stays Pending, because its init container never exits.
+apiVersion: v1
+kind: Pod
+metadata: {name: pending}
+spec:
+  nodeName: node-2
+  initContainers:
+  - {name: init, image: busybox:1.36, command: ["sleep", "7200"]}
+  containers:
+  - name: main
+    image: busybox:1.36
+    command: ["sh", "-c", 'trap "exit 0" TERM; while :; do sleep 1 & wait $!; done']
