@@ -8,8 +8,9 @@ import type { appsv1, Millis, v1 } from '#engine';
 import { fail, pass, seconds, storedIn } from '#kit';
 import type { Check, Failure, Run } from '#kit';
 import { removesTheLeast } from './checks/deletions.ts';
-import { misfitDeleted, notYours, whyShort, whySurplus }
-  from './checks/causes.ts';
+import {
+  falseFailure, misfitDeleted, notYours, whyShort, whySurplus, whyUnwritten,
+} from './checks/causes.ts';
 import { FAILURE } from './contract.ts';
 import {
   activeIn, CACHE_LAG_MS, createdIn, historiesIn, overdueIn, podsText,
@@ -107,6 +108,12 @@ function lookFor(
 ): string {
   const first = created.find((made) =>
     made.history === history && made.at >= at - CACHE_LAG_MS)!;
+  const { own } = snapshotAt(history, at)!;
+  const hasAdopted = recentAt(history, at).some(({ orphans }) =>
+    orphans.some((pod) => isIn(own, pod)));
+  if (first.at === at && hasAdopted) {
+    return 'how you count the Pods, including those that you have just adopted';
+  }
   return first.at === at ? 'how you count the Pods, and how many you create'
     : 'whether you count the Pods that you have just created, which the cache '
       + 'may not show yet';
@@ -212,10 +219,10 @@ function unclaimed(run: Run): Failure | undefined {
       : `the Pod stopped matching the selector at ${seconds(from)}, and the `
         + 'ReplicaSet still owns it',
     at: due,
-    look: verb === 'adopt'
+    look: whyUnwritten(run, key, late) ?? (verb === 'adopt'
       ? 'whether you adopt every active Pod that matches spec.selector and has '
         + 'no controller'
-      : 'whether you check your own Pods against spec.selector on every sync',
+      : 'whether you check your own Pods against spec.selector on every sync'),
     about: [history.key, key],
   };
 }
@@ -258,6 +265,8 @@ const reportsStatus: Check = {
         at: tooMany.at / 1000, entries: [tooMany],
       });
     }
+    const untrue = falseFailure(run);
+    if (untrue !== undefined) return fail(untrue);
     const late = overdueIn(run, REACTION_MS, (snapshot) =>
       wrongStatusIn(snapshot, refusals.map(({ at }) => at / 1000)), false);
     if (late === undefined) return pass(historiesIn(run).length > 0);
@@ -265,7 +274,8 @@ const reportsStatus: Check = {
     const [expected, happened, look] = what.split(' | ');
     return fail({
       expected: `the status of ReplicaSet ${history.key} to have ${expected}`,
-      happened: happened!, at: due, look: look!,
+      happened: happened!, at: due,
+      look: whyUnwritten(run, history.key, late) ?? look!,
       about: [history.key],
     });
   },

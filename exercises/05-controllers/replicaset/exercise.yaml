@@ -57,7 +57,7 @@ steps:
         If a create fails, throw the error at the end of the sync, so that the
         sync is retried with backoff.
       awaits-failed-delete: >-
-        A delete that fails must be retried too.
+        A delete that fails must be retried too, as must any other write.
       waits-for-vanished-pod: >-
         Replace a Pod even if it is deleted immediately after you created it,
         before any sync has seen it.
@@ -221,7 +221,8 @@ scenarios:
       - at 27s kubectl scale rs ferry --replicas=9
       - at 27030ms kubectl delete quota few
   # Deletions within 2 s of each other are graded as one choice, so the
-  # scale-downs are more than 2 s apart.
+  # scale-downs are more than 2 s apart. While those Pods start, another
+  # ReplicaSet is scaled beyond a quota and back.
   - name: too-many
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 30s
@@ -229,6 +230,12 @@ scenarios:
     steps:
       - at 0s fail pull of ferry/lost:1.0
       - at 0s kubectl apply -f quay-pods.yaml
+      - at 0s kubectl apply -f ferry.yaml
+      - at 2s kubectl create quota few --hard=pods=3
+      - at 3s kubectl scale rs ferry --replicas=4
+      - at 4500ms kubectl scale rs ferry --replicas=3
+      - at 7s kubectl delete rs ferry --wait=false
+      - at 7s kubectl delete quota few
       - at 13s kubectl apply -f young.yaml
       - at 15s kubectl apply -f quay.yaml
       - at 17s kubectl scale rs quay --replicas=7
@@ -265,10 +272,12 @@ scenarios:
       - at 23s start replicaset-controller
       - at 32s kubectl delete rs ferry --cascade=foreground --wait=false
   # A new Pod is deleted before the response to its create arrives, so no sync
-  # ever finds it in the cache. Later, a delete fails.
+  # ever finds it in the cache. Later, a delete fails. Then deletes, status
+  # writes, a release and an adoption each fail for long enough that no other
+  # event triggers the retry. pier has to choose among unready Pods.
   - name: short-lived
     fixture: trio epoch=2026-12-01T00:00:00Z
-    run: 16s
+    run: 42s
     seeds: [1]
     steps:
       - at 0s kubectl apply -f ferry.yaml
@@ -277,6 +286,20 @@ scenarios:
       - at 4400ms kubectl delete pods --selector=app=ferry --grace-period=0 --force
       - at 10s refuse pods.delete of replicaset-controller with 500 once
       - at 10s kubectl scale rs ferry --replicas=2
+      - at 17s refuse pods.delete of replicaset-controller with 500
+      - at 17s kubectl scale rs ferry --replicas=1
+      - at 17200ms restore pods.delete
+      - at 23s kubectl apply -f pier.yaml
+      - at 29s refuse replicasets/status.* of replicaset-controller with 500
+      - at 29s kubectl patch rs ferry -p '{"spec":{"template":{"metadata":{"labels":{"tide":"low"}}}}}'
+      - at 29200ms restore replicasets/status.*
+      - at 30s kubectl scale rs pier --replicas=4
+      - at 33s refuse pods.patch of replicaset-controller with 500
+      - at 33s kubectl label pod pier-e app=dock --overwrite
+      - at 33300ms restore pods.patch
+      - at 38s refuse pods.patch of replicaset-controller with 500
+      - at 38s kubectl label pod pier-e app=ferry --overwrite
+      - at 38200ms restore pods.patch
   - name: rollout
     fixture: trio epoch=2026-12-01T00:00:00Z
     run: 30s

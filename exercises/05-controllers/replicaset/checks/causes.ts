@@ -2,9 +2,10 @@
 // the rule that was broken.
 
 import { controllerOf, isFinished, isTerminating, keyOf } from '#engine';
-import type { v1 } from '#engine';
-import { requestsIn, seconds } from '#kit';
-import type { Failure, Run } from '#kit';
+import type { appsv1, v1 } from '#engine';
+import { requestsIn, seconds, storedIn } from '#kit';
+import type { Failure, RequestEntry, Run } from '#kit';
+import { FAILURE } from '../contract.ts';
 import { CACHE_LAG_MS, createdIn, snapshotAt } from '../journal.ts';
 import type { Overdue } from '../journal.ts';
 
@@ -45,14 +46,50 @@ export function whySurplus(run: Run, late: Overdue<number>): string {
     : 'how you delete Pods when there are too many';
 }
 
-/** The time of the last request with this verb, if that request failed. */
+/** The time of the last request with this verb, if that request failed, or of
+ *  a failed one since the problem began whose Pod was never tried again. */
 function failedLast(
-  run: Run, verb: string, { due }: Overdue<number>,
+  run: Run, verb: string, { from, due }: Overdue<number>,
 ): string | undefined {
-  const last = requestsIn(run, 'pods').findLast(({ request, at }) =>
+  const all = requestsIn(run, 'pods').filter(({ request, at }) =>
     request.verb === verb && at / 1000 <= due);
-  return last === undefined || (last.code > 0 && last.code < 400) ? undefined
-    : seconds(last.at / 1000);
+  const failed = all.findLast((entry) => hasFailed(entry)
+    && (entry === all.at(-1) || (verb === 'delete' && entry.at / 1000 >= from
+      && entry === all.findLast(({ key }) => key === entry.key))));
+  return failed && seconds(failed.at / 1000);
+}
+
+function hasFailed({ code }: RequestEntry): boolean {
+  return code === 0 || code >= 400;
+}
+
+/** Says where to look if the last write to this object failed while the
+ *  problem lasted, and was not retried. */
+export function whyUnwritten(
+  run: Run, key: string, { from, due }: Overdue<string>,
+): string | undefined {
+  const last = requestsIn(run).findLast((entry) => entry.key === key
+    && ['patch', 'update'].includes(entry.request.verb)
+    && entry.at / 1000 >= from && entry.at / 1000 <= due);
+  return last === undefined || !hasFailed(last) ? undefined
+    : `what happens after the write that failed at ${seconds(last.at / 1000)}: `
+      + 'throw the error so that the sync is retried';
+}
+
+/** Finds a FailedCreate condition that was written before any create failed. */
+export function falseFailure(run: Run): Failure | undefined {
+  const failed = requestsIn(run, 'pods').find((entry) =>
+    entry.request.verb === 'create' && hasFailed(entry));
+  const entry = storedIn(run, 'replicasets.apps').find(({ by, at, after }) =>
+    by === run.actor && at < (failed?.at ?? Infinity)
+    && (after as appsv1.ReplicaSet | undefined)?.status.conditions?.some(
+      ({ reason, status }) => reason === FAILURE.reason && status === 'True'));
+  return entry && {
+    expected: `ReplicaSet ${entry.key} not to report ${FAILURE.reason}`,
+    happened: 'you wrote that condition, although no create had failed',
+    look: 'which errors set the condition: only those of a create should',
+    at: entry.at / 1000, entries: [entry],
+  };
 }
 
 export function misfitDeleted(pod: v1.Pod): Words {
