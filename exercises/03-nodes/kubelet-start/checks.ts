@@ -5,6 +5,8 @@ import { conditionOf, isFinished } from '#engine';
 import type { Millis, v1 } from '#engine';
 import { dueBy, fail, pass, seconds } from '#kit';
 import type { Check, Failure, Run, StoredEntry } from '#kit';
+import { pullAfterCreate } from './checks/pulls.ts';
+import { readyBeforeProbe } from './checks/readiness.ts';
 import { restartsWhenDue } from './checks/restarts.ts';
 import { standstill, STEP_MS } from './checks/stalled-pods.ts';
 import {
@@ -12,7 +14,7 @@ import {
   hasSandbox, isDuplicate, lacksImage, lastOf, podsIn, processesOf, readyAt,
   reportsOf, stepsIn, stepsOf,
 } from './journal.ts';
-import type { BoundPod, Process } from './journal.ts';
+import type { BoundPod, Process, Step } from './journal.ts';
 
 /** Time for the kubelet to notice a container's exit and report it. */
 const EXIT_LAG_MS: Millis = 3_000;
@@ -136,15 +138,21 @@ const pullsByPolicy: Check = {
     + 'it.',
   run(run) {
     const failure = firstOf(run, (bound) =>
-      needlessPull(run, bound) ?? missingPull(run, bound));
+      needlessPull(run, bound) ?? missingPull(run, bound)
+        ?? pullAfterCreate(run, bound));
     if (failure !== undefined) return fail(failure);
     return pass(hasPulled(run));
   },
 };
 
-function containerNamed({ pod: { spec } }: BoundPod, name = '') {
+/** The container that a runtime call was for, as specified when the call was
+ *  sent, because a user can change its image. */
+function containerOf(
+  run: Run, { key, pod }: BoundPod, { container, sentAt }: Step,
+): v1.Container | undefined {
+  const { spec } = run.objectAt<v1.Pod>('pods', key, sentAt / 1000) ?? pod;
   return [...spec.initContainers ?? [], ...spec.containers]
-    .find((each) => each.name === name);
+    .find(({ name }) => name === container);
 }
 
 function needlessPull(run: Run, bound: BoundPod): Failure | undefined {
@@ -162,7 +170,7 @@ function needlessPull(run: Run, bound: BoundPod): Failure | undefined {
       };
     }
     const { image = '', imagePullPolicy: policy }
-      = containerNamed(bound, container) ?? {};
+      = containerOf(run, bound, step) ?? {};
     if (op !== 'pullImage' || policy === 'Always') continue;
     // Check whether the image was present as of the kubelet's previous runtime
     // call for this Pod. It could not know about a pull that finished later.
@@ -186,7 +194,7 @@ function needlessPull(run: Run, bound: BoundPod): Failure | undefined {
 function isPresent(run: Run, image: string, micros: number): boolean {
   return podsIn(run).some((bound) => stepsOf(run, bound).some((step) =>
     step.op === 'pullImage' && step.result === 'ok' && step.at < micros
-    && containerNamed(bound, step.container)?.image === image));
+    && containerOf(run, bound, step)?.image === image));
 }
 
 function missingPull(run: Run, bound: BoundPod): Failure | undefined {
@@ -195,13 +203,13 @@ function missingPull(run: Run, bound: BoundPod): Failure | undefined {
     const { op, container } = step;
     if (op !== 'createContainer') continue;
     const { image, imagePullPolicy: policy }
-      = containerNamed(bound, container) ?? {};
+      = containerOf(run, bound, step) ?? {};
     if (policy === 'Never') continue;
     const isAbsent = lacksImage(step);
     const last = steps.slice(0, i).findLast((each) =>
       each.container === container);
     // A kubelet that crashed after the pull may have missed its response.
-    const isAsked = last?.op === 'pullImage'
+    const isAsked = (last?.op === 'pullImage' && last.result === 'ok')
       || describeCrash(run, step.at / 1000) !== undefined;
     if (!isAbsent && (policy !== 'Always' || isAsked)) continue;
     return {
@@ -211,7 +219,9 @@ function missingPull(run: Run, bound: BoundPod): Failure | undefined {
         : 'you created it from the image that was already on the node',
       at: step.sentAt / 1000,
       look: isAbsent ? 'whether you await the pull of a missing image'
-        : 'whether Always pulls before every new container, even on a restart',
+        : last?.op === 'pullImage' ? 'whether you stop when the pull fails'
+          : 'whether Always pulls before every new container, even on a '
+            + 'restart',
       entries: [step],
     };
   }
@@ -223,7 +233,8 @@ const reportsTheTruth: Check = {
   sentence: 'A Pod is reported as Running once all its containers have '
     + 'started, and as ready only while all of them are.',
   run(run) {
-    const failure = firstOf(run, (bound) => falseReport(run, bound));
+    const failure = firstOf(run, (bound) =>
+      falseReport(run, bound) ?? readyBeforeProbe(run, bound));
     return failure === undefined ? pass(hasReported(run)) : fail(failure);
   },
 };

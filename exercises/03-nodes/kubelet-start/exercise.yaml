@@ -149,7 +149,8 @@ choices: |
   One call can do everything that is possible, or take a single step and return.
   You may rethrow an error from the runtime or just log it. In this stage the
   only phases are `Pending` and `Running`, and the harness runs the probes and
-  stops deleted Pods.
+  stops deleted Pods. The list can't tell a replacement in the state `'created'`
+  from a container that has never run, so you may report either phase then.
 todos:
   - Create the sandbox
   - Start a container
@@ -207,6 +208,22 @@ scenarios:
       - at 14s slow cri.pullImage of kubelet/node-1 by 15s
       - at 15s exit latest code=1
       - at 15s exit once code=1
+  # Pods get stuck on an init container or a missing image, the runtime rejects
+  # one start, and a container exits after its image was changed.
+  - name: stuck-pods
+    fixture: solo epoch=2026-12-01T00:00:00Z
+    run: 80s
+    own: true
+    seeds: [1]
+    steps:
+      - at 1s fail pull of redis:7
+      - at 1s kubectl run sign --image=nginx:1.27
+      - at 1s kubectl run clock --image=busybox:1.36 --command -- sleep 3600
+      - at 15s kubectl apply -f stuck.yaml
+      - at 35s refuse cri.startContainer of kubelet/node-1 with 500 once
+      - at 35s kubectl apply -f buoy.yaml
+      - at 60s kubectl set image pod/sign sign=nginx:1.28
+      - at 62s exit sign code=1
   # The kubelet is killed after each of its CRI calls, and then before each.
   - name: killed-anywhere
     fixture: solo epoch=2026-12-01T00:00:00Z

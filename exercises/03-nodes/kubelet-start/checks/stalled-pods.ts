@@ -160,7 +160,8 @@ function timeoutAfter(
  *  failed pull, a missing image that it must not pull, or an injected fault. */
 function mayRetryLater(run: Run, { pod }: BoundPod, step: Step): boolean {
   if (step.result !== 'error') return false;
-  const isUnpullable = pod.spec.containers.some((each) =>
+  const { initContainers = [], containers } = pod.spec;
+  const isUnpullable = [...initContainers, ...containers].some((each) =>
     each.name === step.container && each.imagePullPolicy === 'Never');
   return step.op === 'pullImage' || (isUnpullable && lacksImage(step))
     || isRefused(run, step);
