@@ -59,6 +59,12 @@ const HISTORIES: readonly History[] = [
   // A container whose exits are over ten minutes apart although no run lasts
   // that long, so its back-off must not reset.
   [[1, 360_000], [1, 360_000], [1, 360_000]],
+  // A long run resets the back-off whatever its exit code.
+  [...times(3), [0, LONG]], [...times(3), [137, LONG], FAILED],
+  // An exit on SIGTERM is a failure too.
+  [[143, SHORT]], [[255, SHORT]],
+  // Enough exits for a 32-bit shift to wrap around.
+  times(34),
 ];
 
 function* restartInputs(): Generator<Input> {
@@ -124,6 +130,10 @@ const STATES: Readonly<Record<string, State | undefined>> = {
   'is due for a restart': ended(1, 'now'),
   'has succeeded': ended(0, 'never'),
   'has failed for good': ended(137, 'never'),
+  'is being restarted for the first time':
+    { state: 'created', restartCount: 1, isReady: false },
+  'has succeeded after two restarts': { ...ended(0, 'never'), restartCount: 2 },
+  'has failed for good with exit code 1': ended(1, 'never'),
 };
 
 function ended(exitCode: number, restart: 'now' | 'later' | 'never'): State {
@@ -141,10 +151,12 @@ function* phaseInputs(): Generator<Input> {
   const web = 'does not exist yet';
   for (const init of [
     'is running', 'is in backoff after a crash', 'has failed for good',
-    'has succeeded',
+    'has succeeded', 'is due for a restart', 'has succeeded after two restarts',
+    'has failed for good with exit code 1',
   ]) {
     yield phaseInput({ web }, { setup: init });
     yield phaseInput({ web }, { setup: 'has succeeded', migrate: init });
+    yield phaseInput({ web }, { setup: init, migrate: web });
   }
   for (const app of ['is running', 'has succeeded']) {
     yield phaseInput({ web: app }, { setup: 'has succeeded' });
