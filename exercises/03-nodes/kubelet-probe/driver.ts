@@ -59,8 +59,8 @@ export function guarded(target: Target, { clock }: ComponentContext): Target {
 /** A container that follows a script and records what the probe loop does. Its
  *  string form is the test case's output, such as '0 10 20|s10 f40|25'. The
  *  three parts are the times of the probes, the reported results, and the last
- *  time that the loop read `isOver` as true. If the loop threw, the output is
- *  the error. */
+ *  time that the loop read `isOver` or `hasStarted` after the container's exit.
+ *  If the loop threw, the output is the error. */
 class FakeContainer implements Target {
   readonly #ctx: ComponentContext;
   readonly #script: Script;
@@ -81,13 +81,19 @@ class FakeContainer implements Target {
   }
 
   get hasStarted(): boolean {
+    this.#noteIfOver();
     return this.#now >= this.#script.startedAt;
   }
 
   get isOver(): boolean {
-    const isOver = this.#now >= this.#script.overAt;
-    if (isOver) this.#seenOver = String(Math.round(this.#now));
-    return isOver;
+    this.#noteIfOver();
+    return this.#now >= this.#script.overAt;
+  }
+
+  /** Records that the loop is still running after the container's exit. */
+  #noteIfOver(): void {
+    if (this.#now < this.#script.overAt) return;
+    this.#seenOver = String(Math.round(this.#now));
   }
 
   ask(): ReturnType<Target['ask']> {

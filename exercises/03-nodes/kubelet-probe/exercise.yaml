@@ -105,7 +105,9 @@ steps:
       asks-the-dead: >-
         Don't probe once `target.isOver` is true.
       goes-on-without-it: >-
-        Return within one period of `target.isOver` becoming true.
+        Return within one period of `target.isOver` becoming true, even if you
+        are still waiting for `hasStarted`. You don't have to cut the initial
+        delay short.
       never-stops: >-
         Stop running a startup probe once it has passed.
 choices: |

@@ -71,6 +71,17 @@ export function scripts(): readonly Script[] {
     script('startup', { turns: [0], overAt: 18, startedAt: RUN_SECONDS }),
     successorOf(unwell),
     script('readiness', { answersIn: 12 }),
+    // A success resets the failures even if it is not enough to report.
+    script('readiness', { turns: [18, 28, 33, 43], successes: 2 }),
+    // Probes that are skipped during startup count for neither result.
+    script('liveness', { turns: [0, 38], startedAt: 31 }),
+    script('readiness', { startedAt: 31, successes: 3 }),
+    script('startup', {
+      turns: [0, 28], delay: 17, failures: 20, startedAt: 33,
+    }),
+    // The container exits before its first probe is due.
+    script('liveness', { delay: 17, overAt: 9 }),
+    script('readiness', { startedAt: Infinity, overAt: 18 }),
   ];
 }
 
@@ -97,8 +108,7 @@ function script(kind: ProbeKind, options: ScriptOptions): Script {
   const facts = [
     describeFailures(turns),
     answersIn > 0 ? ` and takes ${answersIn}s to run` : '',
-    startedAt > 0 && kind !== 'startup'
-      ? `. hasStarted becomes true at ${startedAt}s` : '',
+    startedAt > 0 && kind !== 'startup' ? describeStartup(startedAt) : '',
     overAt <= RUN_SECONDS ? `. The container exits at ${overAt}s` : '',
   ].join('');
   return {
@@ -110,6 +120,11 @@ function script(kind: ProbeKind, options: ScriptOptions): Script {
     },
     description: `a ${kind} probe (${fields}) that ${facts}`,
   };
+}
+
+function describeStartup(startedAt: number): string {
+  return startedAt === Infinity ? '. hasStarted stays false'
+    : `. hasStarted becomes true at ${startedAt}s`;
 }
 
 function describeFailures(turns: readonly number[]): string {

@@ -17,8 +17,8 @@ const LATE = 2;
 export interface Trace {
   readonly asked: readonly number[];
   readonly told: readonly Reported[];
-  /** The last time, in seconds, at which the probe loop saw that its container
-   *  had exited. A late value means that the loop kept running. */
+  /** The last time, in seconds, at which the probe loop checked on a container
+   *  that had exited. A late value means that the loop kept running. */
   readonly seenOver: number;
   /** The failure message if the loop threw. */
   readonly error?: string;
@@ -112,18 +112,22 @@ function tooLong(
 /** Finds a loop that keeps running after its container has exited, which leaks
  *  one loop per restart. */
 function leftBehind(
-  { overAt, probe }: Script, { asked, seenOver }: Trace,
+  { startedAt, overAt, probe }: Script, { asked, seenOver }: Trace,
 ): Deviation | undefined {
   // Allow the loop one more period to notice the exit. Use its actual gaps
   // between probes, because another check tests whether they are right.
   const gaps = asked.slice(1).map((at, i) => at - asked[i]!);
-  const latest = overAt + Math.max(probe.periodSeconds ?? 10, ...gaps) + LATE;
+  // The loop may sleep through the whole initial delay.
+  const from = Math.max(overAt, probe.initialDelaySeconds ?? 0);
+  const latest = from + Math.max(probe.periodSeconds ?? 10, ...gaps) + LATE;
   if (seenOver <= latest) return undefined;
   return {
     rule: 'stops-in-time', call: 'ask', when: asked.at(-1) ?? 0,
     expected: 'probeLoop to return within a period of the container exiting',
     happened: `it was still running ${sinceStart(seenOver)}`,
-    look: 'whether you leave the loop when target.isOver is true',
+    look: startedAt > overAt && asked.length === 0
+      ? 'whether you test target.isOver while you wait for hasStarted'
+      : 'whether you leave the loop when target.isOver is true',
   };
 }
 
@@ -145,8 +149,10 @@ function wrongTimes(
         from}s`,
     happened: at === undefined ? 'you never ran it'
       : `you ran it ${sinceStart(at)}`,
-    look: timingLook(script, from < 0, at === undefined),
+    look: timingLook(script, from, at),
   });
+  // No probe is due if the container exits first.
+  if (begins >= overAt) return undefined;
   if (first === undefined || first < begins - SLACK
     || first > begins + periodSeconds + LATE) return deviation(-1, first);
   for (const [i, at] of asked.entries()) {
@@ -167,14 +173,16 @@ function wrongTimes(
 }
 
 function timingLook(
-  { answersIn, startedAt }: Script, isFirst: boolean, isMissing: boolean,
+  { answersIn, startedAt }: Script, from: number, at: number | undefined,
 ): string {
-  if (isFirst) {
+  if (from < 0) {
     return startedAt > 0 ? 'how you wait for initialDelaySeconds and hasStarted'
       : 'whether you sleep for initialDelaySeconds, in milliseconds, first';
   }
-  if (isMissing) return 'whether the loop keeps probing until target.isOver';
-  return answersIn > 0 ? 'whether you await each probe before the next'
+  if (at === undefined) {
+    return 'whether the loop keeps probing until target.isOver';
+  }
+  return at < from + answersIn ? 'whether you await each probe before the next'
     : 'whether you sleep for periodSeconds, in milliseconds, between probes';
 }
 
