@@ -4,17 +4,16 @@
 import type { Millis, v1 } from '#engine';
 import { dueBy, fail, pass, seconds } from '#kit';
 import type { Check, Failure, Run } from '#kit';
-import { hasSidecarsLast, sidecarsLast } from './checks/sidecars.ts';
+import { hookOverruns } from './checks/hooks.ts';
+import { followsIdleSidecar, hasSidecarsLast, sidecarsLast }
+  from './checks/sidecars.ts';
 import {
   aliveAt, deletesOf, describeCrash, describeError, failuresOf, finalStatus,
-  goneBy, isSandboxStopped, lastDeadline, LEAST_MS, processesOf, STEP_MS,
-  stopSignalOf, terminationsIn, wasStopped,
+  goneBy, isSandboxStopped, lastDeadline, LEAST_MS, processesOf, ROUND_MS,
+  STEP_MS, stopSignalOf, terminationsIn, wasStopped,
 } from './journal.ts';
 import type { Process, Termination } from './journal.ts';
 
-/** The tolerance for a Pod's termination deadlines, because Kubernetes
- *  timestamps are in whole seconds. */
-const ROUND_MS: Millis = 1_200;
 /** The time that the runtime may take to deliver a signal. */
 const SIGNAL_MS: Millis = 200;
 
@@ -143,24 +142,35 @@ function asksFirst(run: Run, ending: Termination): Failure | undefined {
       expected: `container ${name} of Pod ${ending.key} to get a stop signal `
         + 'before SIGKILL',
       happened: 'it was killed without one', at: killed.at / 1000,
-      look: wasStopped(run, ending, name) ? MINIMUM
-        : 'whether you call stopContainer for every running container, '
-          + 'including init containers',
+      look: missingSignalLook(run, ending, name),
       entries: [killed],
     };
   }
   return undefined;
 }
 
+function missingSignalLook(
+  run: Run, ending: Termination, name: string,
+): string {
+  if (wasStopped(run, ending, name)) {
+    return failuresOf(run, ending).length > 0
+      ? 'whether you let an error from stopContainer propagate' : MINIMUM;
+  }
+  return followsIdleSidecar(run, ending, name)
+    ? "whether you go on to the other sidecars after one that isn't running"
+    : 'whether you call stopContainer for every running container, '
+      + 'including init containers';
+}
+
 /** Finds a stop signal that came before the preStop hook had finished. Every
- *  hook in the scenarios is `sleep N`. */
+ *  hook in the scenarios is a sleep action or the command `sleep N`. */
 function beforeItsHook(
   { pod, key, at, deadline }: Termination, name: string, asked?: Process,
 ): Failure | undefined {
   const { initContainers = [], containers } = pod.spec;
-  const [, length] = [...initContainers, ...containers]
-    .find((each) => each.name === name)
-    ?.lifecycle?.preStop?.exec?.command ?? [];
+  const hook = [...initContainers, ...containers]
+    .find((each) => each.name === name)?.lifecycle?.preStop;
+  const length = hook?.sleep?.seconds ?? hook?.exec?.command?.[1];
   if (asked === undefined || length === undefined) return undefined;
   const over = Math.min(at + Number(length) * 1_000, deadline);
   const time = asked.at / 1000;
@@ -169,7 +179,9 @@ function beforeItsHook(
     expected: `container ${name} of Pod ${key} to get no signal until its `
       + `preStop hook ends at ${seconds(over)}`,
     happened: `it got ${asked.signal}`, at: time,
-    look: 'whether you await preStop before stopContainer, for sidecars too',
+    look: hook?.sleep === undefined
+      ? 'whether you await preStop before stopContainer, for sidecars too'
+      : 'whether you await preStop before stopContainer, for any kind of hook',
     entries: [asked],
   };
 }
@@ -291,9 +303,10 @@ function sandboxLeft(
   run: Run, ending: Termination, goneAt: Millis,
 ): Failure | undefined {
   const { key, at } = ending;
-  const isStopped = run.of('cri').some((entry) => entry.pod === key
+  const stops = run.of('cri').filter((entry) => entry.pod === key
     && entry.op === 'stopPodSandbox' && entry.at / 1000 >= at
     && entry.at / 1000 <= goneAt);
+  const isStopped = stops.some(({ result }) => result === 'ok');
   if (isStopped || describeCrash(run, ending, goneAt) !== undefined) {
     return undefined;
   }
@@ -301,7 +314,9 @@ function sandboxLeft(
     expected: `the sandbox of Pod ${key} to be stopped before it is removed`,
     happened: 'you deleted the Pod, but the sandbox still holds its IP address',
     at: goneAt,
-    look: 'whether you await stopPodSandbox before the delete',
+    look: stops.length > 0
+      ? 'whether you let an error from stopPodSandbox propagate'
+      : 'whether you await stopPodSandbox before the delete',
     entries: endOf(ending),
   };
 }
@@ -321,7 +336,8 @@ const PROPERTIES: readonly Property[] = [
     id: 'keeps-the-deadline',
     sentence: 'A container that keeps running is killed at the end of the '
       + 'grace period, and not before.',
-    breaks: keepsTheDeadline,
+    breaks: (run, ending) =>
+      keepsTheDeadline(run, ending) ?? hookOverruns(run, ending),
     proves: (run, ending) => {
       const processes = processesOf(run, ending);
       return processes.some(({ container }) =>

@@ -147,16 +147,24 @@ todos:
 # clock.now() counts from the cluster's start, while timestamps use the
 # present-day epoch below. An answer that confuses the two is off by decades.
 scenarios:
+  # Besides the Pods in quay.yaml, a new Pod reuses the name of a deleted one,
+  # and the runtime refuses to stop one sandbox.
   - name: ways-to-go
     fixture: solo epoch=2026-12-01T00:00:00Z
-    run: 45s
+    run: 50s
     seeds: [1, h1]
     steps:
       - at 2s kubectl apply -f quay.yaml
       - at 12s kubectl delete pod polite deaf busy slow early --wait=false
+      - at 12s kubectl delete pod tight --wait=false
+      - at 12s kubectl delete pod patient --grace-period=8 --wait=false
+      - at 23s refuse cri.stopPodSandbox of kubelet/node-1 with 500 once
+      - at 28s kubectl run tight --image=busybox:1.36 --command -- sleep 3600
+      - at 34s kubectl delete pod tight --grace-period=6 --wait=false
+  # In the last Pod, the runtime refuses to stop the sidecar once.
   - name: sidecars
     fixture: solo epoch=2026-12-01T00:00:00Z
-    run: 50s
+    run: 60s
     seeds: [1, h1]
     steps:
       - at 2s kubectl apply -f convoy.yaml
@@ -165,6 +173,9 @@ scenarios:
       - at 15s kubectl delete pod convoy --wait=false
       - at 17s exit flaky code=1
       - at 20s kubectl delete pod escort -n kube-public --wait=false
+      - at 22s kubectl apply -f tender.yaml
+      - at 33s kubectl delete pod tender --wait=false
+      - at 35s refuse cri.stopContainer of kubelet/node-1 with 500 once
   # The kubelet is killed after each step of stopping a Pod. The last crash
   # leaves a container that was created but never started.
   - name: killed-anywhere

@@ -149,6 +149,9 @@ export function describeError(
 
 // ---- deadlines, extended after a kubelet restart or a runtime error ----
 
+/** The tolerance for a Pod's termination deadlines, because Kubernetes
+ *  timestamps are in whole seconds. */
+export const ROUND_MS: Millis = 1_200;
 /** The minimum grace period, which applies even after the deadline. */
 export const LEAST_MS: Millis = 2_000;
 /** The time that the learner's kubelet gets between two steps of terminating a

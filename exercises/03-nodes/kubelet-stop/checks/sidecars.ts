@@ -98,3 +98,15 @@ export function hasSidecarsLast(run: Run, ending: Termination): boolean {
   return sidecars.length > 0 && sidecars.every(({ name }) =>
     stopSignalOf(processes, name) !== undefined);
 }
+
+/** Whether this container is a sidecar whose turn comes after that of a sidecar
+ *  that was not running. */
+export function followsIdleSidecar(
+  run: Run, ending: Termination, name: string,
+): boolean {
+  const sidecars = (ending.pod.spec.initContainers ?? []).filter(isSidecar)
+    .map((each) => each.name);
+  const alive = aliveAt(run, ending);
+  return sidecars.includes(name) && sidecars.slice(sidecars.indexOf(name) + 1)
+    .some((each) => !alive.includes(each));
+}
