@@ -117,6 +117,8 @@ function neverStarted(
   if (until < to) return undefined;
   if (mark !== undefined && mark.at >= from && mark.at <= to) return undefined;
   const isEarly = mark !== undefined && mark.at < from;
+  // never-early reports this, as it does for every other node that is Ready.
+  if (isEarly && graceMs === GRACE_MS) return undefined;
   const deleted = deletedAt(run, nodeName);
   // An early mark that the normal grace period would not explain either.
   const isInherited = isEarly && deleted !== undefined
@@ -151,8 +153,8 @@ const neverEarly: Check = {
     let isWitness = false;
     for (const mark of marksIn(run)) {
       const renewal = lastRenewal(renewals, mark.nodeName, mark.at);
-      // A node that never had a Lease has a check of its own, and so has one
-      // that lives and whose clock is off.
+      // A node that never had a Lease is checked below. One that is alive but
+      // whose clock is off has a check of its own.
       if (renewal === undefined) continue;
       const silence = mark.at - renewal.at;
       if (renewal.minutesOff !== 0 && silence <= ALIVE_MS) continue;
@@ -170,9 +172,29 @@ const neverEarly: Check = {
         entries: [mark.entry],
       });
     }
-    return pass(isWitness);
+    const [early] = marksIn(run).flatMap((mark) =>
+      earlyWithoutLease(run, mark));
+    return early === undefined ? pass(isWitness) : fail(early);
   },
 };
+
+/** Finds an early mark on a node that has a Ready condition but no Lease. */
+function earlyWithoutLease(run: Run, { nodeName, at, entry }: Mark): Failure[] {
+  const quiet = quietsIn(run).findLast((each) =>
+    each.nodeName === nodeName && each.begunAt < at);
+  if (quiet === undefined || quiet.renewal !== undefined
+    || readyStatus(entry.before as v1.Node) === undefined
+    || at >= quiet.begunAt + GRACE_MS) return [];
+  return [{
+    expected: `${nodeName} not to be marked Unknown before `
+      + seconds(quiet.begunAt + GRACE_MS),
+    happened: `you reported it only ${seconds(at - quiet.begunAt)} after it `
+      + 'was created',
+    at,
+    look: 'whether a Node without a Lease also gets the whole of graceMs',
+    entries: [entry],
+  }];
+}
 
 function whyEarly(run: Run, { at }: Mark, silence: Millis): string {
   const begin = run.begins.find((each) =>
