@@ -251,14 +251,11 @@ export class Builder {
     return controllers === undefined || isChosen(part.slot, controllers);
   }
 
-  /** Whether a user's component replaces the built-in one of that name. */
   isCustom(name: string): boolean {
-    const { slots = {} } = this.options;
-    const fill = slots[name] ?? slots[name.split('/')[0]!];
-    return typeof fill === 'object' || typeof fill === 'function';
+    return typeof this.#fill({ name, slot: name.split('/')[0]! }) !== 'string';
   }
 
-  #fill({ name, slot }: Part): SlotFill {
+  #fill({ name, slot }: Pick<Part, 'name' | 'slot'>): SlotFill {
     const { slots = {} } = this.options;
     return slots[name] ?? slots[slot] ?? 'reference';
   }
