@@ -52,8 +52,8 @@ export async function runScenario(
   return 0;
 }
 
-/** Whether a command's result is what a program printed. Other commands return
- *  `ok` only to say that they have nothing to show. */
+/** Most commands return `ok` to mean "no output". From kubectl or a shell in
+ *  the foreground, `ok` is real output, such as a health check's response. */
 function printsOwnOutput({ command, words }: Directive): boolean {
   return KUBECTL_COMMANDS.has(command) && words.at(-1) !== '&';
 }

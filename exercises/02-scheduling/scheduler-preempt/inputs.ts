@@ -20,11 +20,11 @@ export interface ExistingPod {
   readonly isTerminating?: true;
   readonly namespace?: string;
   readonly neverPreempts?: true;
-  /** Its bind is in flight, so it has no `spec.nodeName` yet. */
+  /** The Pod's bind is still in flight, so it has no `spec.nodeName` yet. */
   readonly isAssumed?: true;
-  /** The kind of its controller. */
+  /** The kind of the Pod's controller, such as 'DaemonSet'. */
   readonly owner?: string;
-  /** It has the same name as the node's first Pod. */
+  /** The Pod has the same name as the node's first Pod. */
   readonly isNamesake?: true;
 }
 

@@ -323,12 +323,12 @@
     - at 43s kubectl delete pod web --grace-period=0 --force
     - at 44s kubectl apply -f web.yaml
     - at 45s kubectl apply -f rival.yaml
-    - at 54s mend pods.bind
+    - at 54s restore pods.bind
     # A short backoff starts and ends during a long one.
     - at 55s refuse pods.bind of kube-scheduler with 500
     - at 56s kubectl apply -f first.yaml
     - at 65s kubectl apply -f second.yaml
-    - at 65500ms mend pods.bind
+    - at 65500ms restore pods.bind
     # A Pod is bound and deleted before the scheduler sees the binding, while
     # another Pod waits for its capacity.
     - at 94s slow pods.bind of kube-scheduler by 2s before the write once

@@ -71,9 +71,9 @@ export function scripts(): readonly Script[] {
     script('startup', { turns: [0], overAt: 18, startedAt: RUN_SECONDS }),
     successorOf(unwell),
     script('readiness', { answersIn: 12 }),
-    // A success resets the failures even if it is not enough to report.
+    // One success resets the failure count, even below successThreshold.
     script('readiness', { turns: [18, 28, 33, 43], successes: 2 }),
-    // Probes that are skipped during startup count for neither result.
+    // Probes skipped during startup count as neither successes nor failures.
     script('liveness', { turns: [0, 38], startedAt: 31 }),
     script('readiness', { startedAt: 31, successes: 3 }),
     script('startup', {

@@ -293,8 +293,8 @@ function needlessly(
   }];
 }
 
-/** Finds listed Pods that have no Ready condition. The harness's write changes
- *  nothing in them, so only the request shows the mistake. */
+/** Finds Pods in `unreadyPods` that have no Ready condition. Updating such a
+ *  Pod is a no-op, so this reads the requests instead of the stored changes. */
 function neverReady(run: Run): Failure[] {
   return statusRequests(run).flatMap((entry): Failure[] => {
     if (entry.request.resource !== 'pods') return [];

@@ -17,7 +17,7 @@ export interface LimiterInput {
   readonly rate: PerSecond;
   /** What came before: nothing, a taint in the same zone or in another one, a
    *  taint that followed a long quiet period, a taint at `earlierRate`, or a
-   *  taint and then a short stop at a rate of 0. */
+   *  taint followed by `STOP_MS` at a rate of 0. */
   readonly after: 'nothing' | 'taint' | 'other-zone' | 'quiet' | 'rate-change'
     | 'stop';
   /** Whether the controller's clock starts at 0, not at a large value. */
@@ -34,7 +34,8 @@ export type Input = ZoneInput | LimiterInput | TaintsInput;
 
 /** The length of the quiet period, and the longest wait that is measured. */
 export const LONG_MS: Millis = 250_000;
-/** How long the rate stays at 0 in a short stop. */
+/** How long the rate stays at 0 in the 'stop' case. It is shorter than the
+ *  interval, so a limiter that forgets its last taint acts too early. */
 export const STOP_MS: Millis = 5_000;
 export const DATE = '2026-12-01T09:00:00Z';
 const EARLIER = '2026-12-01T08:00:00Z';

@@ -49,7 +49,7 @@ export function waitFor(
   if (rate === 0) return [Infinity, Infinity];
   if (after === 'nothing' || after === 'other-zone') return [0, 0];
   const interval = 1_000 / rate;
-  // The time at a rate of 0 may count toward the interval, but doesn't have to.
+  // Accept a limiter whether or not it counts the time spent at a rate of 0.
   if (after === 'stop') {
     return [interval - STOP_MS, interval + WAIT_TOLERANCE_MS];
   }

@@ -10,26 +10,26 @@ import { marksIn, readyAt, statusRequests, writesBetween }
 import type { Quiet } from '../journal.ts';
 
 export const GRACE_MS: Millis = 50_000;
-/** From one look of the harness to the next. */
+/** How often the harness calls the learner's `pass`. */
 const LOOK_MS: Millis = 5_000;
 
 const SINCE_WHEN = 'when you start counting a silence, and whether you '
   + 'measure it with now alone';
 
 interface Cause {
-  /** What else happened, as the end of a sentence. */
+  /** A clause to append to the failure's `happened` text. */
   readonly clue: string;
   readonly look: string;
 }
 
-/** What may have misled the learner's code about a silent node. */
 export function causeOf(
   run: Run, { nodeName: name, begunAt, until }: Quiet, latest: Millis,
 ): Cause {
   const status = statusCause(run, name, begunAt, latest);
   if (status !== undefined) return status;
   const marks = marksIn(run);
-  // Of a node that never renewed a Lease the clock says nothing.
+  // If the code never reported a node with a Ready condition, its basic timing
+  // is at fault, and the more specific causes below would mislead.
   if (!marks.some(({ entry }) => readyStatus(entry.before as v1.Node))) {
     return { clue: '', look: SINCE_WHEN };
   }
@@ -72,8 +72,8 @@ export function causeOf(
     };
 }
 
-/** Finds a failed write of the harness, or a change of the Ready condition
- *  well after the last heartbeat. Either may have restarted the count. */
+/** Looks for two events that may have wrongly reset the learner's timer: a
+ *  failed status update, or a Ready change well after the last heartbeat. */
 function statusCause(
   run: Run, name: string, begunAt: Millis, latest: Millis,
 ): Cause | undefined {
